@@ -593,7 +593,7 @@
         <!-- The lab needs root and two virtual machines, Heartbeat needs root and its package, a benchmark needs quiet, others need minutes: all are asked for by name. -->
         <!-- What runs for seconds is not worth the better compiler. -->
         <futago.jvm>-XX:TieredStopAtLevel=1</futago.jvm>
-        <futago.excludedGroups>slow,lab,labguard,safety,judges,benchmark,heartbeat,exhaustive,disks,el,failover</futago.excludedGroups>
+        <futago.excludedGroups>slow,lab,labguard,safety,judges,benchmark,heartbeat,exhaustive,disks,el,failover,backups</futago.excludedGroups>
         <futago.groups/>
       </properties>
     </profile>

@@ -1,12 +1,15 @@
 package futago.cli;
 
 import futago.cli.build.ApplyCommand;
+import futago.cli.build.BackupCommand;
 import futago.cli.build.CheckCommand;
 import futago.cli.build.DemoCommand;
 import futago.cli.build.InitCommand;
 import futago.cli.build.PlanCommand;
 import futago.cli.build.RemoveCommand;
+import futago.cli.build.RestoreCommand;
 import futago.cli.cluster.ActionCommands;
+import futago.cli.cluster.BackupsCommand;
 import futago.cli.cluster.ProbeCommand;
 import futago.cli.cluster.ReportCommand;
 import futago.cli.cluster.StatusCommand;
@@ -112,7 +115,8 @@ public final class FutagoCommand implements Callable<Integer> {
     all.putAll(ActionCommands.all());
     all.put("probe", ProbeCommand::new);
     all.put("drill", DrillCommand::new);
-    all.put("report", ReportCommand::new);
+    all.put("backup", BackupCommand::new); all.put("backups", BackupsCommand::new); all.put("restore", RestoreCommand::new);
+all.put("report", ReportCommand::new);
     all.put("remove", RemoveCommand::new);
     all.put("demo", DemoCommand::new);
     all.put("lab", LabCommand::with);

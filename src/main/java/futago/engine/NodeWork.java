@@ -7,6 +7,7 @@ import futago.command.OnlyIf;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
+import futago.platform.BackupProgram;
 import futago.remote.CommandResult;
 import futago.remote.OutputListener;
 import futago.remote.RemoteException;
@@ -74,7 +75,7 @@ final class NodeWork {
       case Run run -> {
         CommandResult result = untilFetched(files.into(run), action);
         finished(number, start, result.status(), true);
-        check(run, action, result);
+        check(run, action, result); tellResults(run, result);
       }
       case WriteFile file -> file(FileScripts.write(file), action, number, start);
       case EditFile file -> file(FileScripts.edit(file), action, number, start);
@@ -97,7 +98,14 @@ final class NodeWork {
     }
   }
 
-  /// Runs a command, and where what it fetches from does not answer, once more after a pause: each
+  /// Under which name a table has come back is known to the node alone.
+private void tellResults(Run run, CommandResult result) {
+if (run.argv().getFirst().equals(BackupProgram.PATH)) {
+reporter.masker().text(result.output()).lines().flatMap(line -> BackupProgram.result(line).stream())
+.forEach(said -> reporter.tell(at -> new RunEvent.Noticed(at, step, node, said)));
+}}
+
+/// Runs a command, and where what it fetches from does not answer, once more after a pause: each
   /// twice as long as the one before.
   private CommandResult untilFetched(Run run, Action action)
       throws StepFailedException, StoppedException, InterruptedException {

@@ -1,5 +1,6 @@
 package futago.report;
 
+import futago.cluster.health.BackupWords;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.NodeHealth;
 import futago.cluster.model.ClusterStatus;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// How the cluster is: from the nodes, or else what the last run left.
@@ -41,6 +43,8 @@ final class StateSection {
     blocks.add(new Picture(new ClusterDrawing(source.spec(), status, health, say)));
     blocks.addAll(attention(health, say));
     blocks.add(replication(health, say));
+status.backups().ifPresent(backups -> blocks.add(new Callout(Emphasis.PLAIN, say.of(BackupWords.last(status.backups())),
+BackupWords.reach(backups).stream().map(say::of).collect(Collectors.joining(" ")))));
     status
         .pacemaker()
         .ifPresent(

@@ -13,6 +13,7 @@ import futago.spec.PlatformRules;
 import futago.stage.PlanInput;
 import futago.stage.Plans;
 import futago.stage.Survey;
+import futago.stage.backup.BackupInput;
 import java.util.Map;
 
 /// Both hosts, connected to and looked at once, so that plans can be made for them.
@@ -73,7 +74,11 @@ public record Site(Connections connections, Survey survey, Platform platform)
 
   /// The same with new secrets for the nodes' power switches.
   public Plan installation(Secret postgres, Map<String, Secret> switches) {
-    return Plans.installation(input(PlanInput.Secrets.fresh(postgres).withSwitches(switches)));
+    return installation(postgres, switches, BackupInput.untried(survey.spec())); }
+
+/// The same with what {@link BackupAccess} has found out.
+public Plan installation(Secret postgres, Map<String, Secret> switches, BackupInput backups) {
+return Plans.installation(input(PlanInput.Secrets.fresh(postgres).withSwitches(switches)), backups);
   }
 
   /// The plan that takes the cluster down again.
@@ -83,7 +88,7 @@ public record Site(Connections connections, Survey survey, Platform platform)
 
   private PlanInput input(PlanInput.Secrets secrets) {
     return new PlanInput(
-        survey.spec(), survey.act(), platform, secrets, survey.fenced(), survey.witnessed());
+        survey.spec(), survey.act(), platform, secrets, survey.fenced(), survey.witnessed(), survey.backedUp());
   }
 
   @Override

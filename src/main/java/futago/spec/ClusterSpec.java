@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// @param platform which platform to plan for; empty means: ask the nodes
 /// @param el6 what only the platform el6-heartbeat needs; the talk's where nothing is said
 /// @param witness a third machine with a vote, where there is one
+/// @param backup where its backups go, if it has any
 public record ClusterSpec(
     String name,
     List<NodeSpec> nodes,
@@ -24,7 +25,7 @@ public record ClusterSpec(
     PacemakerSpec pacemaker,
     Optional<PlatformName> platform,
     El6Spec el6,
-    Optional<WitnessSpec> witness) {
+    Optional<WitnessSpec> witness, Optional<BackupSpec> backup) {
   public ClusterSpec {
     nodes = List.copyOf(nodes);
   }
@@ -51,13 +52,13 @@ public record ClusterSpec(
       PacemakerSpec pacemaker,
       Optional<PlatformName> platform,
       El6Spec el6) {
-    this(name, nodes, virtualIp, drbd, postgresql, pacemaker, platform, el6, Optional.empty());
+    this(name, nodes, virtualIp, drbd, postgresql, pacemaker, platform, el6, Optional.empty(), Optional.empty());
   }
 
   /// The same cluster with two votes.
   public ClusterSpec withoutWitness() {
     return new ClusterSpec(
-        name, nodes, virtualIp, drbd, postgresql, pacemaker, platform, el6, Optional.empty());
+        name, nodes, virtualIp, drbd, postgresql, pacemaker, platform, el6, Optional.empty(), backup);
   }
 
   /// All machines that Futago works on: both nodes, and the witness where it is to be set up.

@@ -34,7 +34,8 @@ public final class PlatformRules {
         notThere(path + ".fencing", node.fencing().isPresent(), platform, problems);
       }
       fourAlone("virtualIp.address", spec.virtualIp().address(), platform, problems);
-      notThere("witness", spec.witness().isPresent(), platform, problems);
+      notThere("backup", spec.backup().isPresent(), platform, problems);
+notThere("witness", spec.witness().isPresent(), platform, problems);
     } else {
       El6Spec el6 = spec.el6();
       SourcesSpec usual = SourcesSpec.of(ElVariant.EL6_X86_64);

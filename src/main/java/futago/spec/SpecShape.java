@@ -25,7 +25,7 @@ final class SpecShape {
             document,
             problems,
             "name nodes virtualIp drbd postgresql pacemaker platform sources heartbeat selinux"
-                + " witness");
+                + " witness backup");
     String name = fields.required("name", "pgha", NameRules.CLUSTER);
     List<NodeSpec> nodes =
         fields
@@ -46,7 +46,7 @@ final class SpecShape {
         pacemaker(fields, nodes),
         fields.text("platform", NameRules.PLATFORM).flatMap(PlatformName::of),
         El6Shape.read(fields),
-        witness(fields));
+        witness(fields), BackupShape.read(fields));
   }
 
   private static NodeSpec node(Fields fields) {

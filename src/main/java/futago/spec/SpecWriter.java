@@ -30,7 +30,8 @@ public final class SpecWriter {
       root.putObject("pacemaker").put("fencing", word(spec.pacemaker().fencing()));
     }
     spec.witness().ifPresent(witness -> write(witness, root.putObject("witness")));
-    El6Writer.write(spec.el6(), root);
+    spec.backup().ifPresent(backup -> BackupShape.write(backup, root.putObject("backup")));
+El6Writer.write(spec.el6(), root);
     return writer().writeValueAsString(root) + "\n";
   }
 

@@ -18,16 +18,17 @@ import java.util.Optional;
 /// @param secrets what no slide shows
 /// @param fenced whether the cluster that is there already has power switches from Futago
 /// @param witnessed whether the cluster that is there already counts on a witness
+/// @param backedUp whether it makes backups
 public record PlanInput(
     ClusterSpec spec,
     NodeSpec act,
     Platform platform,
     Secrets secrets,
     boolean fenced,
-    boolean witnessed) {
+    boolean witnessed, boolean backedUp) {
   /// For a cluster that is not there yet.
   public PlanInput(ClusterSpec spec, NodeSpec act, Platform platform, Secrets secrets) {
-    this(spec, act, platform, secrets, false, false);
+    this(spec, act, platform, secrets, false, false, false);
   }
 
   /// What no slide shows.

@@ -3,6 +3,8 @@ package futago.stage;
 import futago.engine.InstallStage;
 import futago.engine.Plan;
 import futago.engine.Step;
+import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupSteps;
 import futago.stage.drbd.DrbdSteps;
 import futago.stage.drbd.RemoveResource;
 import futago.stage.install.InstallSteps;
@@ -15,6 +17,7 @@ import futago.stage.ossettings.SettingsSteps;
 import futago.stage.pacemaker.PacemakerSteps;
 import futago.stage.postgresql.PostgresqlSteps;
 import futago.stage.verify.VerifySteps;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The plan: seven stages in the talk's order, and the way back. The order within a stage stands at
@@ -26,15 +29,25 @@ public final class Plans {
   /// Everything from the first package to the last check: on today's systems with Corosync, on the
   /// talk's own with Heartbeat, slide by slide from the first `yum` on.
   public static Plan installation(PlanInput input) {
+return installation(input, BackupInput.untried(input.spec()));
+}
+
+/// The same, with an eighth stage where there are to be backups, or no more.
+public static Plan installation(PlanInput input, BackupInput backups) {
+var stages = new ArrayList<>(ofTalk(input));
+if (input.spec().backup().isPresent()) {
+stages.add(new InstallStage("backup", new BackupSteps(input, backups).inOrder()));
+} else if (input.backedUp()) {
+stages.add(new InstallStage("backup", List.of(BackupSteps.off(input.spec()))));
+}
+return new Plan(input.spec(), input.act(), stages);
+}
+
+private static List<InstallStage> ofTalk(PlanInput input) {
     boolean corosync = input.platform().name().hasCorosync();
     var settings = new SettingsSteps(input);
     List<Step> drbd = new DrbdSteps(input).inOrder();
-    return new Plan(
-        input.spec(),
-        input.act(),
-        List.of(
-            new InstallStage(
-                "install",
+    return List.of(new InstallStage("install",
                 corosync
                     ? new InstallSteps(input).inOrder(drbd)
                     : new TalkPackages(input).inOrder()),
@@ -46,7 +59,7 @@ public final class Plans {
             new InstallStage("drbd", drbd),
             new InstallStage("postgresql", new PostgresqlSteps(input).inOrder()),
             new InstallStage("pacemaker", new PacemakerSteps(input).inOrder()),
-            new InstallStage("verify", new VerifySteps(input).inOrder())));
+            new InstallStage("verify", new VerifySteps(input).inOrder()));
   }
 
   /// Takes the cluster down again. Packages stay; so does the data, unless it is to be erased.
@@ -56,7 +69,7 @@ public final class Plans {
     var settings = new SettingsSteps(input);
     List<Step> steps =
         Entry.inOrder(
-            pacemaker.disarm(),
+            BackupSteps.removal().plannedIf(input.backedUp()), pacemaker.disarm(),
             pacemaker.stopStandby(),
             pacemaker.stopActive(),
             pacemaker.forgetSecrets(),

@@ -16,6 +16,7 @@ import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
+import futago.stage.backup.BackupQuestions;
 import futago.stage.postgresql.Access;
 import futago.text.Message;
 import java.util.HashMap;
@@ -126,7 +127,7 @@ public record Survey(ClusterSpec spec, Map<String, Facts> facts) {
 
   private static List<Probe> questions(ClusterSpec spec, NodeSpec node) {
     return Stream.of(
-            Stream.of(ROOT, FENCED, WITNESSED, DRBD, BUSY),
+            Stream.of(ROOT, FENCED, WITNESSED, DRBD, BUSY, BackupQuestions.SET_UP),
             Stream.of(mounted(spec), Questions.resources(), database(spec)),
             secrets(spec, node),
             spec.postgresql().access().owner().map(_ -> Access.question(spec)).stream(),
@@ -165,7 +166,10 @@ public record Survey(ClusterSpec spec, Map<String, Facts> facts) {
     return Questions.anyYes(facts, WITNESSED);
   }
 
-  /// The nodes whose power switches ask for a secret that the other node does not have yet.
+  /// Whether the cluster that is there makes backups.
+public boolean backedUp() { return Questions.anyYes(facts, BackupQuestions.SET_UP); }
+
+/// The nodes whose power switches ask for a secret that the other node does not have yet.
   public List<NodeSpec> switchesWithoutSecret() {
     return spec.nodes().stream()
         .filter(node -> node.fencing().isPresent())

@@ -34,7 +34,7 @@ class TextsTest {
       List.of(
           "step.",
           "stage.",
-          "diagnosis.",
+          "diagnosis.", "backups.cause.", "backups.gap.",
           "ui.switch.",
           "cli.help.",
           "drill.title.",
@@ -51,7 +51,7 @@ class TextsTest {
           "\\b(?:Message\\.of|StepState\\.missing|texts\\.say)\\(\\s*" + LITERAL.pattern());
 
   /// What to do about a finding, or about trouble with a node, has its key with `.cure` appended.
-  private static final String CURE = "((?:cluster|remote)\\..*)\\.cure";
+  private static final String CURE = "((?:backups|cluster|remote)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
       Pattern.compile(

@@ -1,5 +1,6 @@
 package futago.cli.build;
 
+import futago.cli.ask.BackupPerson;
 import futago.cli.ask.Confirmation;
 import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.LockOption;
@@ -11,10 +12,13 @@ import futago.cli.context.CliFailure;
 import futago.command.Secret;
 import futago.engine.NoSuchStepException;
 import futago.engine.RunOptions;
+import futago.site.BackupAccess;
 import futago.site.PostgresPassword;
 import futago.site.Site;
 import futago.spec.ClusterSpec;
+import futago.stage.backup.BackupInput;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -68,15 +72,18 @@ public final class ApplyCommand implements Callable<Integer> {
       if (!settings.json()) {
         CliSite.describe(cli, site);
       }
-      if (!yes && cli.context().prompter().isPresent()) {
-        confirm(site, options);
-      }
+      var person = new BackupPerson(cli);
+BackupAccess access = person.access(site);
+boolean backsUp = spec.backup().isPresent() && options.stepsOf(site.installation(PostgresPassword.UNKNOWN)).getLast().id().stage().equals("backup");
+BackupInput backups = backsUp ? access.look(person) : BackupInput.untried(spec);
+if (backsUp && access.database().filter(database -> !database.archives()).isPresent()) { cli.tell("backups.restart"); }
+if (!yes && cli.context().prompter().isPresent()) { confirm(site, options, backups); }
       Secret postgres = PasswordQuestion.obtain(cli, site, options);
       return new PlanRun(
               cli,
               settings,
               site,
-              site.installation(postgres, SwitchQuestion.obtain(cli, site, options)),
+              site.installation(postgres, SwitchQuestion.obtain(cli, site, options), access.withKey(backups, person)),
               postgres.isEmpty() ? options : options.masking(Set.of(postgres)),
               again())
           .run();
@@ -89,9 +96,9 @@ public final class ApplyCommand implements Callable<Integer> {
 
   /// A person is told how much there is to do, and that it is done to these hosts, before anything
   /// changes.
-  private void confirm(Site site, RunOptions options) throws CliFailure, NoSuchStepException {
+  private void confirm(Site site, RunOptions options, BackupInput backups) throws CliFailure, NoSuchStepException {
     Preflight look =
-        Preflight.at(cli, site.installation(PostgresPassword.UNKNOWN), site.nodes(), options);
+        Preflight.at(cli, site.installation(PostgresPassword.UNKNOWN, Map.of(), backups), site.nodes(), options);
     if (look.todo().isEmpty()) {
       return;
     }

@@ -1,5 +1,6 @@
 package futago.cli.build;
 
+import futago.cli.ask.BackupPerson;
 import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
@@ -54,7 +55,8 @@ public final class CheckCommand implements Callable<Integer> {
     cli.context().connector().prepare();
     try (Site site = CliSite.open(cli, spec, hostKeys.accept())) {
       CliSite.describe(cli, site);
-      Plan plan = site.installation(PostgresPassword.UNKNOWN);
+      var person = new BackupPerson(cli);
+Plan plan = site.installation(PostgresPassword.UNKNOWN, Map.of(), person.access(site).look(person));
       Preflight look = Preflight.at(cli, plan, site.nodes(), RunOptions.standard());
       print(look, new StepNames(plan, cli.texts()));
       attention(spec, site);

@@ -70,13 +70,6 @@ public final class RemoveCommand implements Callable<Integer> {
   private void requireTypedName(ClusterSpec spec) throws CliFailure {
     String question =
         cli.text("cli.remove.type-name", spec.act().name(), spec.sby().name(), spec.name()) + " ";
-    Optional<String> typed =
-        confirm.or(() -> cli.context().prompter().flatMap(prompter -> prompter.line(question)));
-    if (typed.isEmpty()) {
-      throw new CliFailure(ExitStatus.REFUSED, "cli.remove.unconfirmed", spec.name());
-    }
-    if (!typed.get().strip().equals(spec.name())) {
-      throw new CliFailure(ExitStatus.REFUSED, "cli.remove.other-name", spec.name());
-    }
+    Confirmation.requireName(cli, spec.name(), confirm, question, "cli.remove.unconfirmed");
   }
 }

@@ -12,7 +12,12 @@ final class RunSettings {
       descriptionKey = "verbose")
   private boolean verbose;
 
-  /// Whether programs read the output.
+  RunSettings() {}
+
+/// For a command that has options of its own.
+RunSettings(boolean json) { this.json = json; }
+
+/// Whether programs read the output.
   boolean json() {
     return json;
   }

@@ -10,6 +10,7 @@ import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.cluster.reading.ClusterWatch;
 import futago.spec.ClusterSpec;
+import futago.spec.PlatformName;
 import futago.text.TerminalText;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -54,7 +55,9 @@ public final class StatusCommand implements Callable<Integer> {
       throws InterruptedException {
     ClusterStatus status = new ClusterReader(spec, nodes).read();
     print(status, screens);
-    return status.pacemaker().isPresent() ? ExitStatus.DONE : ExitStatus.FAILED;
+if (!json && spec.backup().isEmpty() && status.groupOn().isPresent() && status.service().builtByFutago() && status.platform().filter(PlatformName::hasCorosync).isPresent()) {
+cli.out(""); cli.out(cli.text("cli.backup.none")); }
+return status.pacemaker().isPresent() ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 
   /// Ends only with Ctrl-C, like crm_mon.

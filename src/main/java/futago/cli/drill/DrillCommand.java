@@ -4,6 +4,7 @@ import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.PlatformOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.ask.TimeSpan;
+import futago.cli.build.BackupSite;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
@@ -26,6 +27,9 @@ import picocli.CommandLine.Parameters;
 @Command
 public final class DrillCommand implements Callable<Integer> {
   private static final String ALL = "all";
+
+/// No failure, and so none of the others: it interrupts nothing, and needs no client.
+private static final String RESTORE = "restore";
 
   private final Cli cli;
 
@@ -87,7 +91,8 @@ public final class DrillCommand implements Callable<Integer> {
     if (words.size() != names) {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.drill.what", ids());
     }
-    ClusterSpec spec =
+    if (!demo && words.getLast().equals(RESTORE)) { return BackupSite.drill(cli, SpecFile.of(words.getFirst()), hostKeys.accept(), json); }
+ClusterSpec spec =
         demo ? ExampleSpec.of(platform.platform()) : SpecFile.of(words.getFirst()).read(cli);
     List<Drill> drills = chosen(words.getLast(), spec);
     var settings = new DrillSettings(yes, acceptRisk, stay, patience, json);
@@ -103,7 +108,7 @@ public final class DrillCommand implements Callable<Integer> {
       String mark = drill.endangersData() ? " " + cli.text("cli.drill.risky") : "";
       cli.out(cli.style().doubtful(drill.id()) + "  " + cli.texts().say(drill.title()) + mark);
       text.expected(drill).forEach(line -> cli.out("    " + line));
-    }
+    } cli.out(cli.style().doubtful(RESTORE) + "  " + cli.text("step.backup.drill.title")); cli.out("    " + cli.text("step.backup.drill.why"));
   }
 
   /// Those that were named, in that order; of `--count` as many, over and over.

@@ -6,6 +6,7 @@ import futago.cluster.model.NodeCondition;
 import futago.cluster.model.PacemakerView;
 import futago.text.Message;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The one judgement of a cluster: whoever says how it fares, says this.
 ///
@@ -49,7 +50,8 @@ public record ClusterHealth(
     if (findings.isEmpty() && !whole) {
       findings = List.of(Finding.of("cluster.finding.settling"));
     }
-    OverallHealth overall = overall(status, nodes, findings.isEmpty(), past.doing().isPresent());
+    findings = Stream.concat(findings.stream(), status.backups().stream().flatMap(backups -> BackupFindings.of(backups, status.taken()).stream())).toList();
+OverallHealth overall = overall(status, nodes, findings.isEmpty(), past.doing().isPresent());
     return new ClusterHealth(
         Headline.of(status, past, overall, findings),
         overall,

@@ -1,5 +1,6 @@
 package futago.cluster.health;
 
+import futago.cluster.model.Backups;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.Finding;
@@ -13,7 +14,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// A status as lines for a terminal: in words what a person wants to know first, then the resources
 /// much as `crm_mon` lists them, then what needs attention. Pacemaker's and DRBD's own words stay
@@ -68,10 +71,16 @@ public record StatusText(Function<Message, String> say, ZoneId zone) {
       health.nodes().forEach(node -> lines.add("  " + node.name() + ": " + drbd(node)));
     }
     status.known().ifPresent(view -> resources(view, status, lines));
+status.backups().ifPresent(backups -> { lines.add(""); lines.addAll(backups(backups)); });
     return lines;
   }
 
-  /// What else needs attention, and what to do about it.
+  /// The last backup, and how far one can go back.
+public List<String> backups(Backups backups) {
+return Stream.concat(Stream.of(say.apply(BackupWords.last(Optional.of(backups)))), BackupWords.reach(backups).stream().map(each -> "  " + say.apply(each))).toList();
+}
+
+/// What else needs attention, and what to do about it.
   public List<String> attention(ClusterHealth health) {
     if (health.now().rest().isEmpty()) {
       return List.of();

@@ -28,6 +28,7 @@ import java.util.Optional;
 /// @param unfenced the nodes on which nothing keeps old data from being promoted, as an older
 ///   release built them
 /// @param witness the third machine with a vote, where there is one
+/// @param backups where the spec wants some
 public record ClusterStatus(
     String cluster,
     String virtualIp,
@@ -43,7 +44,7 @@ public record ClusterStatus(
     boolean splitBrain,
     Optional<OldData> oldData,
     List<String> unfenced,
-    Optional<WitnessVote> witness) {
+    Optional<WitnessVote> witness, Optional<Backups> backups) {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     unfenced = List.copyOf(unfenced);

@@ -18,6 +18,7 @@ import java.util.Optional;
 /// @param locked whether somebody is working on it
 /// @param platform what it runs, where that can be told
 /// @param witness whether it has the witness's vote; empty where it does not count on one
+/// @param backups what it has noted of them
 record NodeAnswer(
     NodeReport report,
     Optional<PacemakerView> view,
@@ -27,7 +28,7 @@ record NodeAnswer(
     boolean unfenced,
     boolean locked,
     Optional<PlatformName> platform,
-    Optional<Boolean> witness) {
+    Optional<Boolean> witness, String backups) {
   static NodeAnswer none(NodeReport report) {
     return new NodeAnswer(
         report,
@@ -38,6 +39,6 @@ record NodeAnswer(
         false,
         false,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(), "");
   }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Makes one status of what the nodes answered.
 final class StatusAssembly {
@@ -55,7 +56,7 @@ final class StatusAssembly {
             .filter(NodeAnswer::unfenced)
             .map(answer -> answer.report().node())
             .toList(),
-        WitnessQuestion.vote(spec, answers));
+        WitnessQuestion.vote(spec, answers), spec.backup().map(backup -> BackupQuestion.read(backup.to(), answers.stream().collect(Collectors.toMap(answer -> answer.report().node(), NodeAnswer::backups)))));
   }
 
   /// While somebody is at work, the constraints of a move are his, and not left behind.

@@ -54,7 +54,7 @@ final class StatusQuestions {
 
   private final String address;
   private final DrbdQuestions drbd;
-  private final List<Probe> witness;
+  private final List<Probe> witness; private final List<Probe> backups;
 
   /// Asked only where there are two networks.
   private final List<Probe> links;
@@ -69,7 +69,7 @@ final class StatusQuestions {
     this.address = spec.virtualIp().address();
     this.drbd = new DrbdQuestions(spec.drbd());
     this.links = spec.hasSecondNetwork() ? List.of(LinkStatus.PROBE) : List.of();
-    this.witness = WitnessQuestion.of(spec);
+    this.witness = WitnessQuestion.of(spec); this.backups = BackupQuestion.of(spec);
   }
 
   /// Everything, for a node of which nothing is known.
@@ -79,8 +79,7 @@ final class StatusQuestions {
             Stream.of(ConfiguredResources.PROBE, MAINTENANCE),
             drbd.everything().stream(),
             links.stream(),
-            witness.stream(),
-            Detection.questions().stream())
+            witness.stream(), backups.stream(), Detection.questions().stream())
         .flatMap(each -> each)
         .toList();
   }
@@ -105,7 +104,7 @@ final class StatusQuestions {
   /// The same, and what is not worth a program more while a node has its hands full with a change.
   List<Probe> allDetails(Manner known) {
     return known.xml()
-        ? Stream.concat(details(known).stream(), Stream.of(ConfiguredResources.PROBE)).toList()
+        ? Stream.of(details(known), List.of(ConfiguredResources.PROBE), backups).flatMap(List::stream).toList()
         : details(known);
   }
 
@@ -186,7 +185,7 @@ final class StatusQuestions {
         drbd.unfenced(facts),
         facts.of(NodeLock.HELD).yes(),
         known.map(Manner::platform).or(() -> platform(facts)).or(() -> byManner(facts)),
-        WitnessQuestion.hasVote(facts));
+        WitnessQuestion.hasVote(facts), BackupQuestion.said(facts));
   }
 
   private static Optional<PlatformName> platform(Facts facts) {

@@ -1,0 +1,89 @@
+# Written by Futago. What takes Pacemaker, and so root.
+
+# The nodes tell each other a word by private attributes, which Pacemaker does not act upon (attrd_updater(8)).
+tell() { attrd_updater --private --name "futago-backup-$1" --update "$2"; }
+told() {
+  attrd_updater --query --all --name "futago-backup-$1" 2>/dev/null |
+    sed -n 's/.* value="\([0-9][0-9A-Z._-]*\)".*/\1/p' | grep -v '^$' | sort | tail -n 1
+}
+
+root_mark() {
+  local row
+  row=$("$self" row) && tell row "$row" && echo "the cluster's newest row: $row"
+}
+
+# backup [full]
+root_backup() { "$self" make "$(told damaged)" "$@" && root_mark; }
+
+root_prove() {
+  local row
+  row=$(told row) || fail "there is no backup since the nodes were started"
+  "$self" drill "$row" && return
+  [[ $("$self" state) != *"cannot be read back"* ]] || tell damaged "${row##*.}"
+  return 1
+}
+
+# What the timer calls. A node tries a backup once in half an hour at most, and makes up for a damaged one only at the
+# next appointment: where every drill fails, full backups would fill the repository.
+root_tick() {
+  local row tried=/run/futago-backup.tried
+  if ! is_here; then
+    rm -f "$tried"
+    if row=$(told row) && "$self" unproven "$row"; then root_prove; fi
+    return
+  fi
+  [ ! -e "$stopped" ] || flock /run/futago-backup.lock "$self" resume || exit
+  if "$self" due "$(drbdadm cstate "$resource")" && [ -z "$(find "$tried" -mmin -30 ! -newermt now 2>/dev/null)" ]; then
+    touch "$tried" && root_backup && rm "$tried"
+  fi
+}
+
+# While this file is there the database is stopped by us, and whichever node has the disk starts it again.
+stopped=$mount/futago-backup.stopped
+
+# await WORDS SECONDS STATUS: until Pacemaker says that, and pg_isready ends so.
+await() {
+  local end=$((SECONDS + $2))
+  until pg_isready -q; [ $? = "$3" ] && [[ $(crm_resource --resource pgsql --locate 2>&1) == *"$1"* ]]; do
+    ((SECONDS < end)) || return
+    sleep 0.5
+  done
+}
+
+root_resume() {
+  [ -e "$stopped" ] || return 0
+  "$self" complete && crm_resource --resource pgsql --meta --delete-parameter target-role >/dev/null && rm "$stopped" &&
+    await 'is running on' 600 0 || fail "Pacemaker does not start the database"
+}
+
+do_checkpoint() { sql CHECKPOINT; }
+
+# stopped [VERB WORD...]: does that while Pacemaker has PostgreSQL stopped; disk and address stay.
+root_stopped() {
+  local status=0 seen
+  need_database
+  seen=$(crm_mon -1 -r --output-as=xml) && [[ $seen =~ '<resource id="pgsql" '[^\>]*' managed="true"' ]] ||
+    fail "Pacemaker does not stop the database"
+  "$self" checkpoint
+  touch "$stopped" && sync -f "$stopped" || exit
+  if crm_resource --resource pgsql --meta --set-parameter target-role --parameter-value Stopped >/dev/null &&
+    await 'is NOT running' 300 2; then
+    [ $# = 0 ] || "$self" "$@" || status=1
+  else
+    (fail "Pacemaker does not stop the database") || status=1
+  fi
+  root_resume && return $status
+}
+
+# As a service of its own, which comes to its end whatever becomes of the connection.
+root_restart() {
+  local log=/run/futago-backup.said status
+  : >"$log"
+  systemd-run --quiet --wait --collect -p "StandardOutput=append:$log" flock /run/futago-backup.lock "$self" stopped "$@"
+  status=$?
+  cat "$log" >&$((status ? 2 : 1))
+  return $status
+}
+
+# replace LABEL MOMENT
+root_replace() { "$self" prepared "$@" && root_restart exchange "$@"; }

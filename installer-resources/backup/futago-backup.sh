@@ -1,0 +1,66 @@
+#!/bin/bash
+# Written by Futago, the same on both nodes. To undo: futago remove.
+# futago-backup VERB [WORD...] calls do_VERB as postgres, or root_VERB as root, of the files in {{parts}}.
+set -u -o pipefail
+shopt -s nullglob
+umask 077
+export LC_ALL=C PGCLIENTENCODING=UTF8 PATH={{programs}}:/usr/sbin:/usr/bin:/sbin:/bin
+self={{self}} settings={{settings}} stanza={{stanza}} resource={{resource}}
+mount={{mount}} port={{port}} at={{at}} keep_days={{keepDays}}
+data=$mount/data
+# What is known of the backups moves with the database; a proof stays on the node that made it.
+notes=$mount/futago-backup own={{own}}
+proof=$own/proof-{{place}}
+
+fail() { echo "futago-backup: $*" >&2; exit 1; }
+now() { printf '%(%s)T' -1; }
+is_here() { [[ $(</proc/mounts) == *" $mount "* ]]; }
+need_database() { is_here || fail "the database is not on this node"; }
+
+# note FILE WORD...: whole or not at all.
+note() { echo "${*:2}" >"${1%/*}/.new$$" && mv -f "${1%/*}/.new$$" "$1"; }
+
+# trouble WORK WORDS: keeps since when that work fails.
+trouble() {
+  local since
+  [ ! -s "$notes/trouble-$1" ] || read -r _ _ since _ <"$notes/trouble-$1"
+  note "$notes/trouble-$1" trouble "$1" "${since:-$(now)}" "$2"
+}
+untroubled() { [ ! -e "$notes/trouble-$1" ] || rm -f "$notes/trouble-$1"; }
+
+# A program's complaint on one line.
+gist() {
+  local words
+  read -r -d '' -a words <<<"${1#*ERROR: }"
+  printf '%.1500s' "${words[*]:-no answer in time}"
+}
+
+# sql STATEMENTS [OPTION...]: texts come as variables (-v), never within the statements.
+export PGHOST=/var/run/postgresql PGPORT=$port PGDATABASE=postgres PGUSER=postgres
+export PGOPTIONS='-c default_transaction_read_only=off -c statement_timeout=0 -c client_min_messages=error -c search_path=pg_catalog'
+sql() { psql -XAtq -v ON_ERROR_STOP=1 "${@:2}" <<<"$1"; }
+
+# Backups are named by the time, which must not go back in autumn.
+backrest=(env TZ=UTC pgbackrest "--config-path=$settings" "--stanza=$stanza")
+do_pgbackrest() { "${backrest[@]}" "$@"; }
+
+# Runs pgBackRest and tells how far it is; its complaint is in $said.
+with_progress() {
+  { said=$({ "${backrest[@]}" --log-level-console=detail "$@" |
+    stdbuf -oL sed -n 's/.*, \([0-9]*\)\.[0-9]*%).*/progress:\1/p' | stdbuf -oL uniq >&3; } 2>&1); } 3>&1
+}
+
+# One at a time of each kind of work.
+alone() { exec 9>"$own/$1.lock" && flock -w 43200 9 || fail "another $1 is still running"; }
+
+for part in {{parts}}/*.sh; do . "$part"; done
+cd / || exit
+verb=${1:-state}
+shift
+if [ "$EUID" != 0 ]; then
+  "do_$verb" "$@"
+elif declare -F "root_$verb" >/dev/null; then
+  "root_$verb" "$@"
+else
+  HOME=$own exec setpriv --reuid postgres --regid postgres --init-groups "$self" "$verb" "$@"
+fi

@@ -1,0 +1,56 @@
+# Tries the repository with what a host has before anything is installed, and leaves nothing. Standard input: the key,
+# the login, a dot. Arguments: "leave", "find" or "try"; the name of a file to write. Prints "free BYTES" where that
+# is told, then "empty", "locked", or what the key opens.
+umask 077
+fail() { echo "futago-backup:" $* >&2; exit 1; }
+need() { command -v "$1" >/dev/null || fail "a program is missing: $1"; }
+set -f
+work=$(mktemp -d /run/futago.XXXXXX) || exit
+trap 'rm -rf "$work"' EXIT
+trap 'exit 1' HUP INT TERM
+cd "$work" && read -r key && sed '$d' >login && echo futago >trial || exit
+path={{path}} info=archive/{{stanza}}/archive.info
+{{#share}}
+said=$(timeout -s KILL 30 stat -L -c '%u %g %m' "$path/." 2>&1) || fail "${said:-no answer in time}"
+set -- "$1" "$2" $said
+case $5 in / | {{mount}}) fail "nothing is mounted at $path" ;; esac
+# Before PostgreSQL is installed, the directory's owner stands in for its user.
+as="timeout -s KILL 30 setpriv --reuid $3 --regid $4 --clear-groups"
+! id postgres >/dev/null 2>&1 || as="timeout -s KILL 30 setpriv --reuid postgres --regid postgres --init-groups"
+[ "$1" != find ] || $as test -e "$path/$2" || fail "not the same directory on both nodes: $path"
+said=$($as dd "of=$path/$2" conv=fsync status=none <trial 2>&1) || { $as rm -f "$path/$2"; fail "${said:-no answer in time}"; }
+[ "$1" = leave ] || $as rm "$path/$2" || exit
+echo "free $(($(stat -f -c '%a*%S' "$path")))"
+said=$($as cat "$path/$info" 2>&1 >info) || case $said in *'No such file'*) rm info ;; *) fail "$said" ;; esac
+{{/share}}
+{{#sftp}}
+need sftp
+ssh-keygen -y -P '' -f login >/dev/null 2>&1 || fail "the identity is no private key without a passphrase"
+[ ! -e {{settings}}/known_hosts ] || cp {{settings}}/known_hosts . || exit
+printf '%s\n' "cd \"$path\"" "put trial $2" "rm $2" -df "-get $info info" |
+  timeout 90 sftp -b - -F none -i login -o IdentitiesOnly=yes -o ConnectTimeout=30 -o LogLevel=ERROR \
+    -o UserKnownHostsFile=known_hosts -o StrictHostKeyChecking=accept-new -P {{port}} {{login}} >out 2>said ||
+  fail "$(tail -n 3 said | tr -d '\r' | grep . || echo no answer in time)"
+awk '$1 ~ /^[1-9][0-9]*$/ { printf "free %.0f\n", $3 * 1024 }' out
+[ -e info ] || grep -q 'not found' said || fail "$(cat said)"
+{{/sftp}}
+{{#s3}}
+need curl
+printf 'user = "%s:%s"\n' {{user}} "$(sed 's/[\\"]/\\&/g' login)" >user
+s3() {
+  file=$1
+  shift
+  code=$(curl -q -sSg -m 60 -K user --aws-sigv4 aws:amz:{{region}}:s3 -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' \
+    -o info -w '%{http_code}' "$@" {{endpoint}}"$path/$file" 2>said) || fail "$(head -n 1 said)"
+  case $code in 2??) ;; *) code="$code $(sed -n 's/.*<Code>\([A-Za-z]*\).*/\1/p' info)" && false ;; esac
+}
+s3 "$info" && mv info found || [ "$code" = '404 NoSuchKey' ] || fail "$code"
+s3 "$2" -T trial && s3 "$2" -X DELETE || fail "$code"
+rm -f info
+[ ! -e found ] || mv found info
+{{/s3}}
+[ -e info ] || { echo empty; exit; }
+need openssl
+# pgBackRest encrypts as "openssl enc" does.
+printf '%s\n' "$key" | openssl enc -d -aes-256-cbc -md sha1 -pass stdin -in info 2>/dev/null |
+  tr -d '"' | grep -aE '^db-(system-id|version)=' || echo locked

@@ -1,0 +1,72 @@
+package futago.cli.cluster;
+
+import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.SpecFile;
+import futago.cli.context.Cli;
+import futago.cli.context.CliFailure;
+import futago.cli.context.ExitStatus;
+import futago.cli.context.Trouble;
+import futago.cluster.health.BackupFindings;
+import futago.cluster.health.BackupWords;
+import futago.cluster.health.ClusterHealth;
+import futago.cluster.health.StatusText;
+import futago.cluster.model.Backups;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.cluster.reading.ClusterNodes;
+import futago.cluster.reading.ClusterReader;
+import futago.spec.ClusterSpec;
+import futago.text.TerminalText;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// `futago backups`: which there are, and how far one can go back. Fails where something is wrong with them.
+@Command
+public final class BackupsCommand implements Callable<Integer> {
+private final Cli cli;
+
+@Mixin private final SpecFile file = new SpecFile();
+@Mixin private final HostKeyOption hostKeys = new HostKeyOption();
+
+  @Option(names = "--json", descriptionKey = "backups-json")
+  private boolean json;
+
+  public BackupsCommand(Cli cli) { this.cli = cli; }
+
+  @Override
+  public Integer call() throws Exception {
+    ClusterSpec spec = file.read(cli);
+    if (spec.backup().isEmpty()) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.backup.none");
+    }
+    try (ClusterNodes nodes = new ClusterWork(cli, spec).nodes(hostKeys.accept())) {
+      ClusterStatus status = new ClusterReader(spec, nodes).read();
+      Backups backups = status.backups().orElseThrow();
+      print(backups);
+      List<Finding> findings = backups.toldBy().isEmpty() ? ClusterHealth.of(status).findings() : BackupFindings.of(backups, status.taken());
+      if (backups.toldBy().isEmpty() || !findings.isEmpty()) {
+        throw new CliFailure(ExitStatus.FAILED, findings.stream().map(each -> Trouble.of(each.what(), each.cure())).toList());
+      }
+      return ExitStatus.DONE;
+    }
+  }
+
+  private void print(Backups backups) {
+    if (json) {
+      var mapper = new JsonMapper();
+      ObjectNode all = mapper.valueToTree(backups);
+      all.set("reach", mapper.valueToTree(backups.reach()));
+      cli.out(TerminalText.json(all.toPrettyString()));
+      return;
+    }
+    cli.out(backups.to());
+    backups.made().forEach(backup -> cli.out("  " + cli.texts().say(BackupWords.row(backups, backup))));
+    cli.out("");
+    new StatusText(cli.texts()::say, cli.context().clock().getZone()).backups(backups).forEach(cli::out);
+  }
+}

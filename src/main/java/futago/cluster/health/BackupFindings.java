@@ -1,0 +1,65 @@
+package futago.cluster.health;
+
+import futago.cluster.model.Backups;
+import futago.cluster.model.Finding;
+import futago.platform.BackupCause;
+import futago.text.Message;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What is wrong with a cluster's backups, the gravest first, a sentence each.
+public final class BackupFindings {
+  /// A day, and time to make one.
+  private static final Duration OLD = Duration.ofHours(36);
+  private static final Duration UNPROVEN = Duration.ofDays(35);
+  private static final Duration SKEW = Duration.ofMinutes(10);
+
+  private BackupFindings() {}
+
+  /// @param taken when the nodes were asked, by this computer's clock
+  public static List<Finding> of(Backups backups, Instant taken) {
+    var findings = new ArrayList<Finding>();
+    if (!backups.lacking().isEmpty()) {
+      findings.add(Finding.of("backups.not-set-up", String.join(", ", backups.lacking())));
+    }
+    failing(backups).ifPresent(findings::add);
+    backups.gaps().stream().filter(gap -> backups.after(gap).isEmpty()).findFirst()
+        .ifPresent(gap -> findings.add(Finding.of("backups.open-gap", BackupWords.time(gap.from()), BackupWords.cause(gap))));
+    backups.trouble("drill").ifPresent(trouble -> findings.add(of("backups.fails.drill", trouble, "")));
+    backups.clocks().forEach((node, time) -> {
+      if (Duration.between(time, taken).abs().compareTo(SKEW) > 0) {
+        findings.add(Finding.of("backups.clock", node, BackupWords.time(time), BackupWords.time(taken)));
+      }
+    });
+    if (findings.isEmpty()) {
+      backups.now().flatMap(now -> overdue(backups, now)).ifPresent(findings::add);
+    }
+    return findings;
+  }
+
+  /// A repository that is away fails all work at once: it is said once.
+  private static Optional<Finding> failing(Backups backups) {
+    String until = backups.archived().map(BackupWords::time).orElse("–");
+    return backups.trouble("archive").map(trouble -> of("backups.fails.archive", trouble, until))
+        .or(() -> backups.trouble("list").map(trouble -> of("backups.fails.list", trouble, until)))
+        .or(() -> backups.trouble("backup").map(trouble -> of("backups.fails.backup", trouble, until)))
+        .or(() -> backups.lagging().map(since -> Finding.of("backups.lagging", BackupWords.time(since), until)));
+  }
+
+  private static Optional<Finding> overdue(Backups backups, Instant now) {
+    if (backups.made().isEmpty() || backups.made().getLast().ended().plus(OLD).isBefore(now)) {
+      return Optional.of(Finding.of("backups.overdue", OLD.toHours()));
+    }
+    // The node that does not answer may be the one that has the proof.
+    return backups.clocks().size() == 2 && backups.proven().orElse(backups.made().getFirst().ended()).plus(UNPROVEN).isBefore(now)
+        ? Optional.of(Finding.of("backups.unproven", UNPROVEN.toDays())) : Optional.empty();
+  }
+
+  private static Finding of(String key, Backups.Trouble trouble, String until) {
+    BackupCause cause = BackupCause.of(trouble.words());
+    return new Finding(Message.of(key, trouble.node(), BackupWords.time(trouble.since()), cause.what(), until), cause.cure());
+  }
+}

@@ -1,0 +1,70 @@
+package futago.cluster.health;
+
+import futago.cluster.model.Backups;
+import futago.text.Message;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+
+/// A cluster's backups in words, the same in the terminal, the window and the report.
+public final class BackupWords {
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+
+  private BackupWords() {}
+
+  /// The last backup's age, and beside it when one was last proven.
+  public static Message last(Optional<Backups> wanted) {
+    if (wanted.isEmpty()) {
+      return Message.of("backups.none");
+    }
+    Backups backups = wanted.get();
+    if (backups.made().isEmpty()) {
+      return Message.of(backups.toldBy().isEmpty() && backups.lacking().size() < 2 ? "backups.untold" : "backups.none-yet");
+    }
+    Message age = age(backups, backups.made().getLast());
+    return backups.proven().map(time -> Message.of("backups.last", age, LocalDate.ofInstant(time, ZoneId.systemDefault()).toString()))
+        .orElseGet(() -> Message.of("backups.last-unproven", age));
+  }
+
+  /// What can be restored and what cannot, and what restores have left.
+  public static List<Message> reach(Backups backups) {
+    var said = new ArrayList<Message>();
+    backups.reach().forEach(span -> said.add(Message.of("backups.span", time(span.from()), time(span.to()))));
+    var closing = new HashSet<Backups.Backup>();
+    for (Backups.Gap gap : backups.gaps()) {
+      backups.after(gap).filter(next -> !next.equals(backups.made().getFirst()) && closing.add(next))
+          .ifPresent(next -> said.add(Message.of("backups.gap", time(gap.from()), time(next.ended()), cause(gap))));
+    }
+    backups.copies().forEach(node -> said.add(Message.of("backups.copy", node)));
+    backups.replaced().forEach(directory -> said.add(Message.of("backups.said.replaced", directory)));
+    return said;
+  }
+
+  /// One backup in a line.
+  public static Message row(Backups backups, Backups.Backup backup) {
+    return Message.of(backup.full() ? "backups.row.full" : "backups.row.changes", time(backup.ended()), age(backups, backup), backup.bytes() / 1e6, backup.stored() / 1e6, backup.label());
+  }
+
+  /// In this computer's time zone, as it can be typed again.
+  public static String time(Instant time) {
+    return TIME.format(time.atZone(ZoneId.systemDefault()));
+  }
+
+  static Message cause(Backups.Gap gap) {
+    return Message.of("backups.gap." + gap.cause());
+  }
+
+  private static Message age(Backups backups, Backups.Backup backup) {
+    Duration age = Duration.between(backup.ended(), backups.now().orElseThrow());
+    if (age.toHours() >= 48) {
+      return Message.of("backups.age.days", age.toDays());
+    }
+    return age.toHours() > 0 ? Message.of("backups.age.hours", age.toHours()) : Message.of("backups.age.minutes", Math.max(0, age.toMinutes()));
+  }
+}

@@ -1,0 +1,102 @@
+package futago.cluster.model;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What the nodes know of the cluster's backups. All times are by their clocks.
+///
+/// @param to the repository
+/// @param lacking the nodes on which backups are not set up
+/// @param clocks what time it is on each of the others
+/// @param toldBy the node that has the data, and so knows what follows, but for drills and copies; empty if none told
+/// @param made the oldest first
+/// @param archived until when the log is in the repository
+/// @param waitingSince when the oldest piece of it was finished that is not there yet
+/// @param troubles what fails at present
+/// @param proven the last restore drill that went well
+/// @param replaced directories with what restores have replaced
+/// @param copies the nodes that have a restored copy beside the database
+public record Backups(String to, List<String> lacking, Map<String, Instant> clocks, Optional<String> toldBy, List<Backup> made,
+    Optional<Instant> archived, Optional<Instant> waitingSince, List<Gap> gaps, List<Trouble> troubles, Optional<Instant> proven, List<String> replaced, List<String> copies) {
+  /// Longer than the nodes wait for one piece, twice.
+  private static final Duration SLOW = Duration.ofMinutes(5);
+
+  /// One backup.
+  ///
+  /// @param bytes of the database
+  /// @param stored what it takes in the repository
+  public record Backup(String label, Instant began, Instant ended, long bytes, long stored) {
+    /// Whether it needs no other one.
+    public boolean full() {
+      return label.endsWith("F");
+    }
+  }
+
+  /// Log that is not in the archive.
+  ///
+  /// @param cause `dropped`, `missed`, `parted` or `restored`
+  public record Gap(Instant from, Instant to, String cause) {}
+
+  /// Something that fails.
+  ///
+  /// @param work `archive`, `list`, `backup` or `drill`
+  /// @param words the failing program's
+  public record Trouble(String work, String node, Instant since, String words) {}
+
+  /// Moments that one can go back to, both ends among them.
+  public record Span(Instant from, Instant to) {
+    public boolean has(Instant moment) {
+      return !moment.isBefore(from) && !moment.isAfter(to);
+    }
+  }
+
+  /// What time it is where the database is.
+  public Optional<Instant> now() {
+    return toldBy.map(clocks::get);
+  }
+
+  /// Why that work fails, if it does.
+  public Optional<Trouble> trouble(String work) {
+    return troubles.stream().filter(each -> each.work().equals(work)).findFirst();
+  }
+
+  /// Since when the log waits, if that is long.
+  public Optional<Instant> lagging() {
+    return waitingSince.filter(since -> now().filter(since.plus(SLOW)::isBefore).isPresent());
+  }
+
+  /// What can be reached from a backup: up to the next gap. While the archive works that is up to now, for a restore has the rest sent first.
+  public Optional<Span> reach(Backup backup) {
+    boolean stands = trouble("archive").isPresent() || lagging().isPresent();
+    Instant from = backup.ended().plusSeconds(1);
+    return Stream.concat((stands ? archived : now()).stream(), gaps.stream().filter(gap -> gap.to().isAfter(backup.began())).map(Gap::from))
+        .min(Comparator.naturalOrder()).filter(end -> !end.isBefore(from)).map(end -> new Span(from, end));
+  }
+
+  /// All that can be reached, the oldest first.
+  public List<Span> reach() {
+    var spans = new ArrayList<Span>();
+    made.stream().flatMap(backup -> reach(backup).stream()).forEach(span -> {
+      if (spans.isEmpty() || !spans.getLast().has(span.from())) {
+        spans.add(span);
+      }
+    });
+    return spans;
+  }
+
+  /// The newest backup from which a moment is reached.
+  public Optional<Backup> startFor(Instant moment) {
+    return made.reversed().stream().filter(backup -> reach(backup).filter(span -> span.has(moment)).isPresent()).findFirst();
+  }
+
+  /// The first backup after a gap.
+  public Optional<Backup> after(Gap gap) {
+    return made.stream().filter(backup -> !gap.to().isAfter(backup.began())).findFirst();
+  }
+}

@@ -1,0 +1,138 @@
+package futago.site;
+
+import futago.command.Facts;
+import futago.command.Probe;
+import futago.command.Secret;
+import futago.platform.BackupProgram;
+import futago.remote.Inquiry;
+import futago.remote.RemoteException;
+import futago.spec.BackupPlace;
+import futago.spec.BackupSpec;
+import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupKey;
+import futago.stage.backup.BackupQuestions;
+import futago.stage.backup.BackupSecrets;
+import futago.stage.backup.RestorePoint;
+import futago.stage.backup.Trial;
+import futago.text.Message;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Comes by the secrets for a cluster's backups, and tries the repository with them. They are taken from the environment, else from the nodes, else from the person. A new key is made only for a repository that is known to be empty, and used only once the person has it.
+///
+/// @param home what `~` stands for
+public record BackupAccess(Site site, Map<String, String> environment, Path home) {
+  public static final String KEY = "FUTAGO_BACKUP_KEY";
+  public static final String PASSWORD = "FUTAGO_BACKUP_PASSWORD";
+
+  /// Who is asked. No answer is an answer: the plan then says what it lacks.
+  public interface Person {
+    /// A secret that the person has.
+    Optional<Secret> secret(Message question) throws InterruptedException;
+
+    /// Shows a new key; whether it was typed back.
+    boolean keeps(Secret key) throws InterruptedException;
+  }
+
+  /// All but a new key: enough for a look.
+  public BackupInput look(Person person) throws RemoteException, InterruptedException {
+    ClusterSpec spec = site.survey().spec();
+    if (spec.backup().isEmpty()) {
+      return BackupInput.untried(spec);
+    }
+    BackupSpec backup = spec.backup().get();
+    var held = new HashMap<String, BackupSecrets>();
+    for (NodeSpec node : spec.nodes()) {
+      Optional<BackupSecrets> secrets = BackupSecrets.on(site.nodes().get(node.name()), backup.place());
+      if (secrets.isEmpty()) {
+        return BackupInput.refused(spec, Message.of("backups.key.untold", node.name(), BackupProgram.SETTINGS));
+      }
+      held.put(node.name(), secrets.get());
+    }
+    Optional<Secret> given = given(KEY).flatMap(BackupKey::read);
+    if (given.isEmpty() && given(KEY).isPresent()) {
+      return BackupInput.refused(spec, Message.of("backups.key.form", KEY));
+    }
+    List<Secret> keys = Stream.concat(given.stream(), held.values().stream().map(BackupSecrets::key)).filter(key -> !key.isEmpty()).distinct().toList();
+    if (keys.size() > 1) {
+      return BackupInput.refused(spec, Message.of("backups.key.differs", KEY, BackupProgram.SETTINGS));
+    }
+    Optional<Secret> login = login(backup, held, person);
+    if (login.isEmpty()) {
+      return BackupInput.refused(spec, backup.place().kind() == BackupPlace.Kind.S3 ? Message.of("backups.login.s3", PASSWORD) : Message.of("backups.login.sftp"));
+    }
+    var secrets = new BackupSecrets(keys.isEmpty() ? BackupSecrets.NONE.key() : keys.getFirst(), login.get());
+    Trial trial = Trial.of(spec, site.nodes(), secrets);
+    for (int asked = 0; trial instanceof Trial.Locked && keys.isEmpty() && asked < 3; asked++) {
+      Optional<Secret> typed = person.secret(Message.of(asked == 0 ? "backups.key.ask" : "backups.key.again", backup.to()));
+      if (typed.isEmpty()) {
+        break;
+      }
+      secrets = new BackupSecrets(typed.flatMap(BackupKey::read).orElse(secrets.key()), login.get());
+      trial = Trial.of(spec, site.nodes(), secrets);
+    }
+    return new BackupInput(secrets, held, trial, RestorePoint.LAST);
+  }
+
+  /// What a look has found, with a new key where there is none: enough for a run.
+  public BackupInput withKey(BackupInput look, Person person) throws InterruptedException {
+    if (!(look.trial() instanceof Trial.Empty) || !look.secrets().key().isEmpty()) {
+      return look;
+    }
+    Secret key = BackupKey.fresh();
+    return person.keeps(key)
+        ? new BackupInput(new BackupSecrets(key, look.secrets().login()), look.held(), look.trial(), look.recoverTo())
+        : BackupInput.refused(site.survey().spec(), Message.of("backups.key.unkept"));
+  }
+
+  /// The database that runs on the nodes; empty, too, if they do not tell: a run says why.
+  public Optional<BackupQuestions.Database> database() throws RemoteException, InterruptedException {
+    ClusterSpec spec = site.survey().spec();
+    Probe question = BackupQuestions.database(spec);
+    var all = new HashMap<String, Facts>();
+    for (NodeSpec node : spec.nodes()) {
+      all.put(node.name(), Inquiry.look(List.of(question), site.nodes().get(node.name())));
+    }
+    return all.values().stream().allMatch(facts -> facts.tells(question)) ? BackupQuestions.database(spec, all) : Optional.empty();
+  }
+
+  private Optional<Secret> login(BackupSpec backup, Map<String, BackupSecrets> held, Person person) throws InterruptedException {
+    Optional<Secret> theirs = held.values().stream().map(BackupSecrets::login).filter(each -> !each.isEmpty()).findFirst();
+    return switch (backup.place().kind()) {
+      case SHARE -> Optional.of(BackupSecrets.NONE.login());
+      case SFTP -> backup.identity().flatMap(this::read).or(() -> theirs);
+      case S3 -> {
+        Optional<Secret> known = given(PASSWORD).or(() -> theirs);
+        yield (known.isPresent() ? known : person.secret(Message.of("backups.login.ask", backup.place().user())))
+            .map(typed -> stripped(typed.reveal())).filter(each -> each.isOneLine() && !each.isEmpty());
+      }
+    };
+  }
+
+  /// A colleague's computer need not have the file, once the nodes have it.
+  private Optional<Secret> read(String file) {
+    try {
+      return Optional.of(stripped(Files.readAllBytes(home.resolve(file.replaceFirst("^~[/\\\\]", "")))));
+    } catch (IOException | InvalidPathException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Secret stripped(byte[] text) {
+    return Secret.of(new String(text, StandardCharsets.UTF_8).replace("\r", "").strip());
+  }
+
+  private Optional<Secret> given(String variable) {
+    return Optional.ofNullable(environment.get(variable)).filter(value -> !value.isEmpty()).map(Secret::of);
+  }
+}

@@ -1,0 +1,37 @@
+package futago.spec;
+
+import futago.text.Message;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The fields of `backup`, read and written.
+final class BackupShape {
+  private static final IntRange DAYS = new IntRange(1, 366, "spec.backup.days");
+  private static final Rule AT = Rule.form("([01]?[0-9]|2[0-3]):[0-5][0-9]", "spec.backup.at");
+
+  /// What may have a password in it is not repeated.
+  private static final Rule TO =
+      Rule.of(to -> !to.matches("(\\w+://)?+[^/:@]*:.*@.*") || BackupPlace.parse(to).isPresent(), _ -> Message.of("spec.backup.password"))
+          .and(Rule.of(to -> !to.matches("(?i)(smb:|cifs:|nfs:|//|\\\\\\\\).*"), "spec.backup.mount"))
+          .and(Rule.of(to -> BackupPlace.parse(to).isPresent(), "spec.backup.to"));
+
+  private BackupShape() {}
+
+  static Optional<BackupSpec> read(Fields spec) {
+    if (!spec.has("backup")) {
+      return Optional.empty();
+    }
+    Fields fields = spec.optionalSection("backup", "to keepDays at identity region");
+    String to = fields.required("to", "sftp://backup@nas/srv/pg", TO);
+    String at = fields.text("at", AT, "02:00");
+    return Optional.of(new BackupSpec(to, fields.number("keepDays", DAYS, 30), at.length() == 4 ? "0" + at : at,
+        fields.text("identity", SshRules.IDENTITY),
+        fields.text("region", Rule.form("[A-Za-z0-9-]{1,40}", "spec.backup.region"))));
+  }
+
+  static void write(BackupSpec backup, ObjectNode json) {
+    json.put("to", backup.to()).put("keepDays", backup.keepDays()).put("at", backup.at());
+    backup.identity().ifPresent(file -> json.put("identity", file));
+    backup.region().ifPresent(region -> json.put("region", region));
+  }
+}

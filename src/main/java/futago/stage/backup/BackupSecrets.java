@@ -1,0 +1,50 @@
+package futago.stage.backup;
+
+import futago.command.Content;
+import futago.command.Run;
+import futago.command.Secret;
+import futago.platform.BackupProgram;
+import futago.remote.CommandResult;
+import futago.remote.RemoteException;
+import futago.remote.RemoteNode;
+import futago.spec.BackupPlace;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// What it takes to get at the backups. Each is empty while it is not known.
+///
+/// @param key see {@link BackupKey}
+/// @param login SFTP's private key, or S3's secret access key
+public record BackupSecrets(Secret key, Secret login) {
+  public static final BackupSecrets NONE = new BackupSecrets(Secret.of(""), Secret.of(""));
+
+  /// Prints them as {@link #input} has them.
+  private static final String READ = """
+      [ -d "$1" ] || { printf '\\n\\n.\\n'; exit; }
+      cd "$1" || exit
+      if [ -e conf.d/key.conf ]; then sed -n 's/^repo1-cipher-pass=//p' conf.d/key.conf; else echo; fi || exit
+      if [ "$2" = s3 ] && [ -e conf.d/login.conf ]; then sed -n 's/^repo1-s3-key-secret=//p' conf.d/login.conf
+      elif [ "$2" = sftp ] && [ -e identity ]; then cat identity
+      else echo
+      fi && echo .
+      """;
+  private static final Pattern BOTH = Pattern.compile("(?s)([0-9A-Z]*)\n(.*)\n\\.\n?");
+
+  /// Those that a node has, so that a new one beside it can be given them; empty if it cannot tell.
+  public static Optional<BackupSecrets> on(RemoteNode node, BackupPlace place) throws RemoteException, InterruptedException {
+    CommandResult result = node.run(Run.script(READ, BackupProgram.SETTINGS, place.kind().word()));
+    Matcher both = BOTH.matcher(result.output());
+    return result.succeeded() && both.matches()
+        ? Optional.of(new BackupSecrets(Secret.of(both.group(1)), Secret.of(both.group(2)))) : Optional.empty();
+  }
+
+  /// As a standard input.
+  Content input() {
+    String form = "%s\n%s\n.\n";
+    return new Content.Confidential(
+        Secret.of(form.formatted(new String(key.reveal(), StandardCharsets.UTF_8), new String(login.reveal(), StandardCharsets.UTF_8))),
+        form.formatted(Secret.MASK, Secret.MASK));
+  }
+}

@@ -1,0 +1,79 @@
+package futago.stage.backup;
+
+import futago.command.Run;
+import futago.engine.InstallStage;
+import futago.engine.StepState;
+import futago.engine.Target;
+import futago.platform.BackupProgram;
+import futago.spec.ClusterSpec;
+import futago.stage.Entry;
+import futago.text.Message;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What is done with a cluster's backups at a moment, as a stage of its own. Where the database moves meanwhile, the nodes' program refuses.
+public record BackupWork(InstallStage stage) {
+  /// A backup now.
+  public static BackupWork backUp(boolean full) {
+    return of("backup", step("backup.now", full ? BackupProgram.call("backup", "full") : BackupProgram.call("backup")));
+  }
+
+  /// The restore drill.
+  public static BackupWork drill() {
+    return of("backup", step("backup.mark", BackupProgram.call("mark")), step("backup.drill", BackupProgram.call("prove")).on(Target.SBY));
+  }
+
+  /// A copy beside the database, which stays to be looked at.
+  public static BackupWork copy(RestorePoint point) {
+    return of("restore", copied(point));
+  }
+
+  /// Some tables of a database; without any, all of it.
+  public static BackupWork takeOver(RestorePoint point, String database, List<String> tables) {
+    String what = tables.isEmpty() ? "database" : "tables";
+    String[] words = Stream.concat(Stream.of(what, point.suffix(), database), tables.stream()).toArray(String[]::new);
+    return of("restore", copied(point), step("restore." + what, BackupProgram.call(words)), discarded());
+  }
+
+  /// Everything. Refused without the word {@link BackupSteps#recovery}.
+  public static BackupWork everything(ClusterSpec spec, RestorePoint point) {
+    var conflict = new StepState.Conflict(Message.of("backups.everything", spec.name()), BackupSteps.recovery(spec));
+    return of("restore", step("restore.prepare", point.call("prepare")),
+        Entry.of("restore.replace").on(Target.ACT).judged(_ -> Optional.of(conflict)).runs(point.call("replace")),
+        step("restore.backup", BackupProgram.call("backup")));
+  }
+
+  /// Takes copies away.
+  public static BackupWork discard() {
+    return of("restore", discarded());
+  }
+
+  /// Deletes for good what restores have replaced.
+  ///
+  /// @param directories those that the person has seen, and given up by a typed word
+  public static BackupWork forget(List<String> directories) {
+    return of("restore", step("restore.forget", BackupProgram.call(Stream.concat(Stream.of("forget"), directories.stream()).toArray(String[]::new))));
+  }
+
+  private static Entry copied(RestorePoint point) {
+    return step("restore.copy", point.call("copy"));
+  }
+
+  private static Entry discarded() {
+    return step("restore.discard", BackupProgram.call("discard")).on(Target.BOTH);
+  }
+
+  private static Entry step(String id, Run run) {
+    return Entry.of(id)
+        .on(Target.ACT)
+        .asks(BackupQuestions.SET_UP)
+        .missingIf(seen -> seen.yes(BackupQuestions.SET_UP), "backups.missing.not-yet")
+        .orRefused("backups.not-set-up")
+        .runs(run);
+  }
+
+  private static BackupWork of(String stage, Entry... steps) {
+    return new BackupWork(new InstallStage(stage, Entry.inOrder(steps)));
+  }
+}

@@ -1,0 +1,74 @@
+package futago.stage.backup;
+
+import futago.platform.BackupCause;
+import futago.platform.BackupProgram;
+import futago.remote.CommandResult;
+import futago.remote.RemoteException;
+import futago.remote.RemoteNode;
+import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import futago.text.Message;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// What came of trying the repository from both nodes. That takes secrets, so it is no question of a step, which may be traced: it is done before the plan is made.
+public sealed interface Trial {
+  /// No backups can go there.
+  ///
+  /// @param why by node, at least for one
+  record Failed(Map<String, Message> why) implements Trial {
+    /// For the same reason on both.
+    public static Failed onBoth(ClusterSpec spec, Message why) {
+      return new Failed(Map.of(spec.act().name(), why, spec.sby().name(), why));
+    }
+  }
+
+  /// It has nothing of a cluster of that name.
+  ///
+  /// @param free in bytes, where that is told
+  record Empty(Optional<Long> free) implements Trial {}
+
+  /// It has something, which the key does not open.
+  record Locked() implements Trial {}
+
+  /// It is a database's.
+  ///
+  /// @param identity PostgreSQL's system identifier
+  record Holds(String identity, String version) implements Trial {}
+
+  /// Writes a small file there, and takes it away again. On a share the second node has to find the first one's.
+  static Trial of(ClusterSpec spec, Map<String, RemoteNode> nodes, BackupSecrets secrets) throws RemoteException, InterruptedException {
+    var files = new BackupFiles(spec);
+    String name = "futago-trial-" + UUID.randomUUID();
+    var failures = new HashMap<String, Message>();
+    Trial trial = new Locked();
+    for (NodeSpec node : spec.nodes()) {
+      String how = node.equals(spec.act()) ? "leave" : failures.isEmpty() ? "find" : "try";
+      trial = read(node.name(), nodes.get(node.name()).run(files.trial(secrets, how, name)));
+      if (trial instanceof Failed failed) {
+        failures.putAll(failed.why());
+        if (how.equals("find")) {
+          nodes.get(spec.act().name()).run(files.trial(secrets, "try", name));
+        }
+      }
+    }
+    return failures.isEmpty() ? trial : new Failed(failures);
+  }
+
+  private static Trial read(String node, CommandResult result) {
+    Matcher said = Pattern.compile("(?:free (\\d{1,18})\\d*\n)?(empty|locked|db-system-id=(\\d+)\ndb-version=([\\d.]+))").matcher(result.output().strip());
+    if (!result.succeeded() || !said.matches()) {
+      String words = BackupProgram.complaint(result.error()).orElse(result.error().strip());
+      return new Failed(Map.of(node, BackupCause.of(words).on(node)));
+    }
+    return switch (said.group(2)) {
+      case "empty" -> new Empty(Optional.ofNullable(said.group(1)).map(Long::valueOf));
+      case "locked" -> new Locked();
+      default -> new Holds(said.group(3), said.group(4));
+    };
+  }
+}

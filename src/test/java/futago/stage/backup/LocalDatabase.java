@@ -1,0 +1,90 @@
+package futago.stage.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.cluster.model.Backups;
+import futago.cluster.reading.BackupQuestion;
+import futago.command.Shell;
+import futago.command.WriteFile;
+import futago.platform.BackupCause;
+import futago.platform.BackupProgram;
+import futago.spec.ClusterSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// The nodes' program for backups with a real PostgreSQL and pgBackRest of this machine: all in one directory, without a network, the data and the repository on file systems of their own.
+final class LocalDatabase {
+  private static final String PROGRAMS = "/usr/lib/postgresql/15/bin";
+  private final Path home;
+
+  /// @param size of each file system, such as `700m`
+  LocalDatabase(Path home, String size) throws Exception {
+    this.home = home;
+    ClusterSpec spec = BackupStepsTest.spec("{\"to\": \"%s/nas\", \"keepDays\": 7}".formatted(home));
+    for (WriteFile file : new BackupFiles(spec).written(PROGRAMS)) {
+      Path path = Path.of(home + file.path());
+      Files.createDirectories(path.getParent());
+      Files.writeString(path, file.content().shown()
+          .replaceAll("/(usr/local/\\w+|etc|var/lib)/futago-backup", home + "$0")
+          .replace(spec.drbd().mount(), home + "/disk").replace("/var/run/postgresql", home + "/socket"));
+    }
+    must("""
+        mkdir -p disk nas socket etc/futago-backup/conf.d var/lib/futago-backup; chmod -R a+rx .
+        for each in disk nas; do mount -t tmpfs -o size=%s tmpfs $each; done
+        chown postgres disk nas socket var/lib/futago-backup
+        $as initdb -E UTF8 --locale=C
+        printf "listen_addresses=''\\nunix_socket_directories='$PGHOST'\\narchive_mode=on\\n" >>$PGDATA/postgresql.conf
+        $as pg_ctl start -l socket/log
+        printf '0123456789ABCDEFGHJKMNPQRSTV\\n\\n.\\n' | futago-backup keep share
+        futago-backup notes; futago-backup begin
+        """.formatted(size));
+  }
+
+  record Said(int status, String words) {}
+
+  /// Runs shell as root in its directory; `$as` goes before what postgres is to run.
+  Said run(String script, String... arguments) throws Exception {
+    Path log = Files.createTempFile(home, "said", "");
+    var builder = new ProcessBuilder(Stream.concat(Stream.of("sh", "-ec", script, "-"), Stream.of(arguments)).toList());
+    builder.environment().putAll(Map.of("PATH", home + "/usr/local/sbin:" + PROGRAMS + ":/usr/sbin:/usr/bin:/bin", "LC_ALL", "C",
+        "PGHOST", home + "/socket", "PGUSER", "postgres", "PGDATA", home + "/disk/data", "as", "setpriv --reuid postgres --regid postgres --init-groups"));
+    Process process = builder.directory(home.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    assertThat(process.waitFor(10, TimeUnit.MINUTES)).as(script).isTrue();
+    return new Said(process.exitValue(), Files.readString(log).strip());
+  }
+
+  /// By way of a file: Java hands on other letters than ASCII only in some locales.
+  String must(String script) throws Exception {
+    Said said = run(". \"$1\"", Files.writeString(Files.createTempFile(home, "script", ""), script).toString());
+    assertThat(said.status()).as(script + "\n" + said.words()).isZero();
+    return said.words();
+  }
+
+  /// Why a call of the program fails, as it must.
+  String cause(String words) throws Exception {
+    Said said = run("futago-backup " + words);
+    assertThat(said.status()).as(said.words()).isNotZero();
+    BackupCause cause = BackupCause.of(BackupProgram.complaint(said.words()).orElse(said.words()));
+    return cause.name().equals("other") ? said.words() : cause.name();
+  }
+
+  String sql(String database, String sql) throws Exception {
+    return must("PGDATABASE=%s psql -XAtq -c %s".formatted(Shell.quote(database), Shell.quote(sql)));
+  }
+
+  /// A whole second after all that was written, as the program takes it.
+  String moment() throws Exception {
+    return Shell.quote(must("sleep 1.1; date '+%F %T%z'"));
+  }
+
+  Backups state() throws Exception {
+    return BackupQuestion.read("nas", Map.of("here", must("futago-backup state")));
+  }
+
+  void end() throws Exception {
+    must("set +e; futago-backup discard; $as pg_ctl stop -m immediate; umount -l disk nas");
+  }
+}
