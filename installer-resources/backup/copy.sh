@@ -11,9 +11,17 @@ take_away() {
   rm -f "$1/ready" && rm -rf --one-file-system "$1"
 }
 
+# PostgreSQL's restore_command: fetch DATA NAME PATH. It takes each status up to 125 for the end of the archive, so a
+# repository that is away for a moment would pass for that.
+do_fetch() {
+  "${backrest[@]}" "--pg1-path=$1" archive-get "$2" "$1/$3" && return
+  [ $? = 1 ] || exit 255
+  return 1
+}
+
 # restore_into DIRECTORY LABEL ARCHIVE_MODE OPTION...: LABEL may be "last". Whatever ends it early leaves nothing.
 restore_into() {
-  local list size free said options
+  local size free said options
   into=$1
   list=$(listing) || fail "$list"
   read -r _ label _ _ size _ < <(grep "^backup ${2/#last/.*} " <<<"$list" | awk -v "before=${before:-9e18}" '$4 < before + 0' | tail -n 1) ||
@@ -23,7 +31,8 @@ restore_into() {
   size=$((size * 11 / 10 + 2 ** 28))
   ((free > size)) || fail "no room for the copy in $into: $((size >> 20)) MiB needed, $((free >> 20)) MiB free"
   with_progress restore "--set=$label" "--pg1-path=$into/data" "--tablespace-map-all=$into/tablespaces" \
-    --target-timeline=current "${@:4}" || fail "$label cannot be read back: $(gist "$said")"
+    "--recovery-option=restore_command=$self fetch $into/data %f %p" --target-timeline=current "${@:4}" ||
+    fail "$label cannot be read back: $(gist "$said")"
   echo 'local all postgres peer' >"$into/hba"
   # Nothing of it may reach the archive, a client, or a server that the database subscribes to.
   printf -v options -- '-c %s ' "data_directory=$into/data" "hba_file=$into/hba" "unix_socket_directories=$into" \
@@ -43,9 +52,11 @@ restore_into() {
 
 # restore_to DIRECTORY LABEL ARCHIVE_MODE MOMENT: MOMENT may be "last".
 restore_to() {
-  local before= target=(--type=time "--target=$4" --target-action=promote)
+  local before= newest target=(--type=time "--target=$4" --target-action=promote)
   if [ "$4" = last ]; then target=(); else before=$(date -d "$4" +%s) || exit; fi
   restore_into "$1" "$2" "$3" "${target[@]}"
+  newest=$(sed -n 's/^newest //p' <<<"$list")
+  [ "$4" != last ] || grep -q "restored log file \"$newest" "$1/log" || echo "the archive breaks off before $newest"
 }
 
 # copy LABEL MOMENT. One that is there for the same moment stays.
@@ -78,6 +89,7 @@ do_drill() {
   if { said=$(drill "$1" 2>&1 >&3); } 3>&1; then
     note "$proof" proven "$(now)" "${1##*.}"
   else
+    said=${said/recovery ended before configured recovery target was reached/the archive lacks the newest row}
     said=$(gist "${said#*futago-backup: }")
     note "$proof" "$(grep -s ^proven "$proof")"$'\n'unproven "$(now)" "${1##*.}" "$said"
     fail "$said"

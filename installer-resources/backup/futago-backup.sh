@@ -30,8 +30,8 @@ untroubled() { [ ! -e "$notes/trouble-$1" ] || rm -f "$notes/trouble-$1"; }
 
 # A program's complaint on one line.
 gist() {
-  local words
-  read -r -d '' -a words <<<"${1#*ERROR: }"
+  local words text=${1#*ERROR: }
+  read -r -a words <<<"${text//[[:cntrl:]]/ }"
   printf '%.1500s' "${words[*]:-no answer in time}"
 }
 

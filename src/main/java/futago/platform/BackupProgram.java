@@ -17,7 +17,7 @@ public final class BackupProgram {
 
   private static final String COMPLAINT = "futago-backup: ";
   private static final Map<String, String> RESULTS = Map.of(
-      "made ", "backups.said.made",
+      "the archive breaks off before ", "backups.said.short", "made ", "backups.said.made",
       "restored as ", "backups.said.restored",
       "what was replaced is in ", "backups.said.replaced",
       "the newest row is the cluster's: ", "backups.said.proven",

@@ -21,7 +21,7 @@ public final class BackupQuestion {
   private static final Probe PROBE = Probe.open("backups", "if [ -e %1$s ]; then %1$s state; else echo %2$s; fi".formatted(BackupProgram.PATH, ABSENT));
 
   /// All that `futago-backup state` prints; `#` is a time.
-  private static final Pattern LINE = Pattern.compile(("now #|waiting \\d+( #)?|archived # \\S+|gap # # (dropped|missed|parted|restored)"
+  private static final Pattern LINE = Pattern.compile(("(?s)now #|waiting \\d+( #)?|archived # \\S+|gap # # (dropped|missed|parted|restored)"
       + "|backup [0-9A-Z_-]+ # # \\d{1,18} \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+ .+"
       + "|(replaced|copy|newest|made) \\S+|end|").replace("#", "\\d{1,11}"));
 

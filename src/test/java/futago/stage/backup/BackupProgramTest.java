@@ -123,6 +123,16 @@ class BackupProgramTest {
   }
 
   @Test
+void theEndOfTheArchiveIsToldFromAHoleInIt() throws Exception {
+here.must("futago-backup flush; futago-backup flush");
+assertThat(here.must("futago-backup copy last last")).contains("last completed").doesNotContain("breaks off");
+String piece = here.must("ls nas/archive/pgha/*/*/*.zst | tail -n 1");
+here.must("chmod 0 " + piece);
+assertThat(here.cause("copy last last")).isEqualTo("damaged");
+assertThat(here.must("rm " + piece + "; futago-backup copy last last")).contains("breaks off");
+}
+
+@Test
   void aKeyIsNeverReplaced() throws Exception {
     here.must("printf 'ANOTHER\\n\\n.\\n' >whole; printf 'HALF\\n' >half");
     assertThat(here.cause("keep share <whole")).contains("another key");

@@ -9,6 +9,7 @@ import futago.command.WriteFile;
 import futago.platform.BackupCause;
 import futago.platform.BackupProgram;
 import futago.spec.ClusterSpec;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class LocalDatabase {
         "PGHOST", home + "/socket", "PGUSER", "postgres", "PGDATA", home + "/disk/data", "as", "setpriv --reuid postgres --regid postgres --init-groups"));
     Process process = builder.directory(home.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     assertThat(process.waitFor(10, TimeUnit.MINUTES)).as(script).isTrue();
-    return new Said(process.exitValue(), Files.readString(log).strip());
+    return new Said(process.exitValue(), new String(Files.readAllBytes(log), StandardCharsets.UTF_8).strip());
   }
 
   /// By way of a file: Java hands on other letters than ASCII only in some locales.
