@@ -44,6 +44,9 @@ public interface SimulatedHosts extends AutoCloseable {
   /// How many of the nodes' seconds go by in a real one.
   double speed();
 
+  /// Lets so many go by from now on.
+  void speed(double speed);
+
   /// Waits as long as the given time takes on the nodes.
   void sleep(Duration time) throws InterruptedException;
 
@@ -52,6 +55,15 @@ public interface SimulatedHosts extends AutoCloseable {
 
   /// Switches a node on; it boots, and can be logged in to meanwhile.
   void powerOn(String node);
+
+  /// Whether a node has power.
+  boolean isOn(String node);
+
+  /// Cuts the nodes off from each other. Both can still be logged in to.
+  void cutLink();
+
+  /// Puts the link together again.
+  void mendLink();
 
   /// A client of the database behind the virtual IP, logged in as `postgres`, on a computer of its
   /// own in the nodes' network.

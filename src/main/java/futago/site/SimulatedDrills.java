@@ -20,13 +20,19 @@ public final class SimulatedDrills {
   /// @param nodes the connections to them
   /// @param password of the superuser `postgres`, as the cluster was built with it
   public static DrillGround ground(SimulatedHosts simulation, ClusterNodes nodes, Secret password) {
+    return ground(simulation, nodes, password, simulation.speed());
+  }
+
+  /// The same for nodes that will have another speed by then.
+  public static DrillGround ground(
+      SimulatedHosts simulation, ClusterNodes nodes, Secret password, double speed) {
     return new DrillGround(
         simulation.spec(),
         nodes,
         new SimulatedTarget(simulation, password),
         time(simulation),
         simulation.clock(),
-        simulation.speed(),
+        speed,
         Optional.of(power(simulation)),
         true);
   }

@@ -208,6 +208,11 @@ public final class Simulation implements SimulatedHosts {
   }
 
   @Override
+  public void speed(double speed) {
+    clock.speed(speed);
+  }
+
+  @Override
   public void sleep(Duration time) throws InterruptedException {
     clock.sleep(time);
   }
@@ -230,7 +235,7 @@ public final class Simulation implements SimulatedHosts {
     powerOn(node);
   }
 
-  /// Whether a node has power.
+  @Override
   public boolean isOn(String node) {
     return machine(node).isOn();
   }
@@ -262,12 +267,12 @@ public final class Simulation implements SimulatedHosts {
     }
   }
 
-  /// Cuts the nodes off from each other. Both can still be logged in to.
+  @Override
   public void cutLink() {
     network.cut(true);
   }
 
-  /// Puts the link together again.
+  @Override
   public void mendLink() {
     network.cut(false);
   }

@@ -6,33 +6,40 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// The time of a simulated world: runs as real time does, or a number of times as fast, so that a
 /// demo of ten minutes takes half a one.
 public final class SimClock extends Clock {
-  private final Instant start;
-  private final long startNanos;
-  private final double speed;
+  private final AtomicReference<Rate> rate;
   private volatile Duration ahead = Duration.ZERO;
+
+  /// How all clocks of a world have gone since some moment.
+  private record Rate(Instant start, long startNanos, double speed) {
+    Rate {
+      if (!(speed > 0)) {
+        throw new IllegalArgumentException("time must go on: " + speed);
+      }
+    }
+
+    Instant at(long nanos) {
+      return start.plusNanos((long) ((nanos - startNanos) * speed));
+    }
+  }
 
   /// @param start the world's time now
   /// @param speed how many of its seconds go by in a real one; 1 for real time
   public SimClock(Instant start, double speed) {
-    if (!(speed > 0)) {
-      throw new IllegalArgumentException("time must go on: " + speed);
-    }
-    this(start, System.nanoTime(), speed);
+    this(new AtomicReference<>(new Rate(start, System.nanoTime(), speed)));
   }
 
-  private SimClock(Instant start, long startNanos, double speed) {
-    this.start = start;
-    this.startNanos = startNanos;
-    this.speed = speed;
+  private SimClock(AtomicReference<Rate> rate) {
+    this.rate = rate;
   }
 
   /// A machine's own clock in the same world: it shows the same time until it is set.
   public SimClock own() {
-    return new SimClock(start, startNanos, speed);
+    return new SimClock(rate);
   }
 
   /// Sets it.
@@ -44,7 +51,14 @@ public final class SimClock extends Clock {
 
   /// How many of its seconds go by in a real one.
   public double speed() {
-    return speed;
+    return rate.get().speed();
+  }
+
+  /// Lets all clocks of the world go on at another speed. What is being waited for already comes
+  /// when it would have come.
+  public void speed(double speed) {
+    long now = System.nanoTime();
+    rate.updateAndGet(old -> new Rate(old.at(now), now, speed));
   }
 
   /// Waits as long as the given time takes in this world.
@@ -54,12 +68,12 @@ public final class SimClock extends Clock {
 
   /// How long a time of this world really takes.
   public Duration real(Duration time) {
-    return Duration.ofNanos((long) (time.toNanos() / speed));
+    return Duration.ofNanos((long) (time.toNanos() / speed()));
   }
 
   @Override
   public Instant instant() {
-    return start.plusNanos((long) ((System.nanoTime() - startNanos) * speed)).plus(ahead);
+    return rate.get().at(System.nanoTime()).plus(ahead);
   }
 
   @Override
