@@ -10,7 +10,9 @@ import futago.spec.ClusterSpec;
 import futago.spec.IpKind;
 import futago.text.Message;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
 /// How an application connects so that it comes back by itself after a failover: without these
 /// settings, one that waits for an answer when the power goes waits for two hours more. What they
 /// bring was measured: `docs/figures.md`.
-final class ClientSection {
+public final class ClientSection {
   /// libpq's "Parameter Key Words"; times are seconds, but for `tcp_user_timeout`.
   private static final Driver LIBPQ =
       new Driver(
@@ -107,6 +109,15 @@ final class ClientSection {
 
   /// A setting with its value, and why.
   private record Setting(String text, Message why) {}
+
+  /// The connection strings of a cluster, by the short name of their driver.
+  public static Map<String, String> connections(ClusterSpec spec) {
+    var all = new LinkedHashMap<String, String>();
+    for (Driver driver : List.of(LIBPQ, JDBC, NPGSQL)) {
+      all.put(driver.name().replaceFirst(":.*", ""), driver.connection(spec));
+    }
+    return all;
+  }
 
   static Section of(ReportSource source, ReportTexts say) {
     var blocks = new ArrayList<ReportBlock>();

@@ -1,6 +1,7 @@
 package futago.spec;
 
 import futago.text.Message;
+import java.util.Set;
 
 /// What a cluster survives with what it has, and what would help next for the least money. This is
 /// the one answer for everybody who asks: the check, the form, the picture and the report.
@@ -24,6 +25,11 @@ public record Advice(boolean isSafe, Message survives, Message next) {
   /// The advice for a cluster of which only the spec is known.
   public static Advice of(ClusterSpec spec) {
     return of(spec, spec.platform().orElse(PlatformName.DEBIAN_COROSYNC));
+  }
+
+  /// Whether [#next] names something that can be added.
+  public boolean addsSomething() {
+    return !Set.of("spec.advice.enough", "spec.advice.no-more").contains(next.key());
   }
 
   private static String survives(boolean switches, boolean witness, boolean twoLinks) {

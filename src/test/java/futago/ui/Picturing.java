@@ -28,9 +28,9 @@ import org.testfx.util.WaitForAsyncUtils;
 /// Pictures of views in both languages, both themes and three sizes, into `target/screenshots`, to
 /// be looked at.
 public final class Picturing {
-  /// The sizes that are looked at.
+  /// The sizes that are looked at; the first is what 1920 × 1080 has room for at 150 %.
   public static final List<int[]> SIZES =
-      List.of(new int[] {1280, 800}, new int[] {1920, 1080}, new int[] {1024, 700});
+      List.of(new int[] {1280, 640}, new int[] {1920, 1080}, new int[] {1024, 700});
 
   private static final Path OUT = Path.of("target/screenshots");
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -53,7 +53,7 @@ public final class Picturing {
     WritableImage in(Locale language, Theme theme) throws Exception;
   }
 
-  /// Takes the pictures of one size.
+  /// Takes the pictures of one size; with `-Dfutago.pictures=PATTERN` only those of such names.
   public static void inAllLooks(String name, int[] size, Look look) throws Exception {
     Files.createDirectories(OUT);
     for (Locale language : Language.ALL) {
@@ -61,6 +61,9 @@ public final class Picturing {
         String file =
             "%s-%s-%s-%dx%d.png"
                 .formatted(name, language.getLanguage(), theme.styleClass(), size[0], size[1]);
+        if (!file.matches(System.getProperty("futago.pictures", ".*"))) {
+          continue;
+        }
         PngFile.save(look.in(language, theme), OUT.resolve(file));
         assertThat(OUT.resolve(file)).isNotEmptyFile();
       }
@@ -118,7 +121,10 @@ public final class Picturing {
     var parameters = new SnapshotParameters();
     Bounds bounds = root.getLayoutBounds();
     parameters.setViewport(new Rectangle2D(0, 0, bounds.getWidth(), bounds.getHeight()));
-    return root.snapshot(parameters, null);
+    WritableImage image = root.snapshot(parameters, null);
+    CutOff.in(root)
+        .forEach(words -> System.out.println("cut off at " + bounds.getWidth() + ": " + words));
+    return image;
   }
 
   private static void on(Runnable action) {

@@ -1,14 +1,11 @@
 package futago.ui.ask;
 
-import futago.command.Secret;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
-import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.PasswordField;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -19,6 +16,10 @@ import javafx.scene.layout.VBox;
 /// @param overlay where they are asked
 public record Dialogs(Overlay overlay, Language language) {
   private static final double READING = 760;
+  private static final double TALL = 520;
+
+  /// Letters of a text that may not fit into a small window.
+  private static final int LONG = 700;
 
   /// Asks for a yes.
   ///
@@ -79,27 +80,6 @@ public record Dialogs(Overlay overlay, Language language) {
         card(title, text, refuse, agree), dangerous ? refuse : agree, () -> answer.accept(false));
   }
 
-  /// Asks for a secret.
-  ///
-  /// @param answer is told; empty where the person goes away
-  void secret(String title, String text, Consumer<Optional<Secret>> answer) {
-    PasswordField field = Parts.called(new PasswordField(), "#dialog-secret");
-    field.setAccessibleText(text);
-    Runnable give =
-        () -> {
-          Secret secret = Secret.of(field.getText());
-          field.clear();
-          close(answer, Optional.of(secret));
-        };
-    field.setOnAction(_ -> give.run());
-    Button go = Parts.button(language.saying("ui.ok"), give, "primary");
-    Button cancel =
-        Parts.button(language.saying("ui.cancel"), () -> close(answer, Optional.empty()));
-    VBox card = card(title, text, cancel, go);
-    card.getChildren().add(2, field);
-    overlay.open(card, field, () -> answer.accept(Optional.empty()));
-  }
-
   private <T> void close(Consumer<T> answer, T value) {
     overlay.close();
     answer.accept(value);
@@ -107,10 +87,18 @@ public record Dialogs(Overlay overlay, Language language) {
 
   private VBox card(String title, String text, Button... buttons) {
     Label head = Parts.words(language.saying(title), "dialog-title");
-    return card(head, Parts.words(text, "dialog-text"), buttons);
+    Label words = Parts.words(text, "dialog-text");
+    VBox card = card(head, words, buttons);
+    if (text.length() > LONG) {
+      // However much there is to say, the buttons stay in sight.
+      card.getChildren().set(1, Parts.tall(Parts.reading(words, head.textProperty())));
+      card.setMinHeight(0);
+      card.setPrefHeight(TALL);
+    }
+    return card;
   }
 
-  private static VBox card(Label head, Node content, Button... buttons) {
+  static VBox card(Label head, Node content, Button... buttons) {
     var row = new HBox(8, Parts.spring());
     row.getChildren().addAll(buttons);
     return Parts.called(new VBox(16, head, content, row), "#dialog", "card", "dialog");

@@ -7,6 +7,7 @@ import futago.remote.ssh.SecretRequest;
 import futago.remote.ssh.UnknownHostKey;
 import futago.text.Message;
 import futago.ui.look.Language;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -14,20 +15,50 @@ import java.util.function.Consumer;
 
 /// Puts the questions of connections to the person at the window, and lets the connection wait for
 /// the answer. What is typed is kept in memory only, by who connects.
-///
-/// @param window runs a task on the window's thread, later
-public record LoginDialogs(Dialogs dialogs, Language language, Executor window)
-    implements Credentials, HostKeyPolicy {
-  @Override
-  public Optional<Secret> supply(SecretRequest request) {
-    return ask(request.prompt());
+public final class LoginDialogs implements Credentials, HostKeyPolicy {
+
+  private final Dialogs dialogs;
+  private final Language language;
+  private final Executor window;
+  private final SecretsForm form;
+
+  /// @param window runs a task on the window's thread, later
+  public LoginDialogs(Dialogs dialogs, Language language, Executor window) {
+    this.dialogs = dialogs;
+    this.language = language;
+    this.window = window;
+    this.form = new SecretsForm(dialogs);
   }
 
-  /// Asks for a secret, and waits; not to be called on the window's thread.
+  @Override
+  public Optional<Secret> supply(SecretRequest request) {
+    return supply(request, Optional.empty());
+  }
+
+  /// @param refused why it is asked for again
+  Optional<Secret> supply(SecretRequest request, Optional<Message> refused) {
+    String alike = request.about().isEmpty() ? request.kind().name() : "";
+    return ask(
+            List.of(
+                new SecretsForm.Wanted(
+                    request.prompt(), alike, false, refused, _ -> Optional.empty())))
+        .stream()
+        .findFirst();
+  }
+
+  /// Asks for secrets in one form, and waits; not to be called on the window's thread.
   ///
-  /// @return empty where the person goes away
-  public Optional<Secret> ask(Message prompt) {
-    return wait(answer -> dialogs.secret("ui.login.secret", language.say(prompt), answer));
+  /// @return all in their order; none where the person goes away
+  public List<Secret> ask(List<SecretsForm.Wanted> all) {
+    List<CompletableFuture<Optional<Secret>>> answers =
+        all.stream().map(_ -> new CompletableFuture<Optional<Secret>>()).toList();
+    window.execute(
+        () -> {
+          for (int i = 0; i < all.size(); i++) {
+            form.ask(all.get(i), answers.get(i)::complete);
+          }
+        });
+    return answers.stream().flatMap(answer -> answer.join().stream()).toList();
   }
 
   @Override

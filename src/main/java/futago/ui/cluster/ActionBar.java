@@ -2,6 +2,7 @@ package futago.ui.cluster;
 
 import futago.ui.look.HeldKey;
 import futago.ui.look.Language;
+import futago.ui.look.Menus;
 import futago.ui.look.Parts;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,15 +12,16 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CustomMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.VBox;
 
 /// What can be done, in one row: two buttons, and a menu of what is wanted less often. What makes
 /// no sense now looks so, says why, and can still be reached by keyboard to hear it.
 final class ActionBar extends HBox {
-  private static final double REASON = 320;
+
+  private static final double WIDTH = 196;
 
   private final ActionModel model;
   private final Language language;
@@ -30,11 +32,17 @@ final class ActionBar extends HBox {
   private boolean pointed;
 
   ActionBar(ActionModel model, Language language) {
-    super(10);
+    super(8);
     this.model = model;
     this.language = language;
     getChildren().addAll(first, second, more);
+    for (Button button : List.of(first, second)) {
+      // Whatever they say, the next one begins at the same place.
+      button.setPrefWidth(WIDTH);
+      button.setMnemonicParsing(false);
+    }
     Parts.called(this, "#cluster-actions", "cluster-actions").setAlignment(Pos.CENTER_LEFT);
+    Menus.fill(more, this::others);
     more.setOnShown(_ -> shown());
     more.textProperty().bind(language.saying("ui.cluster.action.more"));
     // What can be done is known after the first look; buttons that changed then would change under
@@ -59,9 +67,13 @@ final class ActionBar extends HBox {
     List<ActionOffer> inSight = inSight();
     fill(first, inSight.get(0));
     fill(second, inSight.get(1));
-    List<ActionOffer> others =
-        model.offers().get().stream().filter(offer -> !inSight.contains(offer)).toList();
-    more.getItems().setAll(others.stream().map(this::item).toList());
+  }
+
+  private List<MenuItem> others() {
+    return model.offers().get().stream()
+        .filter(offer -> !shown.contains(offer.id()))
+        .map(this::item)
+        .toList();
   }
 
   /// While something is done nothing can be chosen: what is in sight stays where it is.
@@ -87,31 +99,24 @@ final class ActionBar extends HBox {
     String obstacle = obstacle(offer);
     Parts.style(button, "unavailable", !obstacle.isEmpty());
     button.setAccessibleHelp(obstacle);
-    if (obstacle.isEmpty()) {
-      button.setTooltip(null);
-    } else if (button.getTooltip() == null || !button.getTooltip().getText().equals(obstacle)) {
-      var tip = new Tooltip(obstacle);
+    // A long name of a node can be read whole there.
+    String hint = obstacle.isEmpty() ? button.getText() : obstacle;
+    if (button.getTooltip() == null || !button.getTooltip().getText().equals(hint)) {
+      var tip = new Tooltip(hint);
       tip.setWrapText(true);
       tip.setMaxWidth(420);
       button.setTooltip(tip);
     }
   }
 
-  private CustomMenuItem item(ActionOffer offer) {
-    String label = language.say(offer.label());
+  private MenuItem item(ActionOffer offer) {
     String obstacle = obstacle(offer);
-    var words = new VBox(1, new Label(label));
-    if (!obstacle.isEmpty()) {
-      Label why = Parts.words(obstacle, "item-reason");
-      why.setMaxWidth(REASON);
-      words.getChildren().add(why);
-    }
-    words.setId("action-" + offer.id());
-    words.setAccessibleText(obstacle.isEmpty() ? label : label + ". " + obstacle);
-    Parts.style(words, "unavailable", !obstacle.isEmpty());
-    var item = new CustomMenuItem(words);
-    item.setOnAction(_ -> choose(offer));
-    return item;
+    return Menus.item(
+        new Label(language.say(offer.label())),
+        obstacle,
+        () -> choose(offer),
+        "#action-" + offer.id(),
+        obstacle.isEmpty() ? "available" : "unavailable");
   }
 
   private void choose(ActionOffer offer) {

@@ -10,6 +10,7 @@ import futago.ui.look.Parts;
 import futago.ui.step.CodeBlock;
 import java.time.InstantSource;
 import java.util.Optional;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -19,10 +20,11 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The action that was chosen: what will be done and what to expect, then how far it is, then what
-/// came of it. Below the picture, so that this stays in sight meanwhile.
+/// came of it. Beside the picture, so that this stays in sight meanwhile.
 final class ActionPanel extends VBox {
   private static final double LINES = 150;
 
+  private final HBox buttons = Parts.row(8);
   private final ActionModel model;
   private final Language language;
   private final InstantSource clock;
@@ -37,6 +39,7 @@ final class ActionPanel extends VBox {
     this.language = language;
     this.clock = clock;
     setId("action-panel");
+    buttons.setAlignment(Pos.CENTER_RIGHT);
     model
         .output()
         .addListener(
@@ -52,9 +55,14 @@ final class ActionPanel extends VBox {
     return model.stand().get().isPresent();
   }
 
-  /// Whether there is so much to read that the picture has to make room.
+  /// Whether there is so much to read that all else has to make room.
   boolean needsRoom() {
     return model.stand().get().orElse(null) instanceof ActionState.Naming;
+  }
+
+  /// Makes room, unless something runs.
+  void putAway() {
+    model.dismiss();
   }
 
   /// Time has passed.
@@ -70,6 +78,11 @@ final class ActionPanel extends VBox {
     getChildren().clear();
     getStyleClass().setAll("card", "action-panel");
     stand.ifPresent(this::show);
+    // Always at the same place, whatever stands above them.
+    if (getChildren().stream().allMatch(part -> getVgrow(part) == null)) {
+      getChildren().add(Parts.spring());
+    }
+    buttons.toFront();
   }
 
   private void show(ActionState stand) {
@@ -168,9 +181,9 @@ final class ActionPanel extends VBox {
   private void head(Icon icon, String title, Node... beside) {
     Label words = Parts.wide(Parts.words(title, "notice-title"));
     words.setMaxWidth(Double.MAX_VALUE);
-    HBox head = Parts.row(8, icon.of(18), words);
-    head.getChildren().addAll(beside);
-    getChildren().add(head);
+    getChildren().add(Parts.row(8, icon.of(18), words));
+    Parts.fill(buttons, beside);
+    getChildren().add(buttons);
   }
 
   private void words(String text) {

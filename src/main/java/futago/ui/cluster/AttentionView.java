@@ -4,12 +4,10 @@ import futago.cluster.model.Finding;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
 import java.util.List;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
 /// What needs attention, and what to do about it.
 final class AttentionView extends VBox {
-  private static final double MOST = 230;
 
   private final Language language;
   private final VBox list = Parts.called(new VBox(12), "attention-list");
@@ -17,13 +15,8 @@ final class AttentionView extends VBox {
   AttentionView(Language language) {
     super(10);
     this.language = language;
-    ScrollPane pane = Parts.reading(list, language.saying("ui.cluster.attention"));
-    list.heightProperty()
-        .addListener((_, _, height) -> pane.setPrefHeight(Math.min(MOST, height.doubleValue())));
-    Parts.fill(
-        this,
-        Parts.label(language.saying("ui.cluster.attention"), "section-title"),
-        Parts.tall(pane));
+
+    Parts.fill(this, Parts.label(language.saying("ui.cluster.attention"), "section-title"), list);
     Parts.called(this, "#attention", "card", "attention");
   }
 

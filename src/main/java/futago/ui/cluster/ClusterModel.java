@@ -8,6 +8,7 @@ import futago.cluster.model.Tone;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.look.Value;
+import futago.ui.probe.WatchedOutages;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,6 +29,7 @@ public final class ClusterModel {
   private final PictureMaker maker;
   private final InstantSource clock;
   private final Duration fresh;
+  private final WatchedOutages outages;
   private final Value<Phase> phase = new Value<>(Phase.LOADING);
   private final Value<Optional<Picture>> picture = new Value<>(Optional.empty());
   private final Value<Optional<Headline>> now = new Value<>(Optional.empty());
@@ -59,6 +61,7 @@ public final class ClusterModel {
     this.clock = clock;
     this.fresh = Duration.ofMillis((long) (FRESH.toMillis() * speed));
     this.seen = clock.instant();
+    this.outages = new WatchedOutages(fresh.multipliedBy(3));
   }
 
   /// The cluster.
@@ -77,7 +80,7 @@ public final class ClusterModel {
   }
 
   /// What happens now; empty before the first look.
-  ReadOnlyObjectProperty<Optional<Headline>> now() {
+  public ReadOnlyObjectProperty<Optional<Headline>> now() {
     return now;
   }
 
@@ -97,7 +100,7 @@ public final class ClusterModel {
   }
 
   /// The newest status in which a node answered; empty before the first.
-  Optional<ClusterStatus> status() {
+  public Optional<ClusterStatus> status() {
     return status;
   }
 
@@ -105,14 +108,34 @@ public final class ClusterModel {
   public void take(ClusterStatus read) {
     silent = !read.anyoneAnswered();
     past = past.after(read);
-    now.set(Optional.of(ClusterHealth.of(read, past).now()));
+    watch(read);
+
     if (!silent) {
       seen = clock.instant();
       status.ifPresent(before -> add(Changes.between(before, read, seen)));
       status = Optional.of(read);
       picture.set(Optional.of(maker.of(read, past)));
     }
+    now.set(Optional.of(ClusterHealth.of(read, past).now()));
     tick();
+  }
+
+  private void watch(ClusterStatus read) {
+    Optional<Past.Serving> serving =
+        past.service()
+            .filter(each -> read.groupOn().isPresent() && each.seen().equals(read.taken()));
+    if (serving.isPresent()) {
+      outages.runs(serving.get().node(), read.taken());
+    } else if (read.known().isPresent() && read.groupOn().isEmpty() && !read.splitBrain()) {
+      outages.down(read.taken());
+    } else {
+      outages.unknown(read.taken());
+    }
+  }
+
+  /// When the database was there, and when not.
+  WatchedOutages outages() {
+    return outages;
   }
 
   /// What a person has asked for that takes the database down and up, while it goes on.

@@ -3,33 +3,29 @@ package futago.ui.cluster;
 import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
 import futago.cluster.model.SplitBrainSide;
-import futago.ui.look.Halves;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// What both nodes have, and the question whose data is thrown away, or which node is to serve old
 /// ones. The answer is typed: a click is too easily made.
 final class NamingView extends VBox {
-  private static final double NAME = 180;
+
   private static final double KNOWN = 230;
 
   private final ActionModel model;
   private final Language language;
   private final Function<ActionPlan.Ready, Region> commands;
-  private final Halves sides = Parts.called(new Halves(24), "#repair-sides");
+  private final VBox sides = Parts.called(new VBox(10), "#repair-sides");
   private final TextField name = Parts.called(new TextField(), "#repair-name");
   private final VBox expectation = new VBox();
   private final VBox what = new VBox(8);
@@ -54,20 +50,18 @@ final class NamingView extends VBox {
             this::agree,
             "#action-yes",
             "danger");
-    name.setMinWidth(NAME);
-    name.setPrefWidth(NAME);
+
     name.setAccessibleText(language.say(asked));
     name.textProperty().addListener((_, _, _) -> update());
     name.setOnAction(_ -> agree());
     // The question stays in sight, however much is known of both sides.
     Label question = Parts.words(language.say(asked));
-    question.setMinWidth(0);
-    HBox.setHgrow(question, Priority.SOMETIMES);
+
     ScrollPane known =
         Parts.reading(new VBox(12, sides, what), language.saying("ui.cluster.action.details"));
     known.setMinHeight(56);
     known.setPrefHeight(KNOWN);
-    getChildren().addAll(Parts.row(12, question, name), expectation, Parts.tall(known));
+    getChildren().addAll(question, name, expectation, Parts.tall(known));
     model.sides().addListener((_, _, read) -> show(read));
     show(model.sides().get());
     update();
@@ -90,15 +84,10 @@ final class NamingView extends VBox {
     read.forEach(side -> sides.getChildren().add(side(side)));
   }
 
-  /// Its name and its first line stand beside each other: all of it shall be seen without
-  /// scrolling.
   private Region side(SplitBrainSide side) {
-    List<String> lines = side.lines(ZoneId.systemDefault()).stream().map(language::say).toList();
-    Label name = Parts.whole(Parts.label(side.node(), "notice-title"));
-    var head = new HBox(10, name, Parts.words(lines.getFirst(), "cure"));
-    head.setAlignment(Pos.BASELINE_LEFT);
-    var all = new VBox(head);
-    lines.stream().skip(1).forEach(line -> all.getChildren().add(Parts.words(line, "cure")));
+    var all = new VBox(Parts.label(side.node(), "notice-title"));
+    side.lines(ZoneId.systemDefault())
+        .forEach(line -> all.getChildren().add(Parts.words(language.say(line), "cure")));
     return all;
   }
 

@@ -18,7 +18,7 @@ final class NodeCardView extends VBox {
   private final Region slot = new Region();
 
   NodeCardView(Language language) {
-    super(8);
+    super(5);
     this.language = language;
     Parts.called(this, "card", "node-card").setMinWidth(0);
     slot.setMinHeight(Region.USE_PREF_SIZE);
@@ -34,11 +34,8 @@ final class NodeCardView extends VBox {
     setId("node-" + node.name());
     Parts.style(this, "serves", node.serves());
     Parts.style(this, "silent", !node.answers());
-    getChildren().setAll(head(node), address(card));
-    if (!node.answers()) {
-      // Its two words find no room beside the name.
-      getChildren().add(1, condition(node));
-    }
+    // For how long it has been silent finds no room beside its name.
+    getChildren().setAll(head(node), node.answers() ? address(card) : condition(node));
     if (!node.answers() && (node.hasAddress() || !card.blocks().isEmpty())) {
       getChildren().add(Parts.line(language.say("ui.cluster.node.before"), "faint"));
     }

@@ -21,6 +21,11 @@ import javafx.util.Duration;
 final class PictureView extends Region {
   private static final Duration MOVE = Duration.millis(260);
 
+  /// What it needs when a silent node has all blocks.
+  private static final double WIDTH = 636;
+
+  private static final double HEIGHT = 306;
+
   private final Language language;
   private final BooleanSupplier still;
   private final NodeCardView left;
@@ -43,6 +48,12 @@ final class PictureView extends Region {
     setMinWidth(0);
     getChildren().addAll(left, lane, right, address);
     way.addListener((_, _, _) -> requestLayout());
+  }
+
+  /// How large it is drawn in so much room: it grows with the window, and is never cut.
+  double scaleAt(double width, double height) {
+    double fits = Math.min(width / WIDTH, height / Math.max(HEIGHT, minHeight(-1)));
+    return fits <= 1 ? fits : Math.max(1, fits * 0.85);
   }
 
   void show(Picture picture) {

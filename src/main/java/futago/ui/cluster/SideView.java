@@ -4,6 +4,7 @@ import futago.spec.Advice;
 import futago.ui.look.Icon;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
+import futago.ui.look.Value;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import javafx.beans.binding.Bindings;
@@ -12,6 +13,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -22,10 +24,6 @@ import javafx.scene.layout.VBox;
 final class SideView extends VBox {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
   private static final int ROWS = 60;
-  private static final double EVENTS = 196;
-
-  /// What the events get of a large window.
-  private static final double EVENTS_SHARE = 0.34;
 
   private final ClusterModel model;
   private final Language language;
@@ -37,9 +35,10 @@ final class SideView extends VBox {
   private final Label text = Parts.words("", "#crm-mon", "crm-text");
 
   private final Button copy;
+  private final Value<Boolean> crowded = new Value<>(false);
 
-  SideView(ClusterModel model, Language language, ZoneId zone) {
-    super(10);
+  SideView(ClusterModel model, Language language, ZoneId zone, Runnable protection) {
+    super(6);
     this.model = model;
     this.language = language;
     this.zone = zone;
@@ -50,12 +49,12 @@ final class SideView extends VBox {
             () -> model.picture().get().flatMap(Picture::text).ifPresent(Parts::copy),
             "link");
     ScrollPane eventPane = Parts.reading(events, language.saying("ui.cluster.events"));
-    eventPane.setMinHeight(64);
-    eventPane
-        .prefHeightProperty()
-        .bind(Bindings.max(EVENTS, heightProperty().multiply(EVENTS_SHARE)));
+    eventPane.setMinHeight(40);
+    eventPane.setPrefHeight(40);
     ScrollPane textPane = Parts.reading(text, new SimpleStringProperty("crm_mon -r"));
     textPane.setMinHeight(90);
+    textPane.setPrefHeight(220);
+    ToggleButton fold = Parts.fold(new SimpleStringProperty("crm_mon -r"), "#crm-fold");
     Parts.fill(
         this,
         Parts.row(
@@ -63,29 +62,40 @@ final class SideView extends VBox {
             Parts.label(language.saying("ui.cluster.events"), "section-title"),
             Parts.spring(),
             age),
-        eventPane,
+        Parts.tall(eventPane),
         rule(),
-        Parts.row(8, Parts.label("crm_mon -r", "section-title"), Parts.spring(), copy),
-        Parts.tall(textPane));
+        Parts.row(8, fold, Parts.spring(), Parts.only(copy, fold.selectedProperty())),
+        Parts.only(Parts.tall(textPane), fold.selectedProperty()));
     Advice advice = Advice.of(model.spec());
     if (!advice.isSafe()) {
       // While a node is away, none may fail.
       getChildren()
           .add(
               Parts.only(
-                  fencing(advice),
-                  model
-                      .picture()
-                      .map(now -> now.filter(each -> !each.health().lacksANode()).isPresent())));
+                  fencing(advice, protection),
+                  Bindings.createBooleanBinding(
+                      () ->
+                          !crowded.get()
+                              && model
+                                  .picture()
+                                  .get()
+                                  .filter(each -> !each.health().lacksANode())
+                                  .isPresent(),
+                      crowded,
+                      model.picture())));
     }
     Parts.called(this, "card", "cluster-side");
     model.age().addListener((_, _, _) -> age());
     language.follow(this::events, model.happenings());
-    update();
+    language.follow(this::update, model.picture());
   }
 
-  /// Shows the newest picture.
-  void update() {
+  /// Whether something that matters more needs the room.
+  void crowded(boolean now) {
+    crowded.set(now);
+  }
+
+  private void update() {
     age();
     text.setText(
         model
@@ -105,20 +115,12 @@ final class SideView extends VBox {
         .orElseGet(() -> language.say("ui.cluster.text.none"));
   }
 
-  private Region fencing(Advice advice) {
-    Label more =
-        Parts.words(language.saying("ui.cluster.fencing.more", advice.next()), "fencing-text");
-    Parts.show(more, false);
-    Hyperlink link = Parts.called(new Hyperlink(), "#fencing-cure");
+  private Region fencing(Advice advice, Runnable protection) {
+    Hyperlink link = Parts.link("", protection, "#fencing-cure");
     link.textProperty().bind(language.saying("ui.cluster.fencing.link"));
-    link.setOnAction(
-        _ -> {
-          Parts.show(more, !more.isVisible());
-          link.setVisited(false);
-        });
     Label survives =
         Parts.words(language.following(() -> language.say(advice.survives())), "fencing-text");
-    VBox notice = Parts.called(new VBox(4, survives, link, more), "fencing");
+    VBox notice = Parts.called(new VBox(4, survives, link), "fencing");
     notice.setMinHeight(USE_PREF_SIZE);
     return notice;
   }

@@ -18,6 +18,8 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
+import tools.jackson.databind.node.ObjectNode;
 
 /// What is typed into the form, and what is wrong with it. Only to be used on the window's thread.
 public final class ConnectModel {
@@ -30,6 +32,7 @@ public final class ConnectModel {
       List.of(new Value<>(new NodeCheck.None()), new Value<>(new NodeCheck.None()));
   private final List<PowerSwitch> switches;
   private final Set<FormField> touched = new HashSet<>();
+  private final Value<ObjectNode> kept = new Value<>(Draft.empty().kept());
   private Draft base = Draft.empty();
   private boolean strict;
   private boolean loading;
@@ -76,7 +79,16 @@ public final class ConnectModel {
 
   /// Shows what a spec says.
   public void load(ClusterSpec opened) {
-    base = Draft.of(opened).withDisksAtTheNodes();
+    load(Draft.of(opened));
+  }
+
+  /// Shows what was typed earlier, whole or not.
+  public void load(ObjectNode kept) {
+    load(Draft.of(kept));
+  }
+
+  private void load(Draft opened) {
+    base = opened.withDisksAtTheNodes();
     loading = true;
     FormField.ALL.forEach(field -> text(field).set(base.at(field).orElse("")));
     for (int node = 0; node < 2; node++) {
@@ -125,6 +137,11 @@ public final class ConnectModel {
   /// The spec that is typed, where nothing is wrong with it.
   public ReadOnlyObjectProperty<Optional<ClusterSpec>> spec() {
     return spec;
+  }
+
+  /// What is typed, in the form of `cluster.json`, whole or not.
+  public ObservableValue<ObjectNode> kept() {
+    return kept;
   }
 
   /// What became of testing the connection to a node.
@@ -214,6 +231,7 @@ public final class ConnectModel {
     }
     Draft.Reading reading = draft().read();
     spec.set(reading.spec());
+    kept.set(draft().kept());
     var shown = new LinkedHashMap<>(new FieldProblems(this, switches).of(reading.problems()));
     shown.keySet().removeIf(path -> !isDue(path));
     problems.set(Map.copyOf(shown));

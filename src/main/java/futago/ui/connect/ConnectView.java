@@ -2,6 +2,7 @@ package futago.ui.connect;
 
 import futago.spec.Advice;
 import futago.spec.ClusterSpec;
+import futago.text.Message;
 import futago.ui.look.Columns;
 import futago.ui.look.Halves;
 import futago.ui.look.Icon;
@@ -10,6 +11,7 @@ import futago.ui.look.Parts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
@@ -37,13 +39,15 @@ public final class ConnectView extends Columns {
   /// @param save asks where, and saves the cluster there
   /// @param go goes on to the slides
   /// @param back leaves the form
+  /// @param kept where what is typed is kept
   public record Ways(
       List<Path> recent,
       Runnable open,
       Consumer<Path> openRecent,
       Consumer<ClusterSpec> save,
       Consumer<ClusterSpec> go,
-      Runnable back) {
+      Runnable back,
+      ObservableValue<Message> kept) {
     public Ways {
       recent = List.copyOf(recent);
     }
@@ -51,6 +55,7 @@ public final class ConnectView extends Columns {
 
   /// @param tester tests the connection to both hosts
   public ConnectView(ConnectModel model, Language language, HostTester tester, Ways ways) {
+    super(282);
     this.form = new Form(model, language);
     this.ways = ways;
     var all =
@@ -74,6 +79,13 @@ public final class ConnectView extends Columns {
     form.focus(FormField.nodeName(0));
   }
 
+  /// Leads to the field that these messages are about, if any is.
+  ///
+  /// @param node the name of the node of which they were said
+  public void point(String node, List<Message> said) {
+    said.forEach(each -> form.point(node, each));
+  }
+
   private Node head(Language language) {
     HBox row =
         Parts.row(
@@ -88,7 +100,15 @@ public final class ConnectView extends Columns {
                 () -> whole(ways.save()),
                 "#connect-save",
                 "small"));
-    var head = new VBox(6, row, Parts.words(language.saying("ui.connect.text"), "slide-why"));
+    var head =
+        new VBox(
+            6,
+            row,
+            Parts.words(language.saying("ui.connect.text"), "slide-why"),
+            Parts.words(
+                language.following(() -> language.say(ways.kept().getValue()), ways.kept()),
+                "#connect-kept",
+                "faint"));
     if (!ways.recent().isEmpty()) {
       HBox recent = Parts.row(10, Parts.label(language.saying("ui.connect.recent"), "faint"));
       ways.recent().forEach(file -> recent.getChildren().add(link(file)));

@@ -52,6 +52,34 @@ final class Draft {
     return new Draft((ObjectNode) MAPPER.readTree(SpecWriter.write(spec)));
   }
 
+  /// A draft as [#kept] gave it.
+  static Draft of(ObjectNode kept) {
+    return new Draft(kept.deepCopy());
+  }
+
+  /// What may be written down. An option of a power switch that is refused may be a password.
+  ObjectNode kept() {
+    ObjectNode copy = root.deepCopy();
+    List<String> wrong = read().problems().stream().map(Problem::path).toList();
+    for (int node = 0; node < 2; node++) {
+      String place = FormField.switchMore(node).path();
+      if (copy.path("nodes").path(node).path("fencing").path("options")
+          instanceof ObjectNode options) {
+        options
+            .properties()
+            .removeIf(
+                it ->
+                    !SwitchKind.OPTIONS.contains(it.getKey())
+                        && wrong.stream()
+                            .anyMatch(
+                                path ->
+                                    path.startsWith(place)
+                                        && path.substring(place.length()).contains(it.getKey())));
+      }
+    }
+    return copy;
+  }
+
   /// What stands in a field; empty where it is left out.
   Optional<String> at(FormField field) {
     JsonNode node = root;

@@ -2,9 +2,13 @@ package futago.ui.connect;
 
 import futago.text.Message;
 import futago.ui.look.Parts;
+import futago.ui.look.Scrolling;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextFormatter;
@@ -19,6 +23,7 @@ final class FieldView extends VBox {
   private final FormField field;
   private final TextField input;
   private final Label problem;
+  private Optional<Message> pointed = Optional.empty();
 
   /// @param name what it is called
   FieldView(Form form, FormField field, ObservableValue<String> name) {
@@ -38,6 +43,13 @@ final class FieldView extends VBox {
               change -> change.getControlNewText().matches(DIGITS) ? change : null));
     }
     input.setMinWidth(0);
+    input
+        .textProperty()
+        .addListener(
+            (_, _, _) -> {
+              pointed = Optional.empty();
+              update();
+            });
     input.accessibleTextProperty().bind(name);
     if (!field.prompt().isEmpty()) {
       input.promptTextProperty().bind(form.language().saying(field.prompt()));
@@ -57,7 +69,20 @@ final class FieldView extends VBox {
 
   /// Gives it the focus.
   void focus() {
+    for (Node above = this; above != null; above = above.getParent()) {
+      if (above instanceof Fold fold) {
+        fold.open();
+      }
+    }
     input.requestFocus();
+    Scrolling.to(isVisible() ? this : getParent());
+  }
+
+  /// Says why the person was led here, until something else is typed.
+  void point(Message why) {
+    pointed = Optional.of(why);
+    update();
+    focus();
   }
 
   /// Takes what is wrong with it out of it, to be put elsewhere.
@@ -73,8 +98,12 @@ final class FieldView extends VBox {
 
   private void update() {
     List<Message> wrong = form.model().problems().get().getOrDefault(field.path(), List.of());
-    problem.setText(wrong.stream().map(form.language()::say).collect(Collectors.joining("\n")));
-    Parts.show(problem, !wrong.isEmpty());
+    problem.setText(
+        Stream.concat(wrong.stream(), pointed.stream())
+            .map(form.language()::say)
+            .collect(Collectors.joining("\n")));
+    Parts.show(problem, !problem.getText().isEmpty());
+    Parts.style(problem, "pointed", wrong.isEmpty());
     Parts.style(input, "wrong", !wrong.isEmpty());
     input.setAccessibleHelp(problem.getText());
   }

@@ -1,7 +1,6 @@
 package futago.ui.connect;
 
 import futago.spec.ClusterSpec;
-import futago.ui.look.Icon;
 import futago.ui.look.Parts;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,10 +19,7 @@ final class Fold extends VBox {
   /// @param inside whether a field, by its path, is among them
   Fold(Form form, String id, String title, Predicate<String> inside, Node content) {
     super(10);
-    line = Parts.called(new ToggleButton(), id, "fold");
-    line.textProperty().bind(form.language().saying(title));
-    line.graphicProperty()
-        .bind(line.selectedProperty().map(open -> (open ? Icon.UP : Icon.DOWN).of(18)));
+    line = Parts.fold(form.language().saying(title), id);
     Parts.only(content, line.selectedProperty());
     getChildren().addAll(new HBox(line), content);
     // What is wrong must not be hidden.
@@ -39,6 +35,7 @@ final class Fold extends VBox {
 
   /// Opens it as soon as a file has what is inside.
   Fold openWhere(ObservableValue<Optional<ClusterSpec>> spec, Predicate<ClusterSpec> has) {
+    line.setSelected(spec.getValue().filter(has).isPresent());
     spec.addListener(
         (_, before, now) -> {
           if (now.filter(has).isPresent() && before.filter(has).isEmpty()) {
@@ -46,5 +43,9 @@ final class Fold extends VBox {
           }
         });
     return this;
+  }
+
+  void open() {
+    line.setSelected(true);
   }
 }

@@ -1,9 +1,11 @@
 package futago.ui.connect;
 
+import futago.text.Message;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
@@ -107,5 +109,17 @@ record Form(ConnectModel model, Language language, List<FieldView> fields) {
   /// Gives the focus to the field of that place.
   void focus(FormField field) {
     fields.stream().filter(view -> view.field().equals(field)).forEach(FieldView::focus);
+  }
+
+  /// Leads to the field that a message is about, and says it there.
+  ///
+  /// @param node the name of the node of which it was said
+  void point(String node, Message said) {
+    int place = model.text(FormField.nodeName(1)).get().strip().equals(node) ? 1 : 0;
+    Optional<FormField> meant =
+        FieldsMeant.by(said, place, model.diskKind().get() == ConnectModel.DiskKind.IMAGE);
+    fields.stream()
+        .filter(view -> meant.equals(Optional.of(view.field())))
+        .forEach(view -> view.point(said));
   }
 }

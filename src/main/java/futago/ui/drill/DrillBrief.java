@@ -19,11 +19,8 @@ record DrillBrief(DrillModel model, Language language) {
   Region draw() {
     Drill drill = model.chosen().get();
     var text = new DrillText(language::say);
-    var all =
-        new VBox(
-            9,
-            Parts.words(language.say(drill.title()), "#drill-title", "drill-title"),
-            Parts.words(language.say(drill.story())));
+    var all = new VBox(9, Parts.words(language.say(drill.story())));
+
     all.setMinWidth(0);
     if (model.stand().get() instanceof DrillModel.Stand.Refused refused) {
       all.getChildren().add(findings("ui.drill.refused", refused.why()));

@@ -3,7 +3,6 @@ package futago.ui.drill;
 import futago.cluster.drill.DrillResult;
 import futago.cluster.drill.DrillText;
 import futago.ui.drill.DrillModel.Stand;
-import futago.ui.look.Halves;
 import futago.ui.look.Icon;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
@@ -11,11 +10,9 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.stream.Stream;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -38,7 +35,7 @@ record DrillOutcome(DrillModel model, Language language, ZoneId zone) {
     VBox expected = column("drill.text.expected");
     text.expected(result.drill())
         .forEach(line -> expected.getChildren().add(Parts.words(line, "cure")));
-    var all = new VBox(12, head, new Halves(24, seen(lines), expected));
+    var all = new VBox(12, head, seen(lines), expected);
     ended
         .unkept()
         .ifPresent(
@@ -80,42 +77,37 @@ record DrillOutcome(DrillModel model, Language language, ZoneId zone) {
     if (earlier.isEmpty()) {
       return all;
     }
-    GridPane grid = Parts.called(new GridPane(18, 4), "#drill-past");
-    grid.addRow(
-        0,
-        Stream.of(
-                "report.drills.when",
-                "report.drills.result",
-                "report.drills.down",
-                "report.drills.outages",
-                "report.drills.whole",
-                "report.drills.rows",
-                "report.drills.lost")
-            .map(key -> Parts.words(language.say(key), "faint"))
-            .toArray(Node[]::new));
-    for (int row = 0; row < Math.min(SHOWN, earlier.size()); row++) {
-      grid.addRow(row + 1, row(earlier.get(row)));
-    }
-    all.getChildren().addAll(Parts.words(language.say("ui.drill.past"), "section-title"), grid);
+    all.setId("drill-past");
+    all.getChildren().add(Parts.words(language.say("ui.drill.past"), "section-title"));
+    earlier.stream().limit(SHOWN).map(this::row).forEach(all.getChildren()::add);
     return all;
   }
 
-  private Node[] row(DrillResult result) {
-    return new Node[] {
-      new Label(TIME.format(result.started().atZone(zone))),
-      Parts.label(
-          language.say(result.met() ? "report.drills.met" : "report.drills.unmet"),
-          result.met() ? "good" : "bad"),
-      new Label(language.say("report.drills.millis", language.number(result.downtimeMillis()))),
-      new Label(language.number(result.outagesMillis().size())),
-      new Label(
-          result
-              .redundancyMillis()
-              .map(Duration::ofMillis)
-              .map(language::say)
-              .orElseGet(() -> language.say("report.drills.never"))),
-      new Label(result.rows().map(rows -> language.number(rows.acknowledged())).orElse("?")),
-      new Label(result.rows().map(rows -> language.number(rows.lost())).orElse("?"))
-    };
+  private Node row(DrillResult result) {
+    String whole =
+        result
+            .redundancyMillis()
+            .map(Duration::ofMillis)
+            .map(language::say)
+            .orElseGet(() -> language.say("report.drills.never"));
+    String rows = result.rows().map(each -> language.number(each.acknowledged())).orElse("?");
+    return new VBox(
+        Parts.words(summary(result, language), result.met() ? "good" : "bad"),
+        Parts.words(
+            language.say(
+                "ui.drill.earlier",
+                TIME.format(result.started().atZone(zone)),
+                result.outagesMillis().size(),
+                rows,
+                whole),
+            "faint"));
+  }
+
+  /// What came of one, in a line.
+  static String summary(DrillResult result, Language language) {
+    return language.say(
+        result.met() ? "ui.drill.last-met" : "ui.drill.last-unmet",
+        language.number(result.downtimeMillis()),
+        result.rows().map(rows -> language.number(rows.lost())).orElse("?"));
   }
 }

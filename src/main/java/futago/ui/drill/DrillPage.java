@@ -19,7 +19,7 @@ final class DrillPage extends VBox {
   private Stand shown = new Stand.Choosing();
 
   DrillPage(DrillModel model, Language language, ZoneId zone) {
-    super(14);
+    super(8);
     this.model = model;
     this.brief = new DrillBrief(model, language);
     this.progress = new DrillProgress(model, language);
@@ -27,14 +27,20 @@ final class DrillPage extends VBox {
     content.setMinWidth(0);
     pane = Parts.tall(Parts.reading(content, language.saying("ui.drill.page")));
     getChildren().addAll(pane, new DrillBar(model, language));
-    Parts.called(this, "#drill-page", "card", "drill-page").setMinWidth(0);
+    Parts.called(this, "#drill-page", "drill-page").setMinWidth(0);
     model
         .plan()
         .addListener(
             (_, before, now) -> {
               if (!before.equals(now)) update();
             });
-    model.chosen().addListener((_, _, _) -> pane.setVvalue(0));
+    model
+        .chosen()
+        .addListener(
+            (_, _, _) -> {
+              update();
+              pane.setVvalue(0);
+            });
     language.follow(this::update, model.stand(), model.past().all());
   }
 

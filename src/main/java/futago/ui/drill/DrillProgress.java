@@ -34,7 +34,8 @@ final class DrillProgress extends VBox {
     this.language = language;
     figures = new ProbeFigures(model.story().strip(), language);
     log.setMinHeight(USE_PREF_SIZE);
-    getChildren().addAll(new StripView(model.story().strip(), language), figures, phases, log);
+    getChildren()
+        .addAll(new StripView(model.story().strip().shown(), language), figures, phases, log);
     setMinWidth(0);
     model.story().phases().addListener((_, _, _) -> update());
     model.story().output().addListener((_, _, _) -> update());

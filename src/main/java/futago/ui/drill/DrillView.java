@@ -1,50 +1,75 @@
 package futago.ui.drill;
 
 import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillResult;
+import futago.ui.look.Icon;
 import futago.ui.look.Language;
+import futago.ui.look.Menus;
 import futago.ui.look.Parts;
 import java.time.ZoneId;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.layout.VBox;
 
-/// The page of drills: the list at the left, the one that was chosen beside it.
-public final class DrillView extends HBox {
+/// The drills, in a column beside the picture: which one, and below it that one's page.
+public final class DrillView extends VBox {
+
   private final DrillModel model;
+  private final List<Drill> offered;
   private final Language language;
-  private final Map<Drill, Button> rows = new EnumMap<>(Drill.class);
+  private final MenuButton choice = Parts.wide(Parts.called(new MenuButton(), "#drill-choice"));
 
   /// @param offered the drills that suit the cluster
   /// @param zone the reader's time zone
   public DrillView(DrillModel model, List<Drill> offered, Language language, ZoneId zone) {
-    super(16);
+    super(8);
     this.model = model;
+    this.offered = List.copyOf(offered);
     this.language = language;
-    offered.forEach(drill -> rows.put(drill, row(drill)));
-    var list = new VBox(4);
-    list.getChildren().addAll(rows.values());
-    Label title = Parts.label(language.saying("ui.drill.list"), "section-title");
-    var page = new DrillPage(model, language, zone);
-    HBox.setHgrow(page, Priority.ALWAYS);
+    choice.setMaxWidth(Double.MAX_VALUE);
+    Menus.fill(choice, () -> offered.stream().map(this::item).toList());
+    Label title = Parts.label("", "section-title");
+    Button before =
+        Parts.iconOnly(Icon.PREVIOUS, language.saying("ui.drill.previous"), () -> turn(false));
+    Button next =
+        Parts.iconOnly(
+            Icon.NEXT, language.saying("ui.drill.next"), () -> turn(true), "#drill-next");
     Parts.fill(
         this,
-        Parts.called(new VBox(10, title, Parts.tall(Parts.scroll(list))), "card", "drill-list"),
-        page);
-    Parts.called(this, "cluster-view", "drill-view");
-    language.follow(this::update, model.chosen(), model.past().all(), model.stand());
+        Parts.row(2, title, Parts.spring(), before, next),
+        choice,
+        Parts.tall(new DrillPage(model, language, zone)));
+    Parts.called(this, "card", "drill-view").setMinSize(0, 0);
+    language.follow(
+        () -> {
+          int place = offered.indexOf(model.chosen().get()) + 1;
+          title.setText(language.say("ui.drill.list", place, offered.size()));
+          choice.setText(language.say(model.chosen().get().title()));
+          choice.setDisable(model.isBusy());
+          before.setDisable(model.isBusy() || place == 1);
+          next.setDisable(model.isBusy() || place == offered.size());
+        },
+        model.chosen(),
+        model.stand());
   }
 
-  /// Gives the focus to the drill that is chosen.
+  /// Gives the focus to the choice of a drill.
   public void focus() {
-    rows.get(model.chosen().get()).requestFocus();
+    choice.requestFocus();
+  }
+
+  /// Goes to the next drill, or to the one before.
+  ///
+  /// @return whether there is one
+  public boolean turn(boolean forward) {
+    int place = offered.indexOf(model.chosen().get()) + (forward ? 1 : -1);
+    if (model.isBusy() || place < 0 || place >= offered.size()) {
+      return false;
+    }
+    model.choose(offered.get(place));
+    return true;
   }
 
   /// Takes back what was asked or told, or stops what goes on.
@@ -58,45 +83,17 @@ public final class DrillView extends HBox {
     return left;
   }
 
-  private Button row(Drill drill) {
-    Button row = Parts.called(new Button(), "#drill-" + drill.id(), "drill-row");
-    row.setMaxWidth(Double.MAX_VALUE);
-    row.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
-    row.setOnAction(_ -> model.choose(drill));
-    return row;
-  }
-
-  private void update() {
-    rows.forEach(
-        (drill, row) -> {
-          Label name = Parts.label(language.say(drill.title()), "drill-name");
-          Label last = Parts.label(last(drill), "drill-last");
-          model
-              .past()
-              .last(drill)
-              .ifPresent(result -> Parts.style(last, result.met() ? "good" : "bad", true));
-          var words = new VBox(1, name, last);
-          words.setAlignment(Pos.CENTER_LEFT);
-          words.setMinWidth(0);
-          row.setGraphic(words);
-          row.setText(name.getText() + ". " + last.getText());
-          row.setDisable(model.isBusy() && drill != model.chosen().get());
-          Parts.style(row, "chosen", drill == model.chosen().get());
-        });
-  }
-
-  private String last(Drill drill) {
-    return model
-        .past()
-        .last(drill)
-        .map(this::summary)
-        .orElseGet(() -> language.say("ui.drill.never"));
-  }
-
-  private String summary(DrillResult result) {
-    return language.say(
-        result.met() ? "ui.drill.last-met" : "ui.drill.last-unmet",
-        language.number(result.downtimeMillis()),
-        result.rows().map(rows -> language.number(rows.lost())).orElse("?"));
+  private MenuItem item(Drill drill) {
+    String last =
+        model
+            .past()
+            .last(drill)
+            .map(result -> DrillOutcome.summary(result, language))
+            .orElseGet(() -> language.say("ui.drill.never"));
+    return Menus.item(
+        new Label(language.say(drill.title())),
+        last,
+        () -> model.choose(drill),
+        "#drill-" + drill.id());
   }
 }

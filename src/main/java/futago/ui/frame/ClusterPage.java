@@ -1,15 +1,17 @@
 package futago.ui.frame;
 
-import java.util.Optional;
+import java.util.List;
 
-/// The sides of a cluster that is open, in the order in which they are turned to.
+/// The pages of a cluster that is open, as they stand in the top bar.
 enum ClusterPage {
-  /// How it is built, slide by slide.
-  SLIDES("ui.side.slides"),
   /// How it runs.
   CLUSTER("ui.side.cluster"),
+  /// What it needs.
+  CARE("ui.side.care"),
   /// How it takes failures.
-  DRILLS("ui.side.drills");
+  DRILLS("ui.side.drills"),
+  /// How it is built, slide by slide.
+  BUILD("ui.side.build");
 
   private final String title;
 
@@ -22,12 +24,9 @@ enum ClusterPage {
     return title;
   }
 
-  /// The next side, or the one before; empty behind the last and before the first.
-  Optional<ClusterPage> beside(boolean forward) {
-    return switch (this) {
-      case SLIDES -> forward ? Optional.of(CLUSTER) : Optional.empty();
-      case CLUSTER -> Optional.of(forward ? DRILLS : SLIDES);
-      case DRILLS -> forward ? Optional.empty() : Optional.of(CLUSTER);
-    };
+  /// The next page of a talk, or the one before; at both ends the same one.
+  ClusterPage beside(boolean forward) {
+    List<ClusterPage> talk = List.of(BUILD, CLUSTER, DRILLS, CARE);
+    return talk.get(Math.clamp(talk.indexOf(this) + (forward ? 1L : -1L), 0, talk.size() - 1));
   }
 }

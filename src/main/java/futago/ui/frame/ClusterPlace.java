@@ -15,11 +15,12 @@ import futago.ui.cluster.ActionModel;
 import futago.ui.cluster.ClusterModel;
 import futago.ui.cluster.ClusterView;
 import futago.ui.cluster.StatusPoller;
+import futago.ui.cluster.SwitchModel;
 import futago.ui.drill.DrillModel;
 import futago.ui.drill.DrillView;
+import futago.ui.home.Glimpse;
 import futago.ui.look.Language;
 import futago.ui.probe.ProbeModel;
-import futago.ui.probe.ProbeView;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -27,10 +28,11 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javafx.application.Platform;
+import javafx.beans.value.ObservableValue;
 
-/// The running cluster of what is open. It is asked for its state only while it is looked at, and
-/// its views are made when they are looked at for the first time: whoever opens a plan waits for
-/// its slides.
+/// The running cluster of what is open. It is asked for its state once it was looked at, and its
+/// views are made when they are looked at for the first time: whoever opens a plan waits for its
+/// slides.
 final class ClusterPlace {
   /// A simulated row costs this computer as much as a real one: so many a second of ours at most.
   private static final double ROWS_A_SECOND = 50;
@@ -46,6 +48,7 @@ final class ClusterPlace {
   private final ProbeModel probe;
   private final DrillModel drills;
   private final ReportSaver report;
+  private final ClusterView.Ways ways;
   private final Language language;
   private final Clock clock;
   private final double speed;
@@ -61,7 +64,8 @@ final class ClusterPlace {
       Language language,
       WindowContext context,
       NodeTime time,
-      Executor window) {
+      Executor window,
+      Runnable protection) {
     this.spec = ground.spec();
     this.nodes = ground.nodes();
     this.window = window;
@@ -69,15 +73,12 @@ final class ClusterPlace {
     // A simulated clock knows no other zone than its own.
     InstantSource nodesTime = () -> time.clock().instant();
     this.clock = nodesTime.withZone(context.clock().getZone());
-    this.speed = time.pace();
+    this.speed = ground.pace();
     this.model = new ClusterModel(spec, clock, speed);
     this.actions =
         new ActionModel(
-            model,
-            new ClusterActions(spec, nodes, time.clock(), time.pace()),
-            time.clock(),
-            window);
-    Duration pace = pace(time.pace());
+            model, new ClusterActions(spec, nodes, time.clock(), speed), time.clock(), window);
+    Duration pace = pace(speed);
     this.target = ground.target();
     this.probe = new ProbeModel(target, ground.time(), pace, clock, window);
     this.drills =
@@ -95,6 +96,17 @@ final class ClusterPlace {
                     now instanceof DrillModel.Stand.Running running
                         ? Optional.of(Message.of("cluster.now.drill", running.drill().title()))
                         : Optional.empty()));
+    this.ways =
+        new ClusterView.Ways(
+            this::report,
+            protection,
+            time.simulation()
+                .map(
+                    each ->
+                        new SwitchModel(
+                            each.hosts(),
+                            model,
+                            drills.stand().map(DrillModel.Stand.Running.class::isInstance))));
     this.report = new ReportSaver(spec, nodes, time, context.files(), language, window);
   }
 
@@ -111,8 +123,8 @@ final class ClusterPlace {
               new ClusterView(
                   model,
                   actions,
-                  new ProbeView(probe, language),
-                  () -> report.choose(view().getScene().getWindow()).ifPresent(this::saveReport),
+                  probe,
+                  ways,
                   language,
                   () -> Platform.getPreferences().isReducedMotion(),
                   clock));
@@ -129,7 +141,27 @@ final class ClusterPlace {
     return drillView.get();
   }
 
-  /// Writes a report there, and says so above the picture.
+  /// The switches of simulated nodes.
+  Optional<SwitchModel> switches() {
+    return ways.switches();
+  }
+
+  /// How it fares, for Home and the bell.
+  ObservableValue<Glimpse> glimpse() {
+    return model
+        .now()
+        .map(
+            now ->
+                now.map(said -> Glimpse.of(said, model.status()))
+                    .orElse(Glimpse.plain("ui.home.building")));
+  }
+
+  /// Asks where to, and writes a report.
+  void report() {
+    report.choose(view().getScene().getWindow()).ifPresent(this::saveReport);
+  }
+
+  /// Writes a report there, and says so beside the picture.
   void saveReport(Path file) {
     view().notice(language.saying("ui.report.making"));
     report.save(file, said -> view().notice(language.following(() -> language.say(said))));
@@ -140,20 +172,20 @@ final class ClusterPlace {
     return actions.isBusy() || drills.isBusy() || probe.isBusy();
   }
 
-  /// It is looked at from now on.
-  void enter() {
+  /// It is looked at, with its drills beside it or without.
+  void enter(boolean withDrills) {
     poll();
-    view().focus();
+    view().beside(withDrills ? Optional.of(drillView()) : Optional.empty());
+    if (withDrills) {
+      drills.load();
+      drillView().focus();
+    } else {
+      view().focus();
+    }
   }
 
-  /// Its drills are looked at from now on.
-  void enterDrills() {
-    poll();
-    drills.load();
-    drillView().focus();
-  }
-
-  private void poll() {
+  /// It is asked for its state from now on.
+  void poll() {
     if (poller.isEmpty()) {
       var reading =
           new StatusPoller(new ClusterWatch(spec, nodes, clock), speed, window, this::take);
@@ -167,26 +199,20 @@ final class ClusterPlace {
     drills.take(status);
   }
 
-  /// It is not looked at any more.
-  void leave() {
-    poller.ifPresent(StatusPoller::close);
-    poller = Optional.empty();
-  }
-
   /// Takes back what was asked or told on that side, or stops what goes on there.
   ///
   /// @return whether there was something
   boolean escape(ClusterPage side) {
     return switch (side) {
       case CLUSTER -> view().leave();
-      case DRILLS -> drillView().leave();
-      case SLIDES -> false;
+      case DRILLS -> view().leave() || drillView().leave();
+      case BUILD, CARE -> false;
     };
   }
 
   /// Ends everything that goes on.
   void close() {
-    leave();
+    poller.ifPresent(StatusPoller::close);
     actions.stop();
     probe.close();
     drills.stop();

@@ -7,16 +7,18 @@ import futago.site.HostReport;
 import futago.spec.BadSpecException;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
-import futago.spec.SpecReader;
 import futago.spec.SpecWriter;
+import futago.text.Message;
 import futago.ui.connect.ConnectModel;
 import futago.ui.connect.ConnectView;
 import futago.ui.connect.HostTester;
+import futago.ui.home.Shelf;
 import futago.ui.look.FileQuestions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 
 /// The form, and what its buttons do: files, connections, on to the slides.
@@ -27,12 +29,13 @@ final class ConnectPlace {
   private final Opening opening;
   private final ConnectModel model = new ConnectModel();
   private final ConnectView view;
-  private Optional<Path> file = Optional.empty();
+  private final Shelf shelf;
+  private final KeptForm kept;
 
-  /// The spec as it stands in the file; whatever is typed after that is in no file.
-  private Optional<ClusterSpec> kept = Optional.empty();
-
-  ConnectPlace(Frame frame, Opening opening) {
+  ConnectPlace(Frame frame, Opening opening, Shelf shelf) {
+    this.shelf = shelf;
+    this.kept = new KeptForm(model, shelf);
+    Runnable before = frame.wayBack();
     this.frame = frame;
     this.opening = opening;
     this.view =
@@ -43,10 +46,11 @@ final class ConnectPlace {
             new ConnectView.Ways(
                 frame.settings().files().limit(RECENT).toList(),
                 this::choose,
-                this::load,
+                this::open,
                 this::save,
                 this::go,
-                frame::welcome));
+                before,
+                kept.said()));
   }
 
   /// Shows the form.
@@ -56,7 +60,7 @@ final class ConnectPlace {
   }
 
   private HostReport look(NodeSpec node) throws RemoteException, InterruptedException {
-    try (RemoteNode host = opening.opener().connect(node)) {
+    try (RemoteNode host = opening.opener().logins().connect(node)) {
       return HostLook.at(host, frame.context().clock());
     }
   }
@@ -66,22 +70,32 @@ final class ConnectPlace {
         .context()
         .files()
         .open(question("ui.connect.open", ""), view.getScene().getWindow())
-        .ifPresent(this::load);
+        .ifPresent(this::open);
   }
 
-  /// Opens a file in the form.
-  void load(Path path) {
+  /// Shows the form of a file or a draft.
+  void open(Path path) {
+    open(path, "", List.of());
+  }
+
+  /// The same, at the field that these messages about a node mean.
+  void open(Path path, String node, List<Message> said) {
     try {
-      ClusterSpec spec = SpecReader.read(path);
-      model.load(spec);
-      keep(path, spec);
+      kept.load(path.toAbsolutePath());
+      kept.file().ifPresent(file -> frame.remember(frame.settings().opened(file.toString())));
+      show();
+      view.point(node, said);
     } catch (BadSpecException e) {
       frame.fail(Opener.problems(e));
     }
   }
 
   private void save(ClusterSpec spec) {
-    String name = file.map(path -> path.getFileName().toString()).orElse("cluster.json");
+    String name =
+        kept.file()
+            .filter(path -> !shelf.has(path))
+            .map(path -> path.getFileName().toString())
+            .orElse("cluster.json");
     frame
         .context()
         .files()
@@ -94,11 +108,11 @@ final class ConnectPlace {
   void save(ClusterSpec spec, Path path) {
     try {
       if (Files.exists(path)) {
-        Path old = path.resolveSibling(path.getFileName() + ".old");
-        Files.copy(path, old, StandardCopyOption.REPLACE_EXISTING);
+
+        Files.copy(path, Shelf.old(path), StandardCopyOption.REPLACE_EXISTING);
       }
       Files.writeString(path, SpecWriter.write(spec));
-      keep(path, spec);
+      standsIn(path.toAbsolutePath());
     } catch (IOException e) {
       frame
           .dialogs()
@@ -108,15 +122,27 @@ final class ConnectPlace {
     }
   }
 
-  private void keep(Path path, ClusterSpec spec) {
-    file = Optional.of(path);
-    kept = Optional.of(spec);
-    frame.remember(frame.settings().opened(path.toAbsolutePath().toString()));
+  /// A cluster has one card at Home: that of its newest file.
+  private void standsIn(Path path) throws IOException {
+    Optional<Path> before = kept.replaced().filter(file -> !file.equals(path));
+    if (before.isPresent()) {
+      shelf.putAway(before.get());
+      frame.remember(frame.settings().without(before.get()));
+      frame.opened().get().ifPresent(open -> open.moved(before.get(), path));
+    }
+    kept.standsIn(path);
+    frame.remember(frame.settings().opened(path.toString()));
   }
 
   private void go(ClusterSpec spec) {
-    Optional<Path> source = kept.equals(Optional.of(spec)) ? file : Optional.empty();
-    opening.begin("ui.open.connecting", with -> with.open(spec, source), this::show);
+    try {
+      standsIn(kept.whole(spec));
+      opening.file(kept.file().orElseThrow(), ClusterPage.BUILD);
+    } catch (IOException e) {
+      frame
+          .dialogs()
+          .tell("ui.connect.not-saved", frame.language().say("ui.connect.kept.not", e.toString()));
+    }
   }
 
   private FileQuestions.Question question(String title, String name) {
@@ -124,6 +150,9 @@ final class ConnectPlace {
         frame.language(),
         title,
         name,
-        file.map(Path::toAbsolutePath).map(Path::getParent).filter(Files::isDirectory));
+        kept.file()
+            .filter(path -> !shelf.has(path))
+            .map(Path::getParent)
+            .filter(Files::isDirectory));
   }
 }

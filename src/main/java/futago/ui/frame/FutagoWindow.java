@@ -3,9 +3,11 @@ package futago.ui.frame;
 import futago.computer.Computer;
 import futago.ui.look.Keys;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import javafx.application.Application;
 import javafx.application.Platform;
 import javafx.geometry.Rectangle2D;
@@ -23,11 +25,6 @@ import javafx.stage.WindowEvent;
 public final class FutagoWindow {
   /// Held, for a logger that nobody holds forgets its filter.
   private static final Logger JAVAFX_LOG = Logger.getLogger("javafx");
-
-  private static final double WIDTH = 1280;
-  private static final double HEIGHT = 800;
-  private static final double LEAST_WIDTH = 1024;
-  private static final double LEAST_HEIGHT = 700;
 
   private final Stage stage;
   private final Frame frame;
@@ -70,7 +67,12 @@ public final class FutagoWindow {
 
   /// Shows it where it was the last time.
   public void show() {
-    var scene = new Scene(frame.node(), WIDTH, HEIGHT);
+    List<Rectangle2D> screens =
+        Stream.concat(Stream.of(Screen.getPrimary()), Screen.getScreens().stream())
+            .map(Screen::getVisualBounds)
+            .toList();
+    Settings.Place place = Placement.of(frame.settings().place(), screens);
+    var scene = new Scene(frame.node(), place.width(), place.height());
     scene.addEventFilter(KeyEvent.KEY_PRESSED, this::key);
     scene.addEventHandler(KeyEvent.KEY_PRESSED, this::escape);
     FileOpening.byDropping(scene, frame);
@@ -89,9 +91,7 @@ public final class FutagoWindow {
           .getIcons()
           .add(new Image(FutagoWindow.class.getResourceAsStream("/ui/futago-" + size + ".png")));
     }
-    stage.setMinWidth(LEAST_WIDTH);
-    stage.setMinHeight(LEAST_HEIGHT);
-    frame.settings().place().filter(FutagoWindow::isInSight).ifPresent(this::place);
+    place(place);
     stage.setMaximized(frame.settings().maximized());
     stage.setOnCloseRequest(this::closing);
     stage.setFullScreenExitHint("");
@@ -110,19 +110,12 @@ public final class FutagoWindow {
   }
 
   private void place(Settings.Place place) {
+    stage.setMinWidth(Math.min(Placement.LEAST_WIDTH, place.width()));
+    stage.setMinHeight(Math.min(Placement.LEAST_HEIGHT, place.height()));
     stage.setX(place.x());
     stage.setY(place.y());
     stage.setWidth(place.width());
     stage.setHeight(place.height());
-  }
-
-  /// A screen that is not there any more must not swallow the window.
-  private static boolean isInSight(Settings.Place place) {
-    var wanted = new Rectangle2D(place.x(), place.y(), place.width(), place.height());
-    return Screen.getScreens().stream()
-        .anyMatch(
-            screen ->
-                screen.getVisualBounds().contains(wanted.getMinX() + 40, wanted.getMinY() + 20));
   }
 
   private void key(KeyEvent event) {
@@ -142,10 +135,14 @@ public final class FutagoWindow {
       frame.togglePresenting();
     } else if (Keys.EXPLAIN.match(event)) {
       frame.explain();
+    } else if (event.isAltDown() && code == KeyCode.HOME) {
+      frame.home();
+    } else if (frame.presenting().get() && !event.isAltDown() && code == KeyCode.PAGE_DOWN) {
+      frame.clicker().ifPresent(Clicker::goOn);
     } else if ((pages && code == KeyCode.PAGE_DOWN) || (arrows && code == KeyCode.RIGHT)) {
-      frame.turn(true);
+      frame.clicker().ifPresent(clicker -> clicker.turn(true));
     } else if ((pages && code == KeyCode.PAGE_UP) || (arrows && code == KeyCode.LEFT)) {
-      frame.turn(false);
+      frame.clicker().ifPresent(clicker -> clicker.turn(false));
     } else {
       return false;
     }
@@ -162,11 +159,8 @@ public final class FutagoWindow {
   private void closing(WindowEvent event) {
     if (frame.isBusy()) {
       event.consume();
-      String text = frame.language().say("ui.closing.text");
-      frame.dialogs().confirm("ui.closing", text, "ui.closing.yes", true, this::close);
-      return;
     }
-    close();
+    frame.unlessBusy(this::close);
   }
 
   private void close() {

@@ -1,47 +1,51 @@
 package futago.ui.frame;
 
-import futago.cluster.drill.DrillGround;
-import futago.cluster.probe.RoleTarget;
 import futago.cluster.reading.ClusterNodes;
 import futago.engine.RunOutcome;
-import futago.site.PostgresPassword;
 import futago.spec.ClusterSpec;
-import futago.spec.NodeSpec;
+import futago.ui.care.CareView;
+import futago.ui.care.UseItNow;
+import futago.ui.home.KnownCluster;
 import futago.ui.look.Language;
-import futago.ui.look.Markdown;
+import futago.ui.look.Parts;
 import futago.ui.run.RunControl;
 import futago.ui.run.RunModel;
 import futago.ui.run.Runs;
+import futago.ui.work.WayToForm;
 import futago.ui.work.WorkModel;
 import futago.ui.work.WorkView;
-import java.time.Clock;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.layout.VBox;
 
-/// A cluster that is open, with its sides. All that it shows speaks through a language of its own,
+/// A cluster that is open, with its pages. All that it shows speaks through a language of its own,
 /// so that nothing of it stays behind when it is closed.
 final class OpenCluster {
-  private final Frame frame;
+
+  private final Around around;
   private final Language language;
+  private final ClusterSpec spec;
+  private final NodeTime time;
   private final ClusterPlace place;
-  private final Optional<Session> session;
-  private final Optional<WorkView> slides;
   private final Runnable parting;
+  private Optional<Path> file;
+  private Optional<Session> session = Optional.empty();
+  private Optional<WorkView> slides = Optional.empty();
 
   /// What is being built: a plan for two nodes that are connected to, and how far it is.
   ///
   /// @param work what a person can do with it
-  /// @param clock what time it is on the nodes
-  record Session(Opened opened, WorkModel work, Clock clock) {}
+  record Session(Opened opened, WorkModel work) {}
 
   /// What every open cluster uses of the window around it.
   ///
-  /// @param frame shows it
-  /// @param context the world around the window
   /// @param window runs a task on the window's thread, later
-  record Around(Frame frame, WindowContext context, Executor window) {
+  record Around(Frame frame, HomePlace home, WindowContext context, Executor window) {
+
     /// The time of the nodes that were opened.
     NodeTime timeOf(Opened opened) {
       return opened.time().orElseGet(() -> NodeTime.ours(context));
@@ -52,54 +56,66 @@ final class OpenCluster {
   ///
   /// @param runs run the plan
   OpenCluster(Around around, Opened opened, Runs runs) {
-    frame = around.frame();
-    language = frame.language().branch();
-    parting = opened.close();
+    this(
+        around,
+        opened.plan().spec(),
+        opened.file(),
+        new ClusterNodes(opened.plan().spec(), node -> () -> opened.nodes().get(node.name())),
+        opened.close(),
+        around.timeOf(opened));
     var run = new RunModel(opened.plan());
     var control =
         new RunControl(run, runs, around.window(), language.texts()::has, opened.secrets());
     var work = new WorkModel(opened.plan(), language, run, control);
-    ClusterSpec spec = opened.plan().spec();
-    var nodes = new ClusterNodes(spec, node -> () -> opened.nodes().get(node.name()));
-    NodeTime time = around.timeOf(opened);
-    place = place(around, spec, nodes, time);
-    session = Optional.of(new Session(opened, work, time.clock()));
+    session = Optional.of(new Session(opened, work));
+    Frame frame = around.frame();
     slides =
         Optional.of(
             new WorkView(
-                work, language, around.context().files(), frame.presenting(), frame::explain));
+                work,
+                language,
+                new WorkView.Around(
+                    around.context().files(),
+                    frame.presenting(),
+                    frame::explain,
+                    form(),
+                    time.clock(),
+                    time.explanation())));
     run.outcome().addListener((_, _, outcome) -> outcome.ifPresent(each -> ended(run, each)));
+    run.phase()
+        .addListener(
+            (_, _, phase) -> time.watched(phase == RunModel.Phase.IDLE && run.next().isEmpty()));
   }
 
   /// To be watched and acted upon, without a plan for it: of its nodes one may be dead.
   ///
   /// @param close ends the connections
-  OpenCluster(Around around, ClusterSpec spec, ClusterNodes nodes, Runnable close) {
-    frame = around.frame();
-    language = frame.language().branch();
-    parting = close;
-    place = place(around, spec, nodes, NodeTime.ours(around.context()));
-    session = Optional.empty();
-    slides = Optional.empty();
+  OpenCluster(
+      Around around, ClusterSpec spec, Optional<Path> file, ClusterNodes nodes, Runnable close) {
+    this(around, spec, file, nodes, close, NodeTime.ours(around.context()));
   }
 
-  private ClusterPlace place(Around around, ClusterSpec spec, ClusterNodes nodes, NodeTime time) {
-    Stream<String> over = spec.nodes().stream().map(NodeSpec::name);
-    DrillGround ground =
-        time.ground()
-            .map(simulated -> simulated.apply(nodes))
-            .orElseGet(
-                () ->
-                    DrillGround.real(
-                        spec,
-                        nodes,
-                        new RoleTarget(
-                            spec,
-                            nodes::get,
-                            Stream.concat(Stream.of(RoleTarget.DIRECTLY), over).toList(),
-                            PostgresPassword.given(around.context().environment())),
-                        Optional.empty()));
-    return new ClusterPlace(ground, language, around.context(), time, around.window());
+  private OpenCluster(
+      Around around,
+      ClusterSpec spec,
+      Optional<Path> file,
+      ClusterNodes nodes,
+      Runnable close,
+      NodeTime time) {
+    this.around = around;
+    this.spec = spec;
+    this.file = file;
+    this.time = time;
+    language = around.frame().language().branch();
+    parting = close;
+    place =
+        new ClusterPlace(
+            time.ground(spec, nodes, around.context()),
+            language,
+            around.context(),
+            time,
+            around.window(),
+            () -> around.frame().turnTo(ClusterPage.CARE));
   }
 
   /// What is being built; empty for a cluster that is only watched.
@@ -107,8 +123,12 @@ final class OpenCluster {
     return session;
   }
 
-  private Optional<WorkModel> work() {
+  Optional<WorkModel> work() {
     return session.map(Session::work);
+  }
+
+  Optional<WorkView> slides() {
+    return slides;
   }
 
   /// How it runs.
@@ -116,84 +136,110 @@ final class OpenCluster {
     return place;
   }
 
-  /// Shows a side.
-  void show(ClusterPage side) {
-    switch (side) {
-      case SLIDES -> {
-        place.leave();
-        slides.ifPresent(
-            view -> {
-              frame.show(view);
-              view.focus();
-            });
+  boolean isSimulated() {
+    return time.simulation().isPresent();
+  }
+
+  /// Its card at Home.
+  KnownCluster known() {
+    return KnownCluster.of(KnownCluster.Kind.OPEN, spec, file, place.glimpse());
+  }
+
+  /// A file, perhaps its own, has given way to another one.
+  void moved(Path from, Path to) {
+    file = file.map(own -> own.equals(from) ? to : own);
+  }
+
+  /// The way to its form; a simulation has none.
+  Optional<WayToForm> form() {
+    return file.map(_ -> (node, said) -> around.home().form().open(file.orElseThrow(), node, said));
+  }
+
+  /// Has a page shown.
+  void show(ClusterPage page, Consumer<Node> show) {
+    switch (page) {
+      case BUILD -> {
+        show.accept(slides.<Node>map(view -> view).orElseGet(this::noPlan));
+        slides.ifPresent(WorkView::focus);
       }
-      case CLUSTER -> {
-        frame.show(place.view());
-        place.enter();
+      case CLUSTER, DRILLS -> {
+        show.accept(place.view());
+        place.enter(page == ClusterPage.DRILLS);
       }
-      case DRILLS -> {
-        frame.show(place.drillView());
-        place.enterDrills();
-      }
+      case CARE -> show.accept(new CareView(cared(), language.branch()));
     }
   }
 
-  /// Stops what goes on on a side, or takes back what was asked or told there.
+  private Node noPlan() {
+    var words = new VBox(16, Parts.label(language.saying("ui.open.no-plan")));
+    file.ifPresent(
+        path ->
+            words
+                .getChildren()
+                .add(
+                    Parts.button(
+                        language.saying("ui.open.again"),
+                        () -> around.frame().open(path),
+                        "#connect-again",
+                        "primary")));
+    words.setAlignment(Pos.CENTER);
+    return words;
+  }
+
+  private CareView.Cared cared() {
+
+    return new CareView.Cared(
+        spec,
+        file,
+        isSimulated(),
+        () -> {
+          around.frame().turnTo(ClusterPage.CLUSTER);
+          place.report();
+        },
+        said -> form().ifPresent(form -> form.open("", said)));
+  }
+
+  /// Stops what goes on on a page, or takes back what was asked or told there.
   ///
   /// @return whether there was something
-  boolean escape(ClusterPage side) {
-    Optional<WorkModel> building = work().filter(WorkModel::isBusy);
-    if (side == ClusterPage.SLIDES && building.isPresent()) {
-      building.get().control().stop();
-      return true;
-    }
-    return place.escape(side);
-  }
-
-  /// The next slide or the one before; the cluster follows the last one as soon as it is built, and
-  /// its drills follow that.
-  void turn(ClusterPage side, boolean forward) {
-    work()
-        .ifPresent(
-            work -> {
-              if (side == ClusterPage.SLIDES && !(forward && work.isThrough())) {
-                work.turn(forward);
-              } else {
-                side.beside(forward).ifPresent(frame::turnTo);
-              }
-            });
-  }
-
-  /// Says more about the stage that is looked at.
-  void explain() {
-    work()
-        .ifPresent(
-            work ->
-                work.explanation(language.locale().get())
-                    .ifPresent(text -> frame.dialogs().read(work.stageTitle(), Markdown.of(text))));
+  boolean escape(ClusterPage page) {
+    Optional<WorkModel> building =
+        work().filter(work -> page == ClusterPage.BUILD && work.isBusy());
+    building.ifPresent(work -> work.control().stop());
+    return building.isPresent() || place.escape(page);
   }
 
   /// Where everything is built, what counts is how it runs.
   private void ended(RunModel run, RunOutcome outcome) {
-    if (outcome instanceof RunOutcome.Done done && run.next().isEmpty()) {
-      if (done.summary().applied() > 0) {
-        Duration took = done.summary().whole();
+    Frame frame = around.frame();
+    if (outcome instanceof RunOutcome.Done
+        && run.next().isEmpty()
+        && frame.opened().get().equals(Optional.of(this))) {
+      if (run.phase().get() != RunModel.Phase.LOOKING) {
         place
             .view()
-            .notice(language.following(() -> language.say("ui.run.done", language.say(took))));
+            .notice(
+                language.following(() -> language.say("ui.run.done", language.say(run.took()))),
+                new UseItNow(cared(), language));
       }
-      frame.turnTo(ClusterPage.CLUSTER);
+      place.poll();
+      if (frame.shown().isPresent() && frame.side() == ClusterPage.BUILD) {
+        frame.turnTo(ClusterPage.CLUSTER);
+      }
     }
   }
 
-  /// Whether something runs that would be cut off if it was closed.
+  /// Whether something runs that would be cut off if it was closed. A look is no loss.
   boolean isBusy() {
-    return work().filter(WorkModel::isBusy).isPresent() || place.isBusy();
+    return work()
+            .filter(work -> work.isBusy() && work.run().phase().get() != RunModel.Phase.LOOKING)
+            .isPresent()
+        || place.isBusy();
   }
 
   /// Ends everything that goes on, and the connections.
   void close() {
-    session.ifPresent(each -> each.work().control().close());
+    work().ifPresent(work -> work.control().close());
     place.close();
     parting.run();
   }

@@ -14,7 +14,6 @@ import java.util.Set;
 /// @param nodes the connections by node name
 /// @param secrets passwords that may turn up in output
 /// @param file the cluster's file, where it has one
-/// @param simulated whether the nodes are simulated
 /// @param close ends the connections
 /// @param time the nodes' time, where it is not ours
 record Opened(
@@ -22,6 +21,5 @@ record Opened(
     Map<String, RemoteNode> nodes,
     Set<Secret> secrets,
     Optional<Path> file,
-    boolean simulated,
     Runnable close,
     Optional<NodeTime> time) {}

@@ -1,9 +1,16 @@
 package futago.ui.frame;
 
 import futago.spec.ClusterSpec;
+import futago.spec.PlatformName;
+import futago.ui.look.Language;
 import futago.ui.look.Parts;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.layout.VBox;
 
 /// Opens a cluster on a thread of its own, says so meanwhile, and says why where that fails. Where
 /// only one host could be connected to, the cluster can be watched all the same.
@@ -26,29 +33,75 @@ record Opening(Frame frame, Opener opener, Executor window) {
     return view.getStyleClass().contains(SHOWN);
   }
 
-  /// Begins.
-  ///
-  /// @param said what is said meanwhile, a text key
-  /// @param back shows again what was shown before, where it fails
-  void begin(String said, How how, Runnable back) {
-    frame.show(Parts.label(frame.language().saying(said), SHOWN));
-    Thread.ofPlatform().daemon().name("futago-open").start(() -> open(how, back));
+  /// Opens the cluster of a file, at that page.
+  void file(Path file, ClusterPage page) {
+    Path whole = file.toAbsolutePath();
+    begin("ui.open.connecting", with -> with.open(whole), Optional.of(whole), page);
   }
 
-  private void open(How how, Runnable back) {
+  /// Opens two simulated nodes.
+  void simulation(PlatformName platform) {
+    begin("ui.open.simulating", _ -> TryIt.open(platform), Optional.empty(), ClusterPage.BUILD);
+  }
+
+  private void begin(String said, How how, Optional<Path> file, ClusterPage page) {
+    frame.unlessBusy(
+        () -> {
+          Runnable back = frame.wayBack();
+          Language language = frame.language().branch();
+          VBox waiting =
+              Parts.called(
+                  new VBox(
+                      16,
+                      Parts.label(language.saying(said)),
+                      Parts.button(language.saying("ui.cancel"), back, "#opening-cancel")),
+                  SHOWN);
+          waiting.setAlignment(Pos.CENTER);
+          frame.show(waiting);
+          Thread.ofPlatform()
+              .daemon()
+              .name("futago-open")
+              .start(
+                  () ->
+                      open(
+                          how,
+                          waiting,
+                          page,
+                          failure -> {
+                            back.run();
+                            failed(failure, file);
+                          }));
+        });
+  }
+
+  /// Who has gone elsewhere meanwhile is not called back.
+  private void open(
+      How how, Node waiting, ClusterPage page, Consumer<Opener.NotOpenedException> failed) {
     try {
       Opened opened = how.with(opener);
       frame.preparation().await();
-      window.execute(() -> frame.open(opened));
+      window.execute(
+          () -> {
+            if (waiting.getScene() == null) {
+              opened.close().run();
+            } else {
+              frame.open(opened);
+              frame.turnTo(page);
+            }
+          });
     } catch (Opener.NotOpenedException e) {
-      window.execute(() -> failed(e, back));
+      window.execute(
+          () -> {
+            if (waiting.getScene() != null) {
+              failed.accept(e);
+            }
+          });
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void failed(Opener.NotOpenedException failure, Runnable back) {
-    back.run();
+  private void failed(Opener.NotOpenedException failure, Optional<Path> file) {
     if (failure.what().isEmpty()) {
       return;
     }
@@ -66,7 +119,7 @@ record Opening(Frame frame, Opener opener, Executor window) {
             false,
             () -> {
               var nodes = opener.connections(spec);
-              frame.watch(spec, nodes, nodes::close);
+              frame.watch(spec, file, nodes, nodes::close);
             });
   }
 }

@@ -20,7 +20,7 @@ import javafx.stage.FileChooser;
 import javafx.stage.Window;
 
 /// Writes a report of the cluster where a person wants it: as Markdown where the file's name says
-/// so, else as HTML.
+/// so, else as HTML, which is opened.
 ///
 /// @param time the nodes' time
 /// @param files asks where to
@@ -62,6 +62,9 @@ record ReportSaver(
       Report report = Report.of(source, language.texts(), time.clock().getZone());
       boolean markdown = file.toString().toLowerCase(Locale.ROOT).endsWith(MARKDOWN);
       ReportFile.write(file, markdown ? report.markdown() : report.html(), true);
+      if (!markdown) {
+        window.execute(() -> files.show(file));
+      }
       tell(done, Message.of("ui.report.written", file.toString()));
     } catch (IOException e) {
       tell(done, Message.of("ui.report.failed", e.toString()));

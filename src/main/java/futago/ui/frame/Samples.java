@@ -11,10 +11,12 @@ import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
 import futago.stage.PlanInput;
 import futago.stage.Plans;
+import futago.text.Message;
 import futago.ui.connect.ConnectModel;
 import futago.ui.connect.ConnectView;
 import futago.ui.connect.HostTester;
 import futago.ui.look.Language;
+import futago.ui.look.Value;
 import futago.ui.run.RunControl;
 import futago.ui.run.RunModel;
 import futago.ui.work.WorkModel;
@@ -60,11 +62,28 @@ record Samples(WindowContext context, Locale locale, Executor window) {
         new RunControl(
             run, (_, _, _, _) -> () -> {}, Runnable::run, language.texts()::has, Set.of());
     var model = new WorkModel(plan, language, run, control);
-    return new WorkView(model, language, context.files(), new SimpleBooleanProperty(), () -> {});
+    return new WorkView(
+        model,
+        language,
+        new WorkView.Around(
+            context.files(),
+            new SimpleBooleanProperty(),
+            () -> {},
+            Optional.empty(),
+            context.clock(),
+            Optional.empty()));
   }
 
   private Node form(Language language) {
-    var ways = new ConnectView.Ways(List.of(), () -> {}, _ -> {}, _ -> {}, _ -> {}, () -> {});
+    var ways =
+        new ConnectView.Ways(
+            List.of(),
+            () -> {},
+            _ -> {},
+            _ -> {},
+            _ -> {},
+            () -> {},
+            new Value<>(Message.of("ui.connect.kept")));
     var tester =
         new HostTester(
             node -> {
@@ -90,7 +109,7 @@ record Samples(WindowContext context, Locale locale, Executor window) {
               throw new ProbeException("a sample has no database", null);
             },
             Optional.empty());
-    return new ClusterPlace(ground, language, context, NodeTime.ours(context), window);
+    return new ClusterPlace(ground, language, context, NodeTime.ours(context), window, () -> {});
   }
 
   private static IllegalStateException sampled(NodeSpec node) {

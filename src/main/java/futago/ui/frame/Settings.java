@@ -21,7 +21,7 @@ public record Settings(
     Optional<String> theme,
     Optional<String> language,
     List<String> recent) {
-  private static final int KEPT = 5;
+  private static final int KEPT = 100;
 
   /// No screen is larger, and no window of use smaller, in pixels.
   private static final int LARGEST = 100_000;
@@ -89,5 +89,14 @@ public record Settings(
     files.add(file);
     recent.stream().filter(each -> !each.equals(file)).limit(KEPT - 1).forEach(files::add);
     return new Settings(place, maximized, theme, language, files);
+  }
+
+  Settings without(Path file) {
+    return new Settings(
+        place,
+        maximized,
+        theme,
+        language,
+        recent.stream().filter(each -> !each.equals(file.toString())).toList());
   }
 }

@@ -20,19 +20,22 @@ final class TryIt {
   /// one.
   private static final double SPEED = 10;
 
+  /// The same once the cluster runs: each sentence of a failover can be read.
+  private static final double WATCHED = 3;
+
   private TryIt() {}
 
   /// Starts the nodes and connects to them. They are gone when what is opened is closed.
   ///
   /// @param platform what they run
   static Opened open(PlatformName platform) throws InterruptedException {
-    return open(SimulatedHosts.start(platform, SPEED));
+    return open(SimulatedHosts.start(platform, SPEED), WATCHED);
   }
 
   /// The same with nodes that were started elsewhere.
-  static Opened open(SimulatedHosts simulation) throws InterruptedException {
+  static Opened open(SimulatedHosts simulation, double watched) throws InterruptedException {
     try {
-      return open(simulation, new SimulationAccess(simulation));
+      return open(simulation, new SimulationAccess(simulation), watched);
     } catch (IOException
         | ConnectFailedException
         | RemoteException
@@ -43,7 +46,7 @@ final class TryIt {
     }
   }
 
-  private static Opened open(SimulatedHosts simulation, SimulationAccess access)
+  private static Opened open(SimulatedHosts simulation, SimulationAccess access, double watched)
       throws InterruptedException,
           ConnectFailedException,
           RemoteException,
@@ -56,7 +59,6 @@ final class TryIt {
         site.nodes(),
         Set.of(postgres),
         Optional.empty(),
-        true,
         () -> {
           site.close();
           access.close();
@@ -67,6 +69,10 @@ final class TryIt {
                 simulation.clock(),
                 simulation.speed(),
                 access.directory(),
-                Optional.of(nodes -> SimulatedDrills.ground(simulation, nodes, postgres)))));
+                Optional.of(
+                    new NodeTime.Simulated(
+                        simulation,
+                        watched,
+                        nodes -> SimulatedDrills.ground(simulation, nodes, postgres, watched))))));
   }
 }

@@ -8,9 +8,16 @@ import javafx.scene.layout.Region;
 /// is comfortable to read. In a small window both get the style class `compact`.
 public abstract class Columns extends Pane {
   private static final double SHARE = 0.29;
-  private static final double LEAST = 282;
+
   private static final double MOST = 480;
   private static final double GAP = 16;
+
+  private final double least;
+
+  /// @param least how wide the narrow one is at least
+  protected Columns(double least) {
+    this.least = least;
+  }
 
   /// Shows both.
   ///
@@ -18,7 +25,6 @@ public abstract class Columns extends Pane {
   /// @param side the narrow one
   protected final void fill(Region main, Region side) {
     getChildren().setAll(main, side);
-    side.visibleProperty().addListener((_, _, _) -> requestLayout());
   }
 
   @Override
@@ -29,9 +35,9 @@ public abstract class Columns extends Pane {
     double top = snappedTopInset();
     double width = getWidth() - left - snappedRightInset();
     double height = getHeight() - top - snappedBottomInset();
-    double narrow = Math.rint(Math.clamp(width * SHARE, LEAST, MOST));
+    double narrow = Math.rint(Math.clamp(width * SHARE, least, MOST));
     Parts.style(this, "compact", width < 1100 || height < 640);
-    main.resizeRelocate(left, top, side.isVisible() ? width - narrow - GAP : width, height);
+    main.resizeRelocate(left, top, width - narrow - GAP, height);
     side.resizeRelocate(left + width - narrow, top, narrow, height);
   }
 }

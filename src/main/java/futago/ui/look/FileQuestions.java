@@ -4,7 +4,9 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import javafx.application.Application;
 import javafx.stage.FileChooser;
+import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /// Asks a person for a file. The desktop's own dialogs do; a test answers by itself.
@@ -31,6 +33,9 @@ public interface FileQuestions {
   /// A place to save to; empty if the person goes away.
   Optional<Path> save(Question question, Window owner);
 
+  /// Opens a file in the program that the desktop has for it.
+  void show(Path file);
+
   /// The desktop's own dialogs.
   static FileQuestions ofTheDesktop() {
     return new FileQuestions() {
@@ -42,6 +47,15 @@ public interface FileQuestions {
       @Override
       public Optional<Path> save(Question question, Window owner) {
         return Optional.ofNullable(chooser(question).showSaveDialog(owner)).map(File::toPath);
+      }
+
+      @Override
+      public void show(Path file) {
+        // JavaFX has this service for an application only, but any one will do.
+        new Application() {
+          @Override
+          public void start(Stage never) {}
+        }.getHostServices().showDocument(file.toUri().toString());
       }
     };
   }

@@ -6,6 +6,9 @@ import futago.text.Texts;
 import java.text.NumberFormat;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -130,5 +133,13 @@ public final class Language {
     ObservableValue<?>[] all = Arrays.copyOf(values, values.length + 1);
     all[values.length] = locale;
     return Bindings.createStringBinding(text, all);
+  }
+
+  /// A day and a time of it.
+  public String say(Instant when, ZoneId zone) {
+    return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM, FormatStyle.SHORT)
+        .withLocale(locale.get())
+        .withZone(zone)
+        .format(when);
   }
 }

@@ -14,6 +14,7 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
@@ -90,6 +91,8 @@ public final class Parts {
   /// @param names among them `primary`, `danger`, `link`, or none for a plain one
   public static Button button(ObservableValue<String> text, Runnable action, String... names) {
     Button button = whole(called(new Button(), names));
+    // An underscore in a name is a letter.
+    button.setMnemonicParsing(false);
     button.textProperty().bind(text);
     button.setOnAction(_ -> action.run());
     return button;
@@ -113,6 +116,16 @@ public final class Parts {
     tip.textProperty().bind(name);
     button.setTooltip(tip);
     return called(button, names);
+  }
+
+  /// A line that opens what is below it, and closes it again.
+  public static ToggleButton fold(ObservableValue<String> text, String id) {
+    ToggleButton line = called(new ToggleButton(), id, "fold");
+    line.setMnemonicParsing(false);
+    line.textProperty().bind(text);
+    line.graphicProperty()
+        .bind(line.selectedProperty().map(open -> (open ? Icon.UP : Icon.DOWN).of(18)));
+    return line;
   }
 
   /// The mark of a node as in the talk: ACT is filled, SBY is outlined.
@@ -218,11 +231,19 @@ public final class Parts {
     return part;
   }
 
-  /// Does something every second for as long as it plays.
-  public static Timeline everySecond(Runnable tick) {
+  /// Does something every second for as long as a part is in the window.
+  public static void everySecond(Node part, Runnable tick) {
     var ticking = new Timeline(new KeyFrame(Duration.seconds(1), _ -> tick.run()));
     ticking.setCycleCount(Animation.INDEFINITE);
-    return ticking;
+    part.sceneProperty()
+        .addListener(
+            (_, _, scene) -> {
+              if (scene == null) {
+                ticking.stop();
+              } else {
+                ticking.play();
+              }
+            });
   }
 
   /// Draws a line from one point to another.

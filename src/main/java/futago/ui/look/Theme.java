@@ -20,6 +20,11 @@ public enum Theme {
     return title;
   }
 
+  /// The one that this is not.
+  public Theme other() {
+    return this == LIGHT ? DARK : LIGHT;
+  }
+
   /// The style class of the scene's root.
   public String styleClass() {
     return name().toLowerCase(Locale.ROOT);

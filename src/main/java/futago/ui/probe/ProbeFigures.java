@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import javafx.scene.control.Label;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 /// What a client has measured, in figures: the last outage, the rows, what such an outage costs in
 /// a year.
-public final class ProbeFigures extends FlowPane {
+public final class ProbeFigures extends VBox {
   private final StripModel model;
   private final Language language;
   private final Label outage = figure("#probe-outage");
@@ -22,7 +22,7 @@ public final class ProbeFigures extends FlowPane {
   private OptionalLong lostRows = OptionalLong.empty();
 
   public ProbeFigures(StripModel model, Language language) {
-    super(18, 4);
+    super(2);
     this.model = model;
     this.language = language;
     getChildren().addAll(outage, rows, lost, year);
@@ -32,7 +32,7 @@ public final class ProbeFigures extends FlowPane {
   }
 
   private static Label figure(String id) {
-    return Parts.whole(Parts.label("", id, "probe-figure"));
+    return Parts.words("", id, "probe-figure");
   }
 
   /// Says how many rows are lost; empty as long as they are not counted.
@@ -43,15 +43,7 @@ public final class ProbeFigures extends FlowPane {
 
   private void update() {
     Strip strip = model.shown().get();
-    String last = language.number(strip.lastOutageMillis());
-    outage.setText(
-        strip.outages() == 0
-            ? language.say("ui.probe.no-outage")
-            : language.say(
-                strip.out() ? "ui.probe.down" : "ui.probe.outage",
-                last,
-                language.number(strip.longestOutageMillis()),
-                strip.outages()));
+    outage.setText(outage(strip, language));
     tone(outage, strip.out() ? "bad" : strip.outages() == 0 ? "good" : "plain");
     rows.setText(language.say("ui.probe.acknowledged", language.number(strip.acknowledged())));
     lost.setText(
@@ -64,6 +56,17 @@ public final class ProbeFigures extends FlowPane {
     if (measured) {
       year.setText(year(strip.lastOutageMillis()));
     }
+  }
+
+  /// The last outage, or the one that goes on.
+  static String outage(Strip strip, Language language) {
+    return strip.outages() == 0
+        ? language.say("ui.probe.no-outage")
+        : language.say(
+            strip.out() ? "ui.probe.down" : "ui.probe.outage",
+            language.number(strip.lastOutageMillis()),
+            language.number(strip.longestOutageMillis()),
+            strip.outages());
   }
 
   /// How many such outages a year may have, in each class of the talk's table.

@@ -4,6 +4,7 @@ import futago.ui.look.Language;
 import futago.ui.look.Parts;
 import futago.ui.probe.Strip.Stretch;
 import java.time.Duration;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.AccessibleRole;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
@@ -12,29 +13,29 @@ import javafx.scene.layout.Region;
 /// it was not. What is red is also lower, for those who do not see the colour.
 public final class StripView extends Pane {
   private static final Duration SPAN = Duration.ofMinutes(1);
-  private static final double HEIGHT = 26;
+  private static final double HEIGHT = 18;
 
-  private final StripModel model;
+  private final ObservableValue<Strip> shown;
 
-  public StripView(StripModel model, Language language) {
-    this.model = model;
+  public StripView(ObservableValue<Strip> shown, Language language) {
+    this.shown = shown;
     Parts.called(this, "#probe-strip", "probe-strip");
     setMinHeight(HEIGHT);
     setPrefHeight(HEIGHT);
     setMaxHeight(HEIGHT);
     setMinWidth(60);
     setAccessibleRole(AccessibleRole.TEXT);
-    model.shown().addListener((_, _, _) -> draw());
+    shown.addListener((_, _, _) -> draw());
     accessibleTextProperty()
         .bind(
             language.choosing(
-                () -> model.shown().get().out() ? "ui.probe.strip.out" : "ui.probe.strip.served",
-                model.shown()));
+                () -> shown.getValue().out() ? "ui.probe.strip.out" : "ui.probe.strip.served",
+                shown));
     draw();
   }
 
   private void draw() {
-    var stretches = model.shown().get().stretches();
+    var stretches = shown.getValue().stretches();
     while (getChildren().size() > stretches.size()) {
       getChildren().removeLast();
     }
@@ -51,7 +52,7 @@ public final class StripView extends Pane {
 
   @Override
   protected void layoutChildren() {
-    Strip strip = model.shown().get();
+    Strip strip = shown.getValue();
     long minute = Math.max(0, strip.untilMillis() - SPAN.toMillis());
     long begin =
         strip.stretches().stream()
@@ -65,6 +66,8 @@ public final class StripView extends Pane {
       double from = Math.max(0, (stretch.fromMillis() - begin) * scale);
       double until = Math.max(from, (stretch.untilMillis() - begin) * scale);
       double height = stretch.served() ? getHeight() : getHeight() / 2;
+      // However short an outage is, what follows it must not cover it.
+      getChildren().get(each).setViewOrder(stretch.served() ? 0 : -1);
       // An outage that is shorter than a pixel is one.
       double width = until <= 0 ? 0 : Math.max(stretch.served() ? 1 : 3, until - from);
       getChildren().get(each).resizeRelocate(from, getHeight() - height, width, height);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -31,13 +32,18 @@ public final class ConflictCard {
   /// The card, in the language of now.
   ///
   /// @param refusals what was found
+  /// @param form leads to the field that it is about, where it is about one
   /// @param look looks again, for the person may have cleared it away
   /// @param erase goes on, allowed to overwrite these subjects
   public static Region of(
-      List<Refusal> refusals, Language language, Runnable look, Consumer<Set<String>> erase) {
+      List<Refusal> refusals,
+      Language language,
+      Optional<Button> form,
+      Runnable look,
+      Consumer<Set<String>> erase) {
     VBox card =
         Parts.called(
-            new VBox(12, Parts.heading(Icon.WARNING, language.say("ui.conflict.title"))),
+            new VBox(8, Parts.heading(Icon.WARNING, language.say("ui.conflict.title"))),
             "#conflict-card",
             "card",
             "notice",
@@ -50,9 +56,11 @@ public final class ConflictCard {
     refusals.forEach(
         refusal -> card.getChildren().add(Parts.words(language.say(refusal.conflict().found()))));
     Button again = Parts.button(Icon.RETRY.of(16), language.saying("ui.conflict.look"), look);
+    HBox buttons = new HBox(8, again);
+    form.ifPresent(buttons.getChildren()::add);
     // Where somebody else is at work there is nothing to allow, only to wait.
     if (subjects.isEmpty()) {
-      card.getChildren().add(again);
+      card.getChildren().add(buttons);
       return card;
     }
     card.getChildren().add(Parts.words(language.say("ui.conflict.cure"), "cure"));
@@ -81,7 +89,8 @@ public final class ConflictCard {
       card.getChildren()
           .add(new VBox(4, Parts.words(language.say("ui.conflict.type", subject)), field));
     }
-    card.getChildren().add(new HBox(8, go, again));
+    buttons.getChildren().addFirst(go);
+    card.getChildren().add(buttons);
     return card;
   }
 

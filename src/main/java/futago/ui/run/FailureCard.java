@@ -15,24 +15,22 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// What failed: what happened, what to do, the command and its output, and *retry* right there.
+/// What failed: what happened, what to do, the command and its output.
 ///
 /// @param titles what a step is called
 public record FailureCard(Language language, Function<StepId, String> titles) {
   /// The card, in the language of now.
   ///
   /// @param failures at most one a node
-  /// @param retry goes on with the step
+  /// @param form leads to the field that it is about, where it is about one
   /// @param skip goes on without the step, where that is safe
-  public Region of(List<StepFailure> failures, Runnable retry, Optional<Runnable> skip) {
-    HBox row =
-        Parts.row(
-            8,
-            Parts.button(
-                Icon.RETRY.of(16), language.saying("ui.run.retry"), retry, "#retry", "primary"));
+  public Region of(List<StepFailure> failures, Optional<Button> form, Optional<Runnable> skip) {
+    HBox row = Parts.row(8);
+    form.ifPresent(row.getChildren()::add);
     skip.map(
             without ->
-                Parts.button(Icon.SKIP.of(16), language.saying("ui.run.skip"), without, "#skip"))
+                Parts.button(
+                    Icon.SKIP.of(16), language.saying("ui.run.skip"), without, "#skip", "small"))
         .ifPresent(row.getChildren()::add);
     Button copy =
         Parts.button(
@@ -43,7 +41,8 @@ public record FailureCard(Language language, Function<StepId, String> titles) {
     row.getChildren().addAll(Parts.spring(), copy);
     VBox card = Parts.called(new VBox(12), "#failure-card", "card", "notice", "failure");
     failures.forEach(failure -> card.getChildren().add(part(failure)));
-    card.getChildren().add(row);
+    // Above the output, which may be of any length.
+    ((VBox) card.getChildren().getFirst()).getChildren().add(3, row);
     return card;
   }
 

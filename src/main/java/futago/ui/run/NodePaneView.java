@@ -6,6 +6,7 @@ import futago.ui.look.FileQuestions;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
 import java.util.function.Function;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.input.KeyCode;
@@ -23,11 +24,13 @@ public final class NodePaneView extends VBox {
   private final ProgressBar progress = Parts.called(new ProgressBar(0), "pane-progress");
 
   /// @param files asks where to save
+  /// @param tooled whether search, copy and the like are shown
   /// @param titles what a step is called in the language of now
   public NodePaneView(
       NodePaneModel model,
       Language language,
       FileQuestions files,
+      ObservableValue<Boolean> tooled,
       Function<StepId, String> titles) {
     this.model = model;
     this.language = language;
@@ -48,8 +51,8 @@ public final class NodePaneView extends VBox {
         progress,
         Parts.tall(Parts.called(new StackPane(log, empty), "pane-log")),
         tools.search(),
-        tools);
-    Parts.called(this, "pane").setMinSize(0, 120);
+        Parts.only(tools, tooled));
+    Parts.called(this, "pane").setMinSize(0, 96);
     addEventHandler(
         KeyEvent.KEY_PRESSED,
         event -> {

@@ -38,7 +38,7 @@ final class PaneTools extends HBox {
   private final HBox search = Parts.called(Parts.row(4), "pane-tools");
 
   PaneTools(NodePaneModel model, LogView log, Language language, FileQuestions files) {
-    super(10);
+    super(2);
     this.model = model;
     this.log = log;
     this.language = language;

@@ -99,8 +99,9 @@ public final class RunControl {
         });
   }
 
-  /// The window goes: nothing is told any more.
+  /// The cluster is closed: no further step is begun, and nothing is told any more.
   public void close() {
+    current.ifPresent(Runs.Run::stop);
     bridge.close();
   }
 

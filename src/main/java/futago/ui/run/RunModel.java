@@ -11,6 +11,7 @@ import futago.slide.Badge;
 import futago.spec.NodeSpec;
 import futago.ui.look.Value;
 import futago.ui.run.NodePaneModel.Activity.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,6 +40,7 @@ public final class RunModel {
   private final ReadOnlyIntegerWrapper past = new ReadOnlyIntegerWrapper(this, "past");
   private final ReadOnlyIntegerWrapper changes = new ReadOnlyIntegerWrapper(this, "changes");
   private final Set<StepId> lookedAt = new HashSet<>();
+  private Duration took = Duration.ZERO;
   private Optional<Instant> started = Optional.empty();
 
   /// The step whose turn it is; views have to know only of the last one of many.
@@ -113,6 +115,11 @@ public final class RunModel {
     return started;
   }
 
+  /// How long all runs took together.
+  public Duration took() {
+    return took;
+  }
+
   /// The step to go on with; empty where all are behind us.
   public Optional<StepId> next() {
     return told.entrySet().stream()
@@ -177,6 +184,9 @@ public final class RunModel {
       case RunEvent.Failed failed -> failed(failed.at(), failed.failure());
       case RunEvent.Finished finished -> finished(finished);
       case RunEvent.RunFinished finished -> {
+        if (phase.get() != Phase.LOOKING) {
+          took = took.plus(finished.outcome().summary().whole());
+        }
         // Whoever looks along with the run is where it ended before that is told.
         publish();
         active.set(turn);

@@ -1,6 +1,7 @@
 package futago.ui.work;
 
 import futago.engine.RunOutcome;
+import futago.engine.StepFailure;
 import futago.engine.StepId;
 import futago.text.Message;
 import futago.ui.look.Icon;
@@ -9,9 +10,11 @@ import futago.ui.look.Parts;
 import futago.ui.run.ConflictCard;
 import futago.ui.run.FailureCard;
 import futago.ui.step.SlideView;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -21,16 +24,47 @@ final class Notices {
   private final WorkModel model;
   private final Language language;
   private final SlideView slide;
+  private final WorkView.Around around;
   private final Function<StepId, String> titles;
+  private Optional<Message> unread;
 
-  Notices(WorkModel model, Language language, SlideView slide, Function<StepId, String> titles) {
+  Notices(
+      WorkModel model,
+      Language language,
+      SlideView slide,
+      Function<StepId, String> titles,
+      WorkView.Around around) {
+    this.around = around;
     this.model = model;
     this.language = language;
     this.slide = slide;
     this.titles = titles;
     model.run().outcome().addListener((_, _, _) -> update());
     model.control().trouble().addListener((_, _, _) -> update());
-    language.locale().addListener((_, _, _) -> update());
+    // Said once: whoever turns the page or runs a step has read it.
+    unread = around.first();
+    model.slides().index().addListener((_, _, _) -> read());
+    model.run().phase().addListener((_, _, _) -> read());
+    language.follow(this::update);
+  }
+
+  private void read() {
+    if (unread.isPresent()) {
+      unread = Optional.empty();
+      update();
+    }
+  }
+
+  private Optional<Button> form(String node, Message... said) {
+    return around
+        .form()
+        .map(
+            form ->
+                Parts.button(
+                    Icon.EDIT.of(16),
+                    language.saying("ui.form"),
+                    () -> form.open(node, List.of(said)),
+                    "#notice-form"));
   }
 
   private void update() {
@@ -39,7 +73,16 @@ final class Notices {
       slide.notice(Optional.of(simple("failure", Icon.FAILED, language.say(trouble.get()))));
       return;
     }
-    slide.notice(model.run().outcome().get().flatMap(this::notice));
+    slide.notice(
+        model
+            .run()
+            .outcome()
+            .get()
+            .flatMap(this::notice)
+            .or(
+                () ->
+                    unread.map(
+                        said -> Parts.words(language.say(said), "#notice-first", "first-words"))));
   }
 
   private Optional<Node> notice(RunOutcome outcome) {
@@ -51,16 +94,26 @@ final class Notices {
                   simple(
                       "good",
                       Icon.CHECK,
-                      language.say("ui.run.done", language.say(done.summary().whole()))));
+                      language.say("ui.run.done", language.say(model.run().took()))));
       case RunOutcome.Failed failed -> {
-        StepId step = failed.failures().getFirst().step();
+        StepFailure first = failed.failures().getFirst();
         yield Optional.of(
-            new FailureCard(language, titles).of(failed.failures(), model::retry, skip(step)));
+            new FailureCard(language, titles)
+                .of(
+                    failed.failures(),
+                    form(first.node(), first.cure(), first.what()),
+                    skip(first.step())));
       }
       case RunOutcome.Refused refused ->
           Optional.of(
               ConflictCard.of(
-                  refused.refusals(), language, model.control()::look, model::retryErasing));
+                  refused.refusals(),
+                  language,
+                  form(
+                      refused.refusals().getFirst().node(),
+                      refused.refusals().getFirst().conflict().found()),
+                  model.control()::look,
+                  model::retryErasing));
       case RunOutcome.Cancelled cancelled ->
           Optional.of(
               simple(

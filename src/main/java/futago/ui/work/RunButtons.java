@@ -4,9 +4,9 @@ import futago.ui.look.Icon;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
 import futago.ui.run.RunModel;
+import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
-import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -17,8 +17,8 @@ import javafx.scene.layout.HBox;
 final class RunButtons extends HBox {
   private final Button main;
 
-  /// @param notice whether something is shown that has a main button of its own
-  RunButtons(WorkModel model, Language language, ObservableValue<Boolean> notice) {
+  /// @param form opens the cluster's form, where it has one
+  RunButtons(WorkModel model, Language language, Optional<Runnable> form) {
     super(10);
     RunModel run = model.run();
     BooleanBinding busy = run.phase().isNotEqualTo(RunModel.Phase.IDLE);
@@ -28,24 +28,26 @@ final class RunButtons extends HBox {
             Icon.RETURN.of(16),
             language.choosing(
                 () ->
-                    model.choice().get() == WorkModel.Choice.UP_TO_HERE
-                        ? "ui.run.up-to-here"
-                        : "ui.run.step",
+                    switch (model.choice().get()) {
+                      case THIS_STEP, NOTHING -> "ui.run.step";
+                      case UP_TO_HERE -> "ui.run.up-to-here";
+                      case GO_ON -> "ui.run.go-on";
+                      case RETRY -> "ui.run.retry";
+                    },
                 model.choice()),
             model::runChoice,
             "#run-step",
             "primary");
-    notice.addListener((_, _, now) -> Parts.style(main, "primary", !now));
+    model
+        .choice()
+        .addListener(
+            (_, _, now) -> main.setId(now == WorkModel.Choice.RETRY ? "retry" : "run-step"));
+    // Whatever it says, the next one begins at the same place.
+    main.setPrefWidth(190);
     main.setContentDisplay(ContentDisplay.RIGHT);
     main.setDefaultButton(true);
     main.disableProperty().bind(busy);
-    Button stage =
-        Parts.button(
-            language.following(
-                () -> language.say("ui.run.stage", model.slides().current().get().stageTitle()),
-                model.slides().current()),
-            model::runStage,
-            "#run-stage");
+    Button stage = Parts.button(language.saying("ui.run.stage"), model::runStage, "#run-stage");
     stage.disableProperty().bind(busy.or(over));
     Button all = Parts.button(language.saying("ui.run.all"), model::runAll, "#run-all");
     all.disableProperty().bind(busy.or(over));
@@ -70,6 +72,17 @@ final class RunButtons extends HBox {
         Parts.spring(),
         Parts.only(looks, looking),
         Parts.only(stop, busy.and(looking.not())));
+    form.map(
+            open ->
+                Parts.button(
+                    Icon.EDIT.of(16),
+                    language.saying("ui.form"),
+                    open,
+                    "#run-form",
+                    "link",
+                    "tool"))
+        .ifPresent(button -> getChildren().add(Parts.only(new HBox(button), busy.not())));
+    setFillHeight(false);
     setAlignment(Pos.CENTER_LEFT);
     setMinHeight(USE_PREF_SIZE);
   }

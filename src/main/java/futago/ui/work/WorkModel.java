@@ -36,6 +36,10 @@ public final class WorkModel {
     THIS_STEP,
     /// Runs from the next step up to the one that is looked at.
     UP_TO_HERE,
+    /// Goes on where it was stopped, as far as it was to go.
+    GO_ON,
+    /// The same after a failure.
+    RETRY,
     /// Something runs already.
     NOTHING
   }
@@ -99,9 +103,14 @@ public final class WorkModel {
     slides.turn(forward);
   }
 
-  /// Whether everything is built and the last slide is looked at.
-  public boolean isThrough() {
-    return run.next().isEmpty() && slides.index().get() == slides.slides().size() - 1;
+  /// Whether the last slide is looked at.
+  public boolean isAtTheEnd() {
+    return slides.index().get() == slides.slides().size() - 1;
+  }
+
+  /// Whether the step that is looked at is still to be run.
+  public boolean isDue() {
+    return !run.status(looked()).get().isPast();
   }
 
   /// Does what the main button says.
@@ -109,6 +118,7 @@ public final class WorkModel {
     switch (choice.get()) {
       case THIS_STEP -> begin(looked(), Optional.of(looked()));
       case UP_TO_HERE -> run.next().ifPresent(next -> begin(next, Optional.of(looked())));
+      case GO_ON, RETRY -> retry();
       case NOTHING -> {}
     }
   }
@@ -147,6 +157,7 @@ public final class WorkModel {
   public void skip(StepId step) {
     run.skip(step);
     run.next().ifPresent(slides::show);
+    update();
   }
 
   /// Whether something goes on.
@@ -161,7 +172,8 @@ public final class WorkModel {
 
   /// After a step that went well, the next one is looked at, so that the main button runs it.
   private void ended(RunOutcome outcome) {
-    if (follows && outcome instanceof RunOutcome.Done) {
+    if (follows
+        && (outcome instanceof RunOutcome.Done || outcome instanceof RunOutcome.Cancelled)) {
       run.next().ifPresent(slides::show);
     }
     update();
@@ -173,7 +185,13 @@ public final class WorkModel {
       return;
     }
     boolean ahead = run.next().filter(next -> isBehind(looked(), next)).isPresent();
-    choice.set(ahead ? Choice.UP_TO_HERE : Choice.THIS_STEP);
+    boolean there = run.next().equals(Optional.of(looked()));
+    choice.set(
+        switch (run.outcome().get().orElse(null)) {
+          case RunOutcome.Failed _ when there || ahead -> Choice.RETRY;
+          case RunOutcome.Cancelled _ when there -> Choice.GO_ON;
+          case null, default -> ahead ? Choice.UP_TO_HERE : Choice.THIS_STEP;
+        });
   }
 
   private StepId looked() {

@@ -1,79 +1,111 @@
 package futago.ui.work;
 
+import futago.engine.RunOutcome;
 import futago.engine.StepId;
+import futago.text.Message;
 import futago.ui.look.FileQuestions;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
+import futago.ui.look.Scrolling;
 import futago.ui.run.NodePaneModel;
 import futago.ui.run.NodePaneView;
 import futago.ui.run.RunModel;
+import futago.ui.stage.ProgressView;
 import futago.ui.stage.RailView;
+import futago.ui.stage.StageLine;
 import futago.ui.step.SlideView;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// Rail, slide, buttons and panes. For the projector the rail goes and the rest grows.
+/// Rail, slide, panes and, always at the lower edge, the buttons. For the projector the rail
+/// becomes a line.
 public final class WorkView extends BorderPane {
-  /// Of the height, at most this much is the slide's, so that the output stays in sight.
-  private static final double SLIDE_SHARE = 0.56;
+
+  /// Of the height this much is the slide's, however little it says.
+  private static final double SLIDE_SHARE = 0.54;
 
   /// For the projector the slide is what is looked at.
-  private static final double PRESENTED_SHARE = 0.68;
+  private static final double PRESENTED_SHARE = 0.61;
 
   /// What came of a run has to be seen whole; its output can wait.
-  private static final double NOTICE_SHARE = 0.7;
+  private static final double NOTICE_SHARE = 0.66;
 
   private final WorkModel model;
   private final RunButtons buttons;
 
+  /// What it uses of the window.
+  ///
   /// @param files asks where to save
   /// @param presenting whether it is shown on a projector
   /// @param explain says more about the stage that is looked at
-  public WorkView(
-      WorkModel model,
-      Language language,
+  /// @param form empty where the cluster has none
+  /// @param clock the nodes' time
+  /// @param first what is said once, on the first slide
+  public record Around(
       FileQuestions files,
       ObservableValue<Boolean> presenting,
-      Runnable explain) {
+      Runnable explain,
+      Optional<WayToForm> form,
+      InstantSource clock,
+      Optional<Message> first) {}
+
+  public WorkView(WorkModel model, Language language, Around around) {
     this.model = model;
-    var rail = new RailView(model.slides(), model.run(), language, model::select);
-    var slide = new SlideView(model.slides(), language, model::turn, explain);
-    new Notices(model, language, slide, this::title);
-    model.run().phase().addListener((_, _, phase) -> focus(phase, slide));
-    buttons = new RunButtons(model, language, slide.hasNotice());
+    RunModel run = model.run();
+    ObservableValue<Boolean> presenting = around.presenting();
+    ObservableValue<Boolean> usual = presenting.map(shown -> !shown);
+    var slide = new SlideView(model.slides(), language, model::turn, around.explain());
+    new Notices(model, language, slide, this::title, around);
+    buttons =
+        new RunButtons(model, language, around.form().map(form -> () -> form.open("", List.of())));
+    run.phase().addListener((_, _, phase) -> focus(phase, slide));
     var panes = new HBox(12);
-    for (NodePaneModel pane : model.run().panes()) {
-      var view = new NodePaneView(pane, language, files, this::title);
-      HBox.setHgrow(view, Priority.ALWAYS);
-      view.setPrefWidth(100);
+    for (NodePaneModel pane : run.panes()) {
+      var view = Parts.wide(new NodePaneView(pane, language, around.files(), usual, this::title));
+      view.setPrefSize(100, 0);
       panes.getChildren().add(view);
     }
-    VBox centre = Parts.called(new VBox(12, slide, buttons, Parts.tall(panes)), "work");
+    VBox centre = Parts.called(new VBox(10, slide, Parts.tall(panes), buttons), "work");
     centre.setMinSize(0, 0);
     slide
-        .maxHeightProperty()
+        .prefHeightProperty()
         .bind(
             Bindings.createDoubleBinding(
-                () -> centre.getHeight() * share(slide, presenting.getValue()),
+                () -> centre.getHeight() * share(presenting.getValue()),
                 centre.heightProperty(),
-                slide.hasNotice(),
+                run.outcome(),
                 presenting));
     setCenter(centre);
-    setLeft(Parts.only(rail, presenting.map(shown -> !shown)));
+    var rail = new RailView(model.slides(), run, language, model::select);
+    setLeft(
+        Parts.only(
+            Parts.called(
+                new VBox(new ProgressView(run, language, around.clock()), Parts.tall(rail)),
+                "rail-side"),
+            usual));
+    HBox line =
+        Parts.row(
+            8,
+            new StageLine(model.slides(), run, language),
+            Parts.spring(),
+            new ProgressView(run, language, around.clock()));
+    setTop(Parts.only(Parts.called(line, "stage-line"), presenting));
+    setMinSize(0, 0);
   }
 
-  private static double share(SlideView slide, boolean presented) {
-    if (slide.hasNotice().get()) {
-      return NOTICE_SHARE;
-    }
-    return presented ? PRESENTED_SHARE : SLIDE_SHARE;
+  private double share(boolean presented) {
+    return switch (model.run().outcome().get().orElse(null)) {
+      case RunOutcome.Failed _, RunOutcome.Refused _ -> NOTICE_SHARE;
+      case null, default -> presented ? PRESENTED_SHARE : SLIDE_SHARE;
+    };
   }
 
   /// Gives the focus to what runs the step.
@@ -81,18 +113,21 @@ public final class WorkView extends BorderPane {
     buttons.focus();
   }
 
+  /// Shows more of a slide that is longer than its place.
+  ///
+  /// @return whether there was more
+  public boolean scrollOn() {
+    return lookup(".slide-scroll") instanceof ScrollPane pane && Scrolling.down(pane);
+  }
+
   /// A button that cannot be pressed any more loses the focus, and must not leave it to chance who
   /// gets it: while something runs it is the slide, afterwards what goes on.
   private void focus(RunModel.Phase phase, SlideView slide) {
     switch (phase) {
       case RUNNING -> slide.focus();
-      case IDLE -> {
-        Stream.of("#retry", "#conflict-word")
-            .map(this::lookup)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .ifPresentOrElse(Node::requestFocus, buttons::focus);
-      }
+      case IDLE ->
+          Optional.ofNullable(lookup("#conflict-word"))
+              .ifPresentOrElse(Node::requestFocus, buttons::focus);
       case LOOKING, STOPPING -> {}
     }
   }

@@ -6,7 +6,6 @@ import futago.ui.Picturing;
 import futago.ui.look.Language;
 import futago.ui.probe.HeldDatabase;
 import futago.ui.probe.ProbeModel;
-import futago.ui.probe.ProbeView;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,8 +49,8 @@ class ClusterScreenshots {
           new ClusterView(
               model,
               actions,
-              new ProbeView(probe, language),
-              () -> {},
+              probe,
+              new ClusterView.Ways(() -> {}, () -> {}, Optional.empty()),
               language,
               () -> true,
               clock);

@@ -6,6 +6,7 @@ import futago.spec.PlatformName;
 import futago.text.Message;
 import futago.ui.Picturing;
 import futago.ui.look.Language;
+import futago.ui.look.Value;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -38,7 +39,15 @@ class ConnectScreenshots {
                   },
                   Platform::runLater);
           List<Path> recent = List.of(Path.of("/home/demo/cluster.json"));
-          var ways = new ConnectView.Ways(recent, () -> {}, _ -> {}, _ -> {}, _ -> {}, () -> {});
+          var ways =
+              new ConnectView.Ways(
+                  recent,
+                  () -> {},
+                  _ -> {},
+                  _ -> {},
+                  _ -> {},
+                  () -> {},
+                  new Value<>(Message.of("ui.connect.kept")));
           var view = new ConnectView(model, language, tester, ways);
           fill.accept(model);
           boolean below = name.startsWith("protected");

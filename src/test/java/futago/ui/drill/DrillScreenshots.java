@@ -50,6 +50,7 @@ class DrillScreenshots {
                   Platform::runLater);
           List<Drill> offered = Drill.suiting(ExampleSpec.of(Optional.empty()));
           var view = new DrillView(model, offered, language, TOKYO);
+          view.setMaxWidth(336);
           model.load();
           model.take(CapturedCluster.status(status));
           choose.accept(model);

@@ -70,7 +70,15 @@ class AccessibilityTest extends WindowFixture {
         () ->
             Stream.of("#more-drbd", "#more-link", "#more-switch", "#more-witness")
                 .forEach(window::fire),
-        () -> window.click("#connect-go"));
+        () -> window.click("#connect-go"),
+        () -> {
+          window.write("#field-nodes-0-name", "alice");
+          window.click("#home");
+        },
+        () -> {
+          watch();
+          window.click("#page-care");
+        });
   }
 
   @Test
@@ -131,7 +139,7 @@ class AccessibilityTest extends WindowFixture {
           window.await(() -> window.isOn("#drill-run"));
         },
         () -> {
-          window.click("#drill-cluster-link");
+          window.drill("cluster-link");
           window.click("#drill-run");
         });
   }
@@ -155,7 +163,7 @@ class AccessibilityTest extends WindowFixture {
     begin();
     window.runAll();
     window.await(() -> !window.work().isBusy());
-    window.turnTo(ClusterPage.SLIDES);
+    window.turnTo(ClusterPage.BUILD);
     window.settle();
     Node log = window.part(Node.class, "#log-alice");
 
@@ -195,9 +203,12 @@ class AccessibilityTest extends WindowFixture {
             "action-switchover",
             "action-standby-bob",
             "action-more",
-            "probe-begin",
             "cluster-report",
-            "fencing-cure",
+            "probe-begin",
+            "connection-copy",
+            "crm-fold",
+            "home",
+            "bell",
             "present");
     double height = window.ask(() -> window.stage().getScene().getHeight());
     for (Node stop : way) {
@@ -213,6 +224,7 @@ class AccessibilityTest extends WindowFixture {
   @Test
   void whatDoesNotFitIsScrolledByKeyboard() {
     watchUntil("#action-switchover");
+    window.click("#crm-fold");
     ScrollPane text = window.ask(() -> paneOf("#crm-mon"));
     // It is longer than its place, which only laying it out tells.
     window.await(text::isFocusTraversable);

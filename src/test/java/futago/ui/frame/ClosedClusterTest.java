@@ -19,7 +19,11 @@ class ClosedClusterTest extends WindowFixture {
 
   private void isForgotten(List<? extends WeakReference<?>> references) {
     assertThat(references).allMatch(ClosedClusterTest::isHeld);
-    window.on(() -> window.frame().welcome());
+    window.on(
+        () -> {
+          window.frame().closeCluster();
+          window.frame().home();
+        });
     Instant deadline = Instant.now().plus(Duration.ofSeconds(20));
     while (references.stream().anyMatch(ClosedClusterTest::isHeld)
         && Instant.now().isBefore(deadline)) {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.cluster.reading.CapturedCluster;
 import futago.spec.SpecReader;
 import futago.spec.SpecWriter;
+import futago.ui.home.Shelf;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -78,5 +80,59 @@ class ConnectWindowTest extends WindowFixture {
     assertThat(typed("nodes-1-name")).isEqualTo("bob");
     assertThat(typed("nodes-0-ssh-identity")).isEqualTo("~/.ssh/id_ed25519");
     assertThat(SpecReader.read(file)).isEqualTo(CapturedCluster.spec());
+  }
+
+  private Shelf shelf() {
+    return new Shelf(home.resolve(".config/futago/clusters"));
+  }
+
+  private void goOn() {
+    window.fire("#connect-go");
+    window.await(() -> window.has("#dialog"));
+    window.press(KeyCode.ESCAPE);
+  }
+
+  @Test
+  void aFileOfThePersonsOwnIsChangedInACopyThatTakesItsPlace() throws Exception {
+    Path own = file();
+    String before = Files.readString(own);
+    window.click("#enter-hosts");
+    window.fire("#connect-open");
+    goOn();
+    assertThat(shelf().files()).isEmpty();
+    type("postgresql-port", "5433");
+    goOn();
+    assertThat(own).hasContent(before);
+    assertThat(SpecReader.read(shelf().files().getFirst()).postgresql().port()).isEqualTo(5433);
+    assertThat(window.frame().settings().files()).hasSize(1).isEqualTo(shelf().files());
+  }
+
+  @Test
+  void aFormThatIsGivenOtherHostsLeavesTheFirstClusterAlone() throws Exception {
+    fillIn();
+    goOn();
+    type("nodes-0-address", "192.168.137.103");
+    type("nodes-1-address", "192.168.137.104");
+    goOn();
+    assertThat(shelf().files()).hasSize(2);
+    assertThat(SpecReader.read(shelf().files().getFirst()).act().address())
+        .isEqualTo("192.168.137.101");
+  }
+
+  @Test
+  void aPasswordAmongTheOptionsOfASwitchIsNotWrittenDown() throws Exception {
+    window.click("#enter-hosts");
+    window.on(() -> window.part(MenuButton.class, "#switch-0").getItems().get(1).fire());
+    type("nodes-0-fencing-options", "lanplus=1 password=Kanari8 passwd Kanari9!");
+    assertThat(Files.readString(shelf().files().getFirst()))
+        .contains("lanplus")
+        .doesNotContain("Kanari");
+  }
+
+  @Test
+  void whereNothingCanBeKeptThatIsSaid() throws Exception {
+    Files.writeString(shelf().folder(), "in the way");
+    fillIn();
+    assertThat(window.text("#connect-kept")).contains("cannot be kept", "Save as");
   }
 }

@@ -69,7 +69,8 @@ class DrillWindowTest {
         .anyMatch(words -> words.matches("\\d+ rows acknowledged, 0 lost, .*"))
         .contains(
             "PostgreSQL killed: As expected.", "The database stayed on alice.", "Lost rows: 0");
-    assertThat(window.words("#drill-past")).contains("as expected");
+    assertThat(window.words("#drill-past"))
+        .anyMatch(words -> words.matches("As expected · [0-9,]+ ms · 0 lost"));
 
     Path file = home.resolve("report.md");
     window.turnTo(ClusterPage.CLUSTER);
@@ -81,8 +82,7 @@ class DrillWindowTest {
 
   @Test
   void whatEndangersDataWantsItsNameTyped() {
-    window.turnTo(ClusterPage.DRILLS);
-    window.fire("#drill-cluster-link");
+    window.drill("cluster-link");
     window.await(LONG, () -> window.isOn("#drill-run"));
     assertThat(window.has("#drill-danger")).isTrue();
     window.click("#drill-run");

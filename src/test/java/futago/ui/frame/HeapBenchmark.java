@@ -46,7 +46,11 @@ class HeapBenchmark {
     SimulatedPair.open(window, PlatformName.EL6_HEARTBEAT, SPEED);
     window.runAll();
     window.await(DEMO, () -> !window.work().isBusy() && window.has("#node-alice"));
-    window.on(() -> window.frame().welcome());
+    window.on(
+        () -> {
+          window.frame().closeCluster();
+          window.frame().home();
+        });
     window.settle();
   }
 

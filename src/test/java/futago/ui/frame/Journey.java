@@ -110,10 +110,10 @@ final class Journey {
     window.on(
         () -> {
           window.frame().remember(window.frame().settings().opened(file.toString()));
-          window.frame().welcome();
+          window.frame().home();
         });
-    await(() -> window.exists(".recent"));
-    window.fire(".recent");
+    await(() -> window.exists(".card-open"));
+    window.fire(".card-open");
     await(() -> window.has("#node-alice") || window.isReady());
     picture("opened");
     window.turnTo(ClusterPage.CLUSTER);
@@ -196,9 +196,7 @@ final class Journey {
   ///
   /// @return what the window says of it
   List<String> drill(String name) throws Exception {
-    window.turnTo(ClusterPage.DRILLS);
-    await(() -> window.has("#drill-" + name));
-    window.fire("#drill-" + name);
+    window.drill(name);
     await(() -> window.has("#drill-run") && window.isOn("#drill-run"));
     picture("drill-" + name);
     window.click("#drill-run");
@@ -220,7 +218,7 @@ final class Journey {
     picture("drill-running");
     await(() -> window.has("#drill-outcome"));
     List<String> said = new ArrayList<>(window.words("#drill-outcome"));
-    said.addAll(window.words("#probe-lost"));
+    said.addAll(window.words("#drill-page #probe-lost"));
     picture("drill-outcome");
     window.click("#drill-close");
     return said;

@@ -2,9 +2,13 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.drill.Drill;
 import futago.engine.StepId;
+import futago.spec.PlatformName;
 import futago.ui.run.StepStatus;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,10 +33,17 @@ class ProjectorTest extends WindowFixture {
     var forth = new ArrayList<String>();
     for (int i = 0; i < plan.steps().size(); i++) {
       forth.add(title());
-      window.press(KeyCode.PAGE_DOWN);
+      String left = title();
+      // A long slide is scrolled to its end first.
+      for (int presses = 0;
+          presses < 30 && window.has("#slide-title") && title().equals(left);
+          presses++) {
+        window.press(KeyCode.PAGE_DOWN);
+      }
     }
     assertThat(forth).doesNotHaveDuplicates();
-    assertThat(title()).as("behind the last slide there is none").isEqualTo(forth.getLast());
+    assertThat(window.frame().side()).isEqualTo(ClusterPage.CLUSTER);
+    showsAfter(KeyCode.PAGE_UP, ClusterPage.BUILD);
 
     for (String expected : forth.reversed()) {
       assertThat(title()).isEqualTo(expected);
@@ -47,11 +58,32 @@ class ProjectorTest extends WindowFixture {
     present();
     StepId before = window.work().slides().current().get().id();
 
-    showsAfter(KeyCode.PAGE_UP, ClusterPage.SLIDES);
+    showsAfter(KeyCode.PAGE_UP, ClusterPage.BUILD);
     assertThat(window.work().slides().current().get().id()).isEqualTo(before);
-    showsAfter(KeyCode.PAGE_DOWN, ClusterPage.CLUSTER);
-    showsAfter(KeyCode.PAGE_DOWN, ClusterPage.DRILLS);
-    showsAfter(KeyCode.PAGE_DOWN, ClusterPage.DRILLS);
+    window.press(KeyCode.ALT, KeyCode.RIGHT);
+    var drills = new HashSet<String>();
+    for (Drill _ : Drill.suiting(plan.spec())) {
+      showsAfter(KeyCode.PAGE_DOWN, ClusterPage.DRILLS);
+      assertThat(drills.add(window.text("#drill-choice"))).isTrue();
+    }
+    showsAfter(KeyCode.PAGE_DOWN, ClusterPage.CARE);
     assertThat(window.frame().presenting().get()).isTrue();
+  }
+
+  @Test
+  void inASimulationTheClickerAloneBuildsAndShowsTheFailover() throws Exception {
+    Duration patience = Duration.ofMinutes(5);
+    SimulatedPair.open(window, PlatformName.DEBIAN_COROSYNC, 60);
+    present();
+    for (int presses = 0; presses < 500 && window.has("#slide-title"); presses++) {
+      window.press(KeyCode.PAGE_DOWN);
+      window.await(patience, () -> !window.work().isBusy());
+    }
+    window.await(patience, () -> window.says("#now", "All is well: the database runs on alice"));
+    window.press(KeyCode.PAGE_DOWN);
+    window.await(patience, () -> window.says("#now", "bob has served since"));
+    window.press(KeyCode.PAGE_DOWN);
+    window.await(patience, () -> window.says("#now", "All is well: the database runs on bob"));
+    showsAfter(KeyCode.PAGE_DOWN, ClusterPage.DRILLS);
   }
 }

@@ -80,7 +80,8 @@ class QuestionsTest extends WindowFixture {
                   assertThat(login.supply(PASSWORD)).isPresent();
                   throw new InterruptedException();
                 });
-    window.on(() -> window.frame().watch(CapturedCluster.spec(), nodes, nodes::close));
+    window.on(
+        () -> window.frame().watch(CapturedCluster.spec(), Optional.empty(), nodes, nodes::close));
     window.await(() -> window.has("#dialog-secret"));
 
     window.requestClose();

@@ -6,10 +6,10 @@ import futago.engine.Journal;
 import futago.engine.Plan;
 import futago.engine.RunEvent;
 import futago.engine.RunOptions;
-import futago.spec.SpecWriter;
 import futago.text.Message;
 import futago.ui.ScriptedRuns;
 import futago.ui.UiFixture;
+import futago.ui.home.LastRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +17,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,12 +30,6 @@ class RecentTest {
   @TempDir private Path home;
 
   private final Plan plan = UiFixture.plan();
-  private Path file;
-
-  @BeforeEach
-  void save() throws Exception {
-    file = Files.writeString(home.resolve("cluster.json"), SpecWriter.write(plan.spec()));
-  }
 
   private List<RunEvent> run(ScriptedRuns runs) throws Exception {
     var events = new ArrayList<RunEvent>();
@@ -51,15 +43,7 @@ class RecentTest {
     try (var journal = Journal.begin(home, plan.spec().name(), Instant.now())) {
       events.forEach(journal::happened);
     }
-    return Recent.of(file, home).orElseThrow().last().orElseThrow().what();
-  }
-
-  @Test
-  void aClusterThatNeverRanHasANameOnly() {
-    assertThat(Recent.of(file, home))
-        .contains(
-            new Recent(
-                file, Message.of("ui.recent.name", "pgha", "alice", "bob"), Optional.empty()));
+    return LastRun.of(home, plan.spec().name()).orElseThrow().what();
   }
 
   @Test
@@ -87,12 +71,6 @@ class RecentTest {
                 .orElseThrow());
     assertThat(lastOf(events.subList(0, middle + 1)))
         .isEqualTo(Message.of("ui.recent.stopped", Message.of("step.drbd.disk.title")));
-  }
-
-  @Test
-  void aFileThatMakesNoSenseIsNotOffered() throws Exception {
-    Files.writeString(file, "{}");
-    assertThat(Recent.of(file, home)).isEmpty();
   }
 
   private Settings read(String text) throws IOException {

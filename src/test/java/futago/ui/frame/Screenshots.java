@@ -1,20 +1,31 @@
 package futago.ui.frame;
 
+import futago.cluster.reading.CapturedCluster;
 import futago.engine.Plan;
+import futago.remote.ssh.SecretRequest;
+import futago.spec.SpecWriter;
 import futago.ui.Picturing;
 import futago.ui.ScriptedRuns;
 import futago.ui.UiFixture;
+import futago.ui.ask.LoginDialogs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import javafx.application.Platform;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every view in both languages, both themes and three sizes, into `target/screenshots`, to be
-/// looked at: `mvn test -Dtest=Screenshots`.
+/// looked at: `mvn test -Dtest=Screenshots`; `-Dfutago.views=PATTERN` for some of them.
 class Screenshots {
   @TempDir private Path home;
 
@@ -28,7 +39,17 @@ class Screenshots {
   /// A window and the runs that it shows.
   private record Scene(TestWindow window, Plan plan, ScriptedRuns runs) {
     void open() {
-      window.begin(plan, runs);
+      window.begin(plan, new CapturedCluster("healthy"), runs, Optional.of(file("pgha")));
+    }
+
+    Path file(String name) {
+      try {
+        return Files.writeString(
+            window.frame().context().home().resolve(name + ".json"),
+            SpecWriter.write(plan.spec()).replace("pgha", name));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
 
     void openAt(String step) {
@@ -55,10 +76,14 @@ class Screenshots {
   @Test
   void ofEveryView() throws Exception {
     for (Map.Entry<String, View> view : views().entrySet()) {
-      for (int[] size : Picturing.SIZES) {
-        try (var window = TestWindow.open(home)) {
-          Plan plan = UiFixture.plan();
-          view.getValue().open().accept(new Scene(window, plan, new ScriptedRuns(plan)));
+      if (!view.getKey().matches(System.getProperty("futago.views", ".*"))) {
+        continue;
+      }
+
+      try (var window = TestWindow.open(Files.createTempDirectory(home, ""))) {
+        Plan plan = UiFixture.plan();
+        view.getValue().open().accept(new Scene(window, plan, new ScriptedRuns(plan)));
+        for (int[] size : Picturing.SIZES) {
           window.layOut(size[0], size[1]);
           Picturing.inAllLooks(
               view.getKey(),
@@ -101,6 +126,65 @@ class Screenshots {
               scene.runUntil(() -> scene.window().has("#conflict-card"));
             }));
     views.put("built", new View(Scene::build));
+    views.put(
+        "home",
+        new View(
+            scene -> {
+              TestWindow window = scene.window();
+              window.click("#enter-hosts");
+              window.write("#field-nodes-0-name", "carol");
+              window.on(
+                  () ->
+                      window
+                          .frame()
+                          .remember(
+                              window.frame().settings().opened(scene.file("shop").toString())));
+              scene.build();
+              window.click("#home");
+            }));
+    for (ClusterPage page : List.of(ClusterPage.CARE, ClusterPage.DRILLS)) {
+      views.put(
+          page.name().toLowerCase(Locale.ROOT),
+          new View(
+              scene -> {
+                scene.build();
+                scene.window().turnTo(page);
+              }));
+    }
+    views.put(
+        "field",
+        new View(
+            scene -> {
+              scene.runs().doneBefore("drbd.disk").conflictOfTheDisk();
+              scene.runUntil(() -> scene.window().has("#notice-form"));
+              scene.window().fire("#notice-form");
+            }));
+    views.put(
+        "words",
+        new View(
+            _ -> {},
+            window -> {
+              window.press(KeyCode.ESCAPE);
+              window.press(KeyCode.F1);
+            }));
+    views.put(
+        "passwords",
+        new View(
+            _ -> {},
+            window -> {
+              window.press(KeyCode.ESCAPE);
+              var login =
+                  new LoginDialogs(
+                      window.frame().dialogs(), window.frame().language(), Platform::runLater);
+              for (String node : List.of("alice", "bob")) {
+                Thread.startVirtualThread(
+                    () ->
+                        login.supply(
+                            new SecretRequest(
+                                SecretRequest.Kind.SSH_PASSWORD, node, "root@" + node, "")));
+              }
+              window.await(() -> window.frame().node().lookupAll(".password-field").size() == 2);
+            }));
     views.put(
         "present",
         new View(

@@ -74,7 +74,7 @@ class SecretsWindowTest {
           window.settle();
           look();
         }
-        window.turnTo(ClusterPage.SLIDES);
+        window.turnTo(ClusterPage.BUILD);
         for (String node : List.of("alice", "bob")) {
           window.fire("#save-" + node);
         }
@@ -150,11 +150,11 @@ class SecretsWindowTest {
   private void answer(PasswordField field) {
     boolean forDatabase =
         window.words("#dialog").stream().anyMatch(words -> words.contains("PostgreSQL"));
-    Canary secret =
-        forDatabase || window.words("#dialog").contains("The same password once more")
-            ? POSTGRES
-            : LOGIN;
-    field.setText(secret.value());
+    Canary secret = forDatabase ? POSTGRES : LOGIN;
+    window
+        .part(Node.class, "#dialog")
+        .lookupAll(".password-field")
+        .forEach(each -> ((PasswordField) each).setText(secret.value()));
     typed.add(secret.name());
     texts(window.stage().getScene().getRoot());
     field.fireEvent(new ActionEvent());

@@ -2,7 +2,6 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.simulator.Simulation;
 import futago.simulator.machine.Faults;
 import futago.spec.PlatformName;
 import futago.ui.PngFile;
@@ -75,9 +74,7 @@ class SimulatedScreenshots extends WindowFixture {
     window.click("#action-close");
     window.click("#probe-stop");
     awaitSaid("#probe", "Lost rows: 0");
-    window.turnTo(ClusterPage.DRILLS);
-    window.await(LONG, () -> window.has("#drill-power-off"));
-    window.fire("#drill-power-off");
+    window.drill("power-off");
     window.await(LONG, () -> window.isOn("#drill-run"));
     window.click("#drill-run");
     picture("real-drill-asked", Locale.JAPANESE, Theme.DARK);
@@ -89,16 +86,31 @@ class SimulatedScreenshots extends WindowFixture {
     picture("real-drill-ended-ja", Locale.JAPANESE, Theme.DARK);
   }
 
+  /// Each sentence of a failover and of a cut line, as an audience sees them.
   @Test
-  void aPowerCut() throws Exception {
-    Simulation simulation = SimulatedPair.open(window, PlatformName.DEBIAN_COROSYNC, SPEED / 2);
+  void aPowerCutAndACutLine() throws Exception {
+    window.fire("#enter-simulated");
+    window.await(LONG, window::isReady);
+    picture("real-first", Locale.ENGLISH, Theme.LIGHT);
     SimulatedPair.build(window);
-    simulation.powerOff("alice");
-    window.await(LONG, () -> window.says("#now", "bob has served since"));
-    picture("real-taken-over", Locale.ENGLISH, Theme.LIGHT);
-    simulation.powerOn("alice");
-    window.await(LONG, () -> window.says("#now", "All is well: the database runs on bob"));
-    picture("real-back", Locale.JAPANESE, Theme.DARK);
+    picture("real-built", Locale.ENGLISH, Theme.LIGHT);
+    window.layOut(1024, 700);
+    row("1-off", "#power-alice", "bob has served since");
+    row("2-on", "#power-alice", "All is well");
+    row("3-cut", "#power-line", "plit brain");
+  }
+
+  private void row(String name, String button, String end) throws Exception {
+    window.fire(button);
+    for (int number = 1; !window.says("#now", end); number++) {
+      String before = sentence();
+      window.await(LONG, () -> !sentence().equals(before));
+      picture("real-row-%s-%02d".formatted(name, number), Locale.ENGLISH, Theme.LIGHT);
+    }
+  }
+
+  private String sentence() {
+    return window.text(".now-what").replaceAll("[0-9]", "");
   }
 
   private void picture(String name, Locale language, Theme theme) throws Exception {

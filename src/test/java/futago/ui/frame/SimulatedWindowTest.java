@@ -50,6 +50,16 @@ class SimulatedWindowTest {
         cluster.simulation.powerOn("bob");
         window.await(LONG, () -> window.says("#now", "All is well"));
       }
+      // The next day: nothing is typed again.
+      try (var window = TestWindow.open(context, 1280, 800)) {
+        window.await(
+            LONG,
+            () ->
+                window.has(".cluster-card")
+                    && window.says(".cluster-card", "All is well: the database runs on alice"));
+        window.click(".card-open");
+        window.await(LONG, () -> window.has("#node-alice"));
+      }
       cluster.everythingIsModelled();
     }
   }

@@ -11,6 +11,9 @@ import futago.ui.look.FileQuestions;
 import futago.ui.run.NodePaneModel;
 import futago.ui.run.Runs;
 import futago.ui.work.WorkModel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,6 +53,16 @@ final class TestWindow extends WindowParts implements AutoCloseable {
     public Optional<Path> save(Question question, Window owner) {
       return Optional.of(home.resolve(question.name()));
     }
+
+    /// Leaves a mark beside what would have been opened.
+    @Override
+    public void show(Path file) {
+      try {
+        Files.writeString(file.resolveSibling("shown"), file.toString());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
   }
 
   private TestWindow(Stage stage, Frame frame) {
@@ -66,8 +79,8 @@ final class TestWindow extends WindowParts implements AutoCloseable {
           throw new RemoteException(
               node.name(),
               RemoteException.Kind.UNREACHABLE,
-              Message.of("remote.unreachable", node.name()),
-              Message.of("remote.unreachable.cure"),
+              Message.of("remote.timed-out", node.name(), node.address(), "22"),
+              Message.of("remote.timed-out.cure", node.name(), node.address(), "22"),
               null);
         });
   }
@@ -124,9 +137,11 @@ final class TestWindow extends WindowParts implements AutoCloseable {
 
   /// The same, of a cluster whose state the test tells too.
   void begin(Plan plan, CapturedCluster cluster, Runs runs) {
-    var opened =
-        new Opened(
-            plan, cluster.nodes(), Set.of(), Optional.empty(), true, () -> {}, Optional.empty());
+    begin(plan, cluster, runs, Optional.empty());
+  }
+
+  void begin(Plan plan, CapturedCluster cluster, Runs runs, Optional<Path> file) {
+    var opened = new Opened(plan, cluster.nodes(), Set.of(), file, () -> {}, Optional.empty());
     on(() -> frame.open(opened, runs));
     await(() -> !work().isBusy());
     draw();
@@ -188,11 +203,24 @@ final class TestWindow extends WindowParts implements AutoCloseable {
   void act(String action) {
     String id = "#action-" + action;
     if (!has(id)) {
-      click("#action-more");
-      click(robot.lookup(id).<Node>query());
+      choose("#action-more", id);
     } else {
       click(id);
     }
+  }
+
+  /// Chooses from a menu.
+  void choose(String menu, String entry) {
+    click(menu);
+    await(() -> robot.lookup(entry).tryQuery().isPresent());
+    click(robot.lookup(entry).<Node>query());
+  }
+
+  /// Goes to a drill.
+  void drill(String name) {
+    turnTo(ClusterPage.DRILLS);
+    draw();
+    choose("#drill-choice", "#drill-" + name);
   }
 
   /// Presses keys; whatever came a moment ago is ready for them.

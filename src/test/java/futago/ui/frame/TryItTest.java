@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The way in that asks nothing, as a newcomer takes it: from the welcome to a running cluster of
-/// simulated nodes in two clicks, and a switchover in it.
+/// simulated nodes in two clicks, and a failover with the third.
 @Tag("slow")
 class TryItTest extends WindowFixture {
   /// One minute where nothing else runs.
@@ -22,11 +22,12 @@ class TryItTest extends WindowFixture {
   }
 
   @Test
-  void theKeyboardAloneMakesAClusterAndMovesIt() {
+  void threePressesLeadToAFailover() {
     window.on(() -> window.frame().preparation().begin());
     enter("#enter-simulated");
     window.await(LONG, window::isReady);
-    assertThat(title()).isNotBlank();
+    assertThat(window.work().slides().index().get()).isZero();
+    assertThat(window.text("#notice-first")).contains("10 seconds in one of yours");
 
     window.await(() -> window.isFocused("#run-step"));
     window.press(KeyCode.TAB);
@@ -37,15 +38,14 @@ class TryItTest extends WindowFixture {
     window.await(LONG, () -> window.text("#progress").matches(".* · .*(?<! 0 s)"));
     window.await(LONG, () -> window.has("#node-alice") || window.has("#failure-card"));
     assertThat(window.has("#failure-card")).isFalse();
-    assertThat(window.words("#notice-good").getFirst()).startsWith("The cluster is built");
+    assertThat(window.says("#notice-good", "The cluster is built")).isTrue();
 
     window.await(LONG, () -> !virtualIpOn().isEmpty());
     String before = virtualIpOn();
-    enter("#action-switchover");
-    enter("#action-yes");
-    window.await(LONG, () -> window.has("#action-close"));
-    window.press(KeyCode.ENTER);
+    window.fire("#power-" + before);
     window.await(LONG, () -> !virtualIpOn().isEmpty() && !virtualIpOn().equals(before));
+    window.await(LONG, () -> window.text("#outage-words").startsWith("Last outage: at most"));
+    assertThat(window.text("#power-" + before)).isEqualTo("Switch " + before + " on");
   }
 
   @Test
@@ -53,6 +53,7 @@ class TryItTest extends WindowFixture {
     window.fire("#try-el-corosync");
     window.await(LONG, window::isReady);
 
+    window.select("install.add-on");
     assertThat(title()).isEqualTo("Switch on the repository with the cluster's software");
   }
 

@@ -3,10 +3,14 @@ package futago.ui.frame;
 import futago.cluster.reading.CapturedCluster;
 import futago.engine.Plan;
 import futago.engine.StepId;
+import futago.spec.SpecWriter;
 import futago.ui.ScriptedRuns;
 import futago.ui.UiFixture;
 import futago.ui.run.StepStatus;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +48,11 @@ abstract class WindowFixture {
 
   /// Opens the cluster without its plan.
   final void watch() {
-    window.on(() -> window.frame().watch(CapturedCluster.spec(), cluster.connections(), () -> {}));
+    window.on(
+        () ->
+            window
+                .frame()
+                .watch(CapturedCluster.spec(), Optional.empty(), cluster.connections(), () -> {}));
     window.await(() -> window.has("#node-alice"));
   }
 
@@ -66,5 +74,15 @@ abstract class WindowFixture {
 
   final String title() {
     return window.text("#slide-title");
+  }
+
+  /// The cluster's file, as a person has it.
+  final Path file() throws IOException {
+    return Files.writeString(home.resolve("cluster.json"), SpecWriter.write(plan.spec()));
+  }
+
+  /// Opens the plan as that of the file.
+  final void beginWithFile() throws IOException {
+    window.begin(plan, cluster, runs, Optional.of(file()));
   }
 }

@@ -8,9 +8,11 @@ import futago.spec.NodeSpec;
 import futago.text.Message;
 import futago.ui.run.StepStatus;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -98,7 +100,14 @@ class WindowStoriesTest extends WindowFixture {
       case "watch" -> watch();
       case "look" ->
           window.on(
-              () -> window.frame().watch(CapturedCluster.spec(), cluster.connections(), () -> {}));
+              () ->
+                  window
+                      .frame()
+                      .watch(
+                          CapturedCluster.spec(),
+                          Optional.empty(),
+                          cluster.connections(),
+                          () -> {}));
       case "build" -> build();
       // The runs: that step fails, halts, or comes first; its disk holds something; it goes on.
       case "fails" -> runs.failing(first);
@@ -121,7 +130,10 @@ class WindowStoriesTest extends WindowFixture {
       case "hangs" -> cluster.hangs(first, hanging);
       case "hanging" -> hanging.await();
       // The person.
-      case "click" -> window.click(first);
+      case "click" -> {
+        window.await(() -> window.has(first));
+        window.click(first);
+      }
       case "fire" -> window.fire(first);
       case "act" -> window.act(first);
       case "press" ->
@@ -138,6 +150,22 @@ class WindowStoriesTest extends WindowFixture {
       case "speak" -> window.speak(Locale.of(first));
       case "turn" -> window.turnTo(ClusterPage.valueOf(first));
       case "page" -> window.await(() -> window.frame().side() == ClusterPage.valueOf(first));
+      case "choose" -> window.choose(first, rest);
+      case "restart" -> {
+        window.close();
+        window = TestWindow.open(context(), 1280, 800);
+      }
+      case "knows" -> {
+        Path file = file();
+        window.on(
+            () -> {
+              window.frame().remember(window.frame().settings().opened(file.toString()));
+              window.frame().home();
+            });
+      }
+      case "begin-file" -> beginWithFile();
+      case "file" -> Files.writeString(home.resolve(first), rest);
+      case "written" -> window.await(() -> Files.exists(home.resolve(first)));
       case "close" -> window.requestClose();
       case "open" -> window.await(window::isShown);
       case "closed" -> window.await(() -> !window.isShown());

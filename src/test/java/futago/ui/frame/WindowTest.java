@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
@@ -50,7 +51,7 @@ class WindowTest extends WindowFixture {
     window.await(() -> window.has("#notice-good"));
 
     assertThat(window.work().run().past().get()).isEqualTo(plan.steps().size());
-    window.turnTo(ClusterPage.SLIDES);
+    window.turnTo(ClusterPage.BUILD);
     assertThat(window.isOn("#run-all")).isFalse();
     assertThat(window.work().run().panes()).allMatch(pane -> pane.end().get() > 100);
   }
@@ -120,7 +121,9 @@ class WindowTest extends WindowFixture {
   void noActionIsOfferedBeforeTheFirstLookForItWouldChangeUnderThePointer() {
     window.on(
         () -> {
-          window.frame().watch(CapturedCluster.spec(), cluster.connections(), () -> {});
+          window
+              .frame()
+              .watch(CapturedCluster.spec(), Optional.empty(), cluster.connections(), () -> {});
           assertThat(window.has("#action-switchover") || window.has("#action-more")).isFalse();
         });
     window.await(() -> window.has("#action-switchover") && window.has("#action-more"));

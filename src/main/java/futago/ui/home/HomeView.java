@@ -1,4 +1,4 @@
-package futago.ui.welcome;
+package futago.ui.home;
 
 import futago.ui.look.Icon;
 import futago.ui.look.Language;
@@ -9,13 +9,14 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The ways in, side by side; the first is the default.
-public final class WelcomeView extends VBox {
+/// The clusters that are known, and below them the ways in; the first of those is the default.
+public final class HomeView extends VBox {
   private Optional<Button> first = Optional.empty();
 
   /// A way in. Its words are text keys.
@@ -25,7 +26,7 @@ public final class WelcomeView extends VBox {
   /// @param title what it is
   /// @param text what will happen
   /// @param button what the button says
-  /// @param more further choices below the text, such as what was opened lately
+  /// @param more further choices below the text
   /// @param enter goes in
   public record Way(
       String id,
@@ -41,18 +42,28 @@ public final class WelcomeView extends VBox {
   }
 
   /// @param ways in, at least one
-  public WelcomeView(Language language, List<Way> ways) {
+  /// @param clusters their cards
+  public HomeView(Language language, List<Way> ways, List<ClusterCard> clusters) {
     HBox cards = new HBox(18);
     cards.setAlignment(Pos.CENTER);
     cards.setMaxWidth(936);
     for (Way way : ways) {
-      cards.getChildren().add(card(way, language));
+      cards.getChildren().add(card(way, language, clusters.isEmpty()));
     }
-    Parts.fill(
-        this,
-        Parts.label(language.saying("ui.welcome.title"), "#welcome-title", "welcome-title"),
-        Parts.label(language.saying("ui.welcome.text"), "welcome-text"),
-        cards);
+    if (clusters.isEmpty()) {
+      Parts.fill(
+          this,
+          Parts.label(language.saying("ui.welcome.title"), "#welcome-title", "welcome-title"),
+          Parts.label(language.saying("ui.welcome.text"), "welcome-text"),
+          cards);
+    } else {
+      var list = new VBox(10, Parts.label(language.saying("ui.home.title"), "slide-title"));
+      list.getChildren().addAll(clusters);
+      ScrollPane pane = Parts.tall(Parts.reading(list, language.saying("ui.home.title")));
+      pane.setMaxWidth(cards.getMaxWidth());
+      cards.setMinHeight(USE_PREF_SIZE);
+      Parts.fill(Parts.called(this, "known"), pane, cards);
+    }
     setAlignment(Pos.CENTER);
     Parts.called(this, "welcome");
   }
@@ -62,7 +73,7 @@ public final class WelcomeView extends VBox {
     first.ifPresent(Node::requestFocus);
   }
 
-  private Region card(Way way, Language language) {
+  private Region card(Way way, Language language, boolean explained) {
     Button button = Parts.button(language.saying(way.button()), way.enter(), "#enter-" + way.id());
     button.setMaxWidth(Double.MAX_VALUE);
     VBox card =
@@ -78,7 +89,12 @@ public final class WelcomeView extends VBox {
             "welcome-card");
     card.getChildren().addAll(3, way.more());
     card.setPrefWidth(300);
-    card.setMinHeight(252);
+    if (explained) {
+      card.setMinHeight(252);
+    } else {
+      card.getChildren().remove(2);
+      card.getChildren().removeFirst();
+    }
     card.setMaxWidth(420);
     HBox.setHgrow(card, Priority.ALWAYS);
     if (first.isEmpty()) {

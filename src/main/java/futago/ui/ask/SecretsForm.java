@@ -1,0 +1,147 @@
+package futago.ui.ask;
+
+import futago.command.Secret;
+import futago.text.Message;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.PasswordField;
+import javafx.scene.layout.VBox;
+
+/// Passwords, a field each, asked for together. What is wrong with one is said at its field, and
+/// the others stay as they were typed.
+public final class SecretsForm {
+
+  private final Dialogs dialogs;
+  private final VBox list = new VBox(10);
+  private final List<Row> rows = new ArrayList<>();
+
+  /// A password that is wanted.
+  ///
+  /// @param prompt which one
+  /// @param alike of those with the same word here, one that is left empty is the same as the
+  ///   first; empty where it has no like
+  /// @param twice whether it is a new one, which nobody else can check
+  /// @param refused why it is asked for again
+  /// @param objection why what was typed will not do
+  public record Wanted(
+      Message prompt,
+      String alike,
+      boolean twice,
+      Optional<Message> refused,
+      Function<Secret, Optional<Message>> objection) {
+
+    /// One that is asked for the first time, and has no like.
+    public static Wanted of(
+        Message prompt, boolean twice, Function<Secret, Optional<Message>> objection) {
+      return new Wanted(prompt, "", twice, Optional.empty(), objection);
+    }
+  }
+
+  private record Row(
+      Wanted wanted,
+      List<PasswordField> fields,
+      Label problem,
+      Optional<Row> like,
+      Consumer<Optional<Secret>> answer) {
+    Secret typed() {
+      String text = fields.getFirst().getText();
+      return like.filter(_ -> text.isEmpty()).map(Row::typed).orElseGet(() -> Secret.of(text));
+    }
+
+    Optional<Message> objection() {
+      return fields.getFirst().getText().equals(fields.getLast().getText())
+          ? wanted.objection().apply(typed())
+          : Optional.of(Message.of("ui.open.password-differs"));
+    }
+  }
+
+  SecretsForm(Dialogs dialogs) {
+    this.dialogs = dialogs;
+  }
+
+  /// Asks for one: in the form that is open, if there is one. On the window's thread.
+  ///
+  /// @param answer is told; empty where the person goes away
+  void ask(Wanted wanted, Consumer<Optional<Secret>> answer) {
+    Language language = dialogs.language();
+    Optional<Row> like =
+        rows.stream()
+            .filter(row -> !wanted.alike().isEmpty() && row.wanted().alike().equals(wanted.alike()))
+            .findFirst();
+    var fields = new ArrayList<>(List.of(field(language.say(wanted.prompt()))));
+    like.ifPresent(_ -> fields.getFirst().setPromptText(language.say("ui.login.same")));
+    if (wanted.twice()) {
+      fields.add(field(language.say("ui.open.password-again")));
+    }
+    var row = new Row(wanted, fields, Parts.words("", "field-problem"), like, answer);
+    list.getChildren().add(row.problem());
+    blame(row, wanted.refused());
+    rows.add(row);
+    if (rows.size() == 1) {
+      fields.getFirst().setId("dialog-secret");
+      Button go = Parts.button(language.saying("ui.ok"), this::give, "#secrets-ok", "primary");
+      Button cancel =
+          Parts.button(
+              language.saying("ui.cancel"),
+              () -> {
+                dialogs.overlay().close();
+                end(false);
+              });
+      dialogs
+          .overlay()
+          .open(
+              Dialogs.card(
+                  Parts.words(language.say("ui.login.secret"), "dialog-title"), list, cancel, go),
+              fields.getFirst(),
+              () -> end(false));
+    }
+  }
+
+  private PasswordField field(String name) {
+    var field = new PasswordField();
+    field.setAccessibleText(name);
+    field.setOnAction(
+        _ ->
+            rows.stream()
+                .flatMap(row -> row.fields().stream())
+                .dropWhile(each -> !each.equals(field))
+                .skip(1)
+                .filter(each -> each.getText().isEmpty())
+                .findFirst()
+                .ifPresentOrElse(Node::requestFocus, this::give));
+    list.getChildren().add(new VBox(3, Parts.words(name), field));
+    return field;
+  }
+
+  private void blame(Row row, Optional<Message> why) {
+    row.problem().setText(why.map(dialogs.language()::say).orElse(""));
+    Parts.show(row.problem(), why.isPresent());
+  }
+
+  private void give() {
+    rows.forEach(row -> blame(row, row.objection()));
+    List<Row> wrong = rows.stream().filter(row -> row.problem().isVisible()).toList();
+    if (wrong.isEmpty()) {
+      dialogs.overlay().close();
+      end(true);
+    } else {
+      wrong.forEach(row -> row.fields().forEach(PasswordField::clear));
+      wrong.getFirst().fields().getFirst().requestFocus();
+    }
+  }
+
+  private void end(boolean given) {
+    rows.forEach(row -> row.answer().accept(Optional.of(row.typed()).filter(_ -> given)));
+    rows.forEach(row -> row.fields().forEach(PasswordField::clear));
+    rows.clear();
+    list.getChildren().clear();
+  }
+}

@@ -1,0 +1,135 @@
+package futago.ui.care;
+
+import futago.spec.Advice;
+import futago.spec.ClusterSpec;
+import futago.text.Message;
+import futago.ui.look.Icon;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/// A card for each thing that a cluster needs: its state in a line, and what can be done about it.
+public final class CareView extends StackPane {
+
+  private final Language language;
+
+  /// The cluster that is cared for.
+  ///
+  /// @param file where it is described
+  /// @param report makes its report and opens it
+  /// @param form opens its form: at the field that a message is about, if any is
+  public record Cared(
+      ClusterSpec spec,
+      Optional<Path> file,
+      boolean simulated,
+      Runnable report,
+      Consumer<List<Message>> form) {
+    Advice advice() {
+      return Advice.of(spec);
+    }
+  }
+
+  public CareView(Cared cluster, Language language) {
+    this.language = language;
+    ClusterSpec spec = cluster.spec();
+    var all =
+        new VBox(
+            10,
+            card(
+                Icon.DATABASE,
+                "ui.care.use",
+                Message.of(
+                    "ui.care.use.state",
+                    spec.virtualIp().address(),
+                    Integer.toString(spec.postgresql().port()),
+                    spec.postgresql().access().role(),
+                    spec.postgresql().clientsInOneLine()),
+                new ConnectionView(spec, cluster.simulated(), language),
+                Optional.of(
+                    Parts.button(
+                        Icon.REPORT.of(18),
+                        language.saying("ui.care.report.open"),
+                        cluster.report(),
+                        "#care-report",
+                        "small"))),
+            card(
+                Icon.LOCK,
+                "ui.care.protection",
+                cluster.advice().survives(),
+                new VBox(
+                    4,
+                    said(
+                        cluster.advice().isSafe()
+                            ? cluster.advice().next()
+                            : Message.of("ui.cluster.fencing.more", cluster.advice().next())),
+                    said(Message.of("ui.care.no-backup"))),
+                protect(cluster, language)),
+            card(
+                Icon.HOSTS,
+                "ui.care.settings",
+                Message.of(
+                    "ui.care.settings.state",
+                    spec.postgresql().version(),
+                    spec.act().name(),
+                    spec.sby().name(),
+                    spec.drbd().mount()),
+                said(
+                    cluster
+                        .file()
+                        .map(file -> Message.of("ui.care.file", file.toString()))
+                        .orElse(Message.of("ui.care.no-file"))),
+                cluster
+                    .file()
+                    .map(
+                        _ ->
+                            Parts.button(
+                                Icon.EDIT.of(16),
+                                language.saying("ui.form"),
+                                () -> cluster.form().accept(List.of()),
+                                "#care-form",
+                                "small"))));
+    all.setMaxWidth(1000);
+    Parts.fill(
+        this,
+        Parts.reading(
+            Parts.called(new StackPane(all), "#care", "care"), language.saying("ui.side.care")));
+  }
+
+  /// Leads to the fields of the protection that helps next, where there is one to be added.
+  static Optional<Button> protect(Cared cluster, Language language) {
+    return cluster
+        .file()
+        .filter(_ -> cluster.advice().addsSomething())
+        .map(
+            _ ->
+                Parts.button(
+                    Icon.LOCK.of(16),
+                    language.saying("ui.care.protect"),
+                    () -> cluster.form().accept(List.of(cluster.advice().next())),
+                    "#care-protect",
+                    "small"));
+  }
+
+  private Node card(Icon icon, String title, Message state, Node more, Optional<Button> button) {
+    HBox head =
+        Parts.row(
+            8, icon.of(20), Parts.label(language.saying(title), "dialog-title"), Parts.spring());
+    button.ifPresent(head.getChildren()::add);
+    return Parts.called(
+        new VBox(6, head, Parts.words(language.following(() -> language.say(state))), more),
+        "card");
+  }
+
+  private Label said(Message words) {
+    return Parts.words(language.following(() -> language.say(words)), "cure");
+  }
+}

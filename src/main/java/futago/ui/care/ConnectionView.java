@@ -1,0 +1,49 @@
+package futago.ui.care;
+
+import futago.report.ClientSection;
+import futago.spec.ClusterSpec;
+import futago.ui.look.Icon;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import futago.ui.look.Segments;
+import futago.ui.look.Value;
+import java.util.List;
+import java.util.Map;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.scene.control.Button;
+import javafx.scene.layout.VBox;
+
+/// The connection string for the driver that is chosen, to be copied. It has no password.
+final class ConnectionView extends VBox {
+
+  /// @param simulated whether nothing outside this program reaches the address
+  ConnectionView(ClusterSpec spec, boolean simulated, Language language) {
+    super(6);
+    Map<String, String> all = ClientSection.connections(spec);
+    List<String> drivers = List.copyOf(all.keySet());
+    var driver = new Value<>(drivers.getFirst());
+    var copied = new Value<>("");
+    Button copy =
+        Parts.button(
+            Icon.COPY.of(14),
+            language.choosing(
+                () -> copied.get().equals(driver.get()) ? "ui.copied" : "ui.copy", copied, driver),
+            () -> {
+              Parts.copy(all.get(driver.get()));
+              copied.set(driver.get());
+            },
+            "#connection-copy",
+            "link");
+    Parts.fill(
+        this,
+        Parts.row(
+            4,
+            Segments.of(drivers, SimpleStringProperty::new, driver, driver::set),
+            Parts.spring(),
+            copy),
+        Parts.words(driver.map(all::get), "#connection", "md-block", "connection"));
+    if (simulated) {
+      getChildren().add(Parts.words(language.saying("ui.care.simulated"), "faint"));
+    }
+  }
+}

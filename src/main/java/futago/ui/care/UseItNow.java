@@ -1,0 +1,26 @@
+package futago.ui.care;
+
+import futago.ui.look.Icon;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import javafx.scene.layout.VBox;
+
+/// What comes after building: connect, read the report, add the next protection.
+public final class UseItNow extends VBox {
+
+  public UseItNow(CareView.Cared cluster, Language language) {
+    super(6);
+    Parts.fill(
+        this,
+        Parts.label(language.saying("ui.care.now"), "section-title"),
+        new ConnectionView(cluster.spec(), cluster.simulated(), language),
+        Parts.button(
+            Icon.REPORT.of(18),
+            language.saying("ui.care.report.open"),
+            cluster.report(),
+            "#use-report",
+            "small"),
+        Parts.words(language.following(() -> language.say(cluster.advice().next())), "cure"));
+    CareView.protect(cluster, language).ifPresent(getChildren()::add);
+  }
+}

@@ -1,0 +1,3 @@
+/// What a cluster needs besides being watched: how applications reach it, its protection, its
+/// settings. Entry types: `CareView`, `UseItNow`. May use: `ui.look`, `report`, `spec`, `text`.
+package futago.ui.care;

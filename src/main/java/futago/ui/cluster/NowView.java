@@ -1,0 +1,45 @@
+package futago.ui.cluster;
+
+import futago.cluster.health.Headline;
+import futago.cluster.model.Finding;
+import futago.cluster.model.Tone;
+import futago.text.Message;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// What happens now, in a sentence, and what to do about it.
+final class NowView extends HBox {
+
+  NowView(ClusterModel model, Language language) {
+    super(10);
+    Label what = Parts.words("", "now-what");
+    Label cure = Parts.words("", "cure");
+    VBox words = Parts.wide(new VBox(what, cure));
+    words.setAlignment(Pos.CENTER_LEFT);
+    // Room for the sentences of a failover, so that the picture stands still meanwhile.
+    var room = new Region();
+    room.setMinHeight(66);
+    Parts.fill(this, Parts.dot(), words, room);
+    Parts.called(this, "#now").setAlignment(Pos.CENTER_LEFT);
+    setMinHeight(USE_PREF_SIZE);
+    var loading =
+        new Finding(
+            Message.of("ui.cluster.loading", model.spec().act().name(), model.spec().sby().name()),
+            Message.of("ui.cluster.loading.text"));
+    language.follow(
+        () -> {
+          Finding said = model.now().get().map(Headline::said).orElse(loading);
+          what.setText(language.say(said.what()));
+          cure.setText(language.say(said.cure()));
+          getStyleClass()
+              .setAll(
+                  "card", "now", model.now().get().map(Headline::tone).orElse(Tone.PLAIN).style());
+        },
+        model.now());
+  }
+}

@@ -1,0 +1,93 @@
+package futago.ui.cluster;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Tone;
+import futago.simulated.SimulatedHosts;
+import futago.spec.NodeSpec;
+import futago.text.Message;
+import futago.ui.look.Value;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.value.ObservableValue;
+
+/// The power switches of simulated nodes, and the line between them. Only to be used on the
+/// window's thread.
+public final class SwitchModel {
+
+  private final SimulatedHosts hosts;
+  private final ClusterModel cluster;
+  private final Value<List<String>> off = new Value<>(List.of());
+  private final Value<Boolean> cut = new Value<>(false);
+  private final ObservableValue<Boolean> locked;
+  private boolean shown;
+
+  /// @param locked whether somebody else has a hand on them, as a drill has
+  public SwitchModel(SimulatedHosts hosts, ClusterModel cluster, ObservableValue<Boolean> locked) {
+    this.hosts = hosts;
+    this.cluster = cluster;
+    this.locked = locked;
+    cluster.now().addListener((_, _, _) -> look());
+  }
+
+  List<String> nodes() {
+    return hosts.spec().nodes().stream().map(NodeSpec::name).toList();
+  }
+
+  /// The nodes that have no power.
+  ReadOnlyObjectProperty<List<String>> off() {
+    return off;
+  }
+
+  ReadOnlyObjectProperty<Boolean> cut() {
+    return cut;
+  }
+
+  ObservableValue<Boolean> locked() {
+    return locked;
+  }
+
+  /// Switches a node off, or on again.
+  void flip(String node) {
+    if (hosts.isOn(node)) {
+      hosts.powerOff(node);
+      cluster.note(Message.of("ui.power.went-off", node), Tone.WARN);
+    } else {
+      hosts.powerOn(node);
+      cluster.note(Message.of("ui.power.went-on", node), Tone.PLAIN);
+    }
+    shown = true;
+    look();
+  }
+
+  /// Cuts the line, or mends it.
+  void flipLine() {
+    cut.set(!cut.get());
+    if (cut.get()) {
+      hosts.cutLink();
+      cluster.note(Message.of("ui.power.was-cut"), Tone.WARN);
+    } else {
+      hosts.mendLink();
+      cluster.note(Message.of("ui.power.was-mended"), Tone.PLAIN);
+    }
+  }
+
+  /// What a clicker does: the active node loses its power, once, and then gets it back.
+  ///
+  /// @return whether there was something left to show
+  public boolean showNext() {
+    if (locked.getValue()) {
+      return false;
+    }
+    Optional<String> node =
+        off.get().stream()
+            .findFirst()
+            .or(() -> cluster.status().flatMap(ClusterStatus::groupOn).filter(_ -> !shown));
+    node.ifPresent(this::flip);
+    return node.isPresent();
+  }
+
+  private void look() {
+    off.set(nodes().stream().filter(node -> !hosts.isOn(node)).toList());
+  }
+}

@@ -1,0 +1,56 @@
+package futago.ui.cluster;
+
+import futago.ui.look.Icon;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
+
+/// Below each simulated node its power switch, below the line what cuts it.
+final class SwitchRow extends HBox {
+
+  private static final double WIDTH = 172;
+
+  SwitchRow(SwitchModel model, Language language) {
+    super(8);
+    Button line =
+        Parts.button(
+            Icon.CUT.of(16),
+            language.choosing(
+                () -> model.cut().get() ? "ui.power.mend" : "ui.power.cut", model.cut()),
+            model::flipLine,
+            "#power-line",
+            "small");
+    line.setMinWidth(140);
+    Parts.fill(
+        this,
+        power(model.nodes().getFirst(), model, language),
+        line,
+        power(model.nodes().getLast(), model, language));
+    disableProperty().bind(model.locked());
+  }
+
+  private static Node power(String node, SwitchModel model, Language language) {
+    Button button =
+        Parts.button(
+            Icon.POWER.of(16),
+            language.following(
+                () ->
+                    language.say(
+                        model.off().get().contains(node) ? "ui.power.on" : "ui.power.off", node),
+                model.off()),
+            () -> model.flip(node),
+            "#power-" + node,
+            "small",
+            "danger-outline");
+    model
+        .off()
+        .addListener((_, _, off) -> Parts.style(button, "danger-outline", !off.contains(node)));
+    button.setMinWidth(WIDTH);
+    StackPane middle = Parts.wide(new StackPane(button));
+    middle.setPrefWidth(0);
+    return middle;
+  }
+}

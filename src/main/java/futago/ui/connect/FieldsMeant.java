@@ -1,0 +1,52 @@
+package futago.ui.connect;
+
+import futago.text.Message;
+import java.util.Optional;
+
+/// The field of the form that a step's refusal, a failure or a piece of advice is about.
+final class FieldsMeant {
+
+  private FieldsMeant() {}
+
+  /// @param node the place of the node of which it was said
+  /// @param image whether DRBD has a file in place of a disk
+  static Optional<FormField> by(Message said, int node, boolean image) {
+    return Optional.ofNullable(
+        switch (said.key()) {
+          case "stage.conflict.disk",
+              "stage.conflict.disk-used",
+              "stage.conflict.disk-small",
+              "stage.conflict.disk-same",
+              "stage.conflict.disk-sizes",
+              "stage.conflict.file-system" ->
+              image ? FormField.IMAGE : FormField.nodeDisk(node);
+          case "stage.conflict.image-room" -> FormField.IMAGE_SIZE;
+          case "stage.conflict.mount-point" -> FormField.DRBD_MOUNT;
+          case "stage.conflict.port-blocked" -> FormField.DRBD_PORT;
+          case "stage.conflict.interface" -> FormField.nodeInterface(node);
+          case "stage.conflict.address" -> FormField.nodeAddress(node);
+          case "stage.conflict.second-interface", "spec.advice.add-link" ->
+              FormField.linkInterface(node);
+          case "stage.conflict.second-address", "stage.conflict.one-network" ->
+              FormField.linkAddress(node);
+          case "stage.conflict.client-network", "stage.conflict.cloud" -> FormField.ADDRESS;
+          case "stage.conflict.database-elsewhere" -> FormField.PORT;
+          case "stage.conflict.witness-name" -> FormField.NAME;
+          case "stage.conflict.witness-silent", "stage.conflict.witness-system" ->
+              FormField.WITNESS;
+          case "stage.conflict.same-switch",
+              "stage.conflict.no-fence-agent",
+              "diagnosis.fence-option",
+              "diagnosis.switch-off",
+              "diagnosis.switch-swapped",
+              "diagnosis.switch-silent",
+              "diagnosis.switch-plug",
+              "diagnosis.switch-login",
+              "diagnosis.switch-state",
+              "spec.advice.add-switch",
+              "spec.advice.add-switch-or-witness" ->
+              FormField.switchAgent(node);
+          default -> null;
+        });
+  }
+}

@@ -1,0 +1,108 @@
+package futago.ui.frame;
+
+import futago.ui.home.KnownCluster;
+import futago.ui.look.Icon;
+import futago.ui.look.Language;
+import futago.ui.look.Menus;
+import futago.ui.look.Parts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+
+/// The menus of the top bar that lead from any page to any cluster.
+record ClusterMenus(Frame frame, HomePlace home) {
+
+  /// Says which one is open, and has all with their states.
+  MenuButton clusters() {
+    Language language = frame.language();
+    MenuButton menu = Parts.whole(Parts.called(new MenuButton(), "#clusters"));
+    menu.setMnemonicParsing(false);
+    menu.setPrefWidth(176);
+    menu.visibleProperty().bind(home.model().all().map(all -> !all.isEmpty()));
+    language.follow(
+        () -> {
+          Optional<OpenCluster> open = frame.opened().get();
+          boolean simulated = open.filter(OpenCluster::isSimulated).isPresent();
+          menu.setText(
+              simulated
+                  ? language.say("ui.top.simulated")
+                  : open.map(each -> each.known().name()).orElse(language.say("ui.home.title")));
+          Parts.style(menu, "simulated", simulated);
+        },
+        frame.opened());
+    Menus.fill(
+        menu,
+        () -> {
+          home.read();
+          var items = new ArrayList<MenuItem>();
+          home.model()
+              .all()
+              .get()
+              .forEach(each -> items.add(item(each, language.say(each.state().getValue().said()))));
+          frame
+              .opened()
+              .get()
+              .flatMap(OpenCluster::form)
+              .ifPresent(
+                  form ->
+                      items.add(
+                          Menus.item(
+                              new Label(language.say("ui.form"), Icon.EDIT.of(16)),
+                              "",
+                              () -> form.open("", List.of()),
+                              "#menu-form")));
+          return items;
+        });
+    return menu;
+  }
+
+  /// Counts what needs attention in all of them, and lists it.
+  MenuButton bell() {
+    Language language = frame.language();
+    ObservableValue<Integer> count = home.model().attention();
+    MenuButton bell =
+        Parts.whole(Parts.called(new MenuButton("", Icon.BELL.of(18)), "#bell", "bell"));
+    bell.setPrefWidth(54);
+    language.follow(
+        () -> {
+          bell.setText(count.getValue() == 0 ? "" : language.number(count.getValue()));
+          bell.setAccessibleText(language.say("ui.bell", count.getValue()));
+          Parts.style(bell, "rings", count.getValue() > 0);
+        },
+        count);
+    Menus.fill(
+        bell,
+        () ->
+            count.getValue() == 0
+                ? List.of(
+                    Menus.item(
+                        new Label(language.say("ui.bell.none")),
+                        language.say("ui.bell.none.text"),
+                        frame::home))
+                : home.model().all().get().stream()
+                    .flatMap(
+                        each ->
+                            each.state().getValue().attention().stream()
+                                .map(
+                                    finding ->
+                                        item(
+                                            each,
+                                            language.say(finding.what())
+                                                + "\n"
+                                                + language.say(finding.cure()))))
+                    .toList());
+    return bell;
+  }
+
+  private MenuItem item(KnownCluster cluster, String detail) {
+    var title =
+        new Label(
+            cluster.name() + " · " + cluster.hosts(),
+            Parts.dot("toned", cluster.state().getValue().tone().style()));
+    return Menus.item(title, detail, () -> home.open(cluster), "menu-cluster");
+  }
+}

@@ -1,0 +1,171 @@
+package futago.ui.frame;
+
+import futago.computer.Folders;
+import futago.site.FutagoVersion;
+import futago.spec.PlatformName;
+import futago.ui.home.ClusterCard;
+import futago.ui.home.HomeModel;
+import futago.ui.home.HomeView;
+import futago.ui.home.KnownCluster;
+import futago.ui.home.Shelf;
+import futago.ui.look.Icon;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.layout.FlowPane;
+
+/// Home, and what its cards and the ways in do.
+final class HomePlace {
+
+  private final Frame frame;
+  private final Opening opening;
+  private final Shelf shelf;
+  private final HomeModel model;
+
+  HomePlace(Frame frame, Opening opening) {
+    this.frame = frame;
+    this.opening = opening;
+    WindowContext context = frame.context();
+    shelf =
+        new Shelf(
+            new Folders(context.environment(), context.home())
+                .settings()
+                .resolve("clusters")
+                .toAbsolutePath());
+    model = new HomeModel(shelf, context.state(), opening.opener()::quietly, opening.window());
+  }
+
+  HomeModel model() {
+    return model;
+  }
+
+  /// Looks which clusters there are.
+  void read() {
+    model.read(frame.settings().files(), frame.opened().get().map(OpenCluster::known));
+  }
+
+  void show() {
+    read();
+    Language language = frame.language().branch();
+    Clock clock = frame.context().clock();
+    var ways = new ClusterCard.Ways(this::open, file -> form().open(file), this::forget);
+    var view =
+        new HomeView(
+            language,
+            ways(),
+            model.all().get().stream()
+                .map(each -> new ClusterCard(each, ways, language, clock.getZone()))
+                .toList());
+    if (FutagoVersion.isOld(clock.instant())) {
+      view.getChildren()
+          .add(Parts.words(language.saying("ui.welcome.old"), "faint", "welcome-old"));
+    }
+    frame.show(view);
+    view.focus();
+  }
+
+  /// A form that is still empty.
+  ConnectPlace form() {
+    return new ConnectPlace(frame, opening, shelf);
+  }
+
+  /// Goes to a cluster: to its picture where it runs, else to where it is built or typed.
+  void open(KnownCluster cluster) {
+    ClusterPage page = cluster.state().getValue().runs() ? ClusterPage.CLUSTER : ClusterPage.BUILD;
+    switch (cluster.kind()) {
+      case OPEN -> frame.turnTo(page == ClusterPage.CLUSTER ? page : frame.side());
+      case SAVED, BROKEN -> cluster.file().ifPresent(file -> opening.file(file, page));
+      case DRAFT -> cluster.file().ifPresent(form()::open);
+    }
+  }
+
+  private void forget(KnownCluster cluster) {
+    if (cluster.kind() == KnownCluster.Kind.OPEN) {
+      frame.unlessBusy(
+          () -> {
+            frame.closeCluster();
+            show();
+          });
+      return;
+    }
+    Path file = cluster.file().orElseThrow();
+    String text =
+        frame
+            .language()
+            .say(
+                "ui.home.forget.text",
+                cluster.name(),
+                (shelf.has(file) ? Shelf.old(file) : file).toString());
+    frame
+        .dialogs()
+        .confirm(
+            "ui.home.forget",
+            text,
+            "ui.home.forget",
+            false,
+            () -> {
+              try {
+                shelf.putAway(file);
+                frame.remember(frame.settings().without(file));
+                show();
+              } catch (IOException e) {
+                frame
+                    .dialogs()
+                    .tell(
+                        "ui.home.forget",
+                        frame
+                            .language()
+                            .say("ui.home.forget.failed", file.toString(), e.toString()));
+              }
+            });
+  }
+
+  private List<HomeView.Way> ways() {
+    // The systems of today, which the talk did not know.
+    var todays = new FlowPane(12, 0);
+    Arrays.stream(PlatformName.values())
+        .filter(PlatformName::hasCorosync)
+        .map(each -> Parts.link(each.family(), () -> opening.simulation(each), "#try-" + each))
+        .forEach(todays.getChildren()::add);
+    return List.of(
+        new HomeView.Way(
+            "simulated",
+            Icon.SIMULATION,
+            "ui.welcome.simulated",
+            "ui.welcome.simulated.text",
+            "ui.welcome.simulated.button",
+            List.of(todays),
+            () -> opening.simulation(PlatformName.EL6_HEARTBEAT)),
+        new HomeView.Way(
+            "hosts",
+            Icon.HOSTS,
+            "ui.welcome.hosts",
+            "ui.welcome.hosts.text",
+            "ui.welcome.hosts.button",
+            List.of(),
+            () -> form().show()),
+        new HomeView.Way(
+            "saved",
+            Icon.FOLDER,
+            "ui.welcome.saved",
+            "ui.welcome.saved.text",
+            "ui.welcome.saved.button",
+            List.of(),
+            this::choose));
+  }
+
+  private void choose() {
+    frame
+        .context()
+        .files()
+        .open(
+            FileOpening.question(frame.language(), "ui.welcome.saved", "", Optional.empty()),
+            frame.node().getScene().getWindow())
+        .ifPresent(frame::open);
+  }
+}

@@ -1,0 +1,117 @@
+package futago.ui.frame;
+
+import futago.spec.BadSpecException;
+import futago.spec.ClusterSpec;
+import futago.spec.SpecReader;
+import futago.text.Message;
+import futago.ui.connect.ConnectModel;
+import futago.ui.home.Shelf;
+import futago.ui.look.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Keeps what is typed into a form, key by key. A file of the person's own is only read.
+final class KeptForm {
+
+  private final ConnectModel model;
+  private final Shelf shelf;
+  private final Value<Message> said = new Value<>(Message.of("ui.connect.kept"));
+  private Optional<Path> file = Optional.empty();
+  private Optional<Path> draft = Optional.empty();
+
+  /// The form as long as nothing is changed.
+  private ObjectNode unchanged;
+
+  private boolean loading;
+
+  KeptForm(ConnectModel model, Shelf shelf) {
+    this.model = model;
+    this.shelf = shelf;
+    unchanged = model.kept().getValue();
+    model
+        .kept()
+        .addListener(
+            (_, _, _) -> {
+              if (!loading) {
+                keep();
+              }
+            });
+  }
+
+  /// Where it is kept, or why not.
+  ObservableValue<Message> said() {
+    return said;
+  }
+
+  /// The file that it is about.
+  Optional<Path> file() {
+    return file;
+  }
+
+  /// Shows a draft, or a file with the changes that were typed for it.
+  void load(Path path) throws BadSpecException {
+    Optional<Path> begun = shelf.isDraft(path) ? Optional.of(path) : shelf.draftOf(path);
+    Optional<Shelf.Typed> typed = begun.flatMap(shelf::read);
+    Optional<Path> of =
+        typed.isPresent() ? typed.get().of().filter(Files::exists) : Optional.of(path);
+    Optional<ClusterSpec> spec =
+        of.isPresent() ? Optional.of(SpecReader.read(of.get())) : Optional.empty();
+    loading = true;
+    spec.ifPresent(model::load);
+    unchanged = model.kept().getValue();
+    typed.ifPresent(each -> model.load(each.cluster()));
+    loading = false;
+    file = of;
+    draft = begun;
+    said.set(typed.isPresent() && of.isPresent() ? Message.of("ui.connect.kept.earlier") : where());
+  }
+
+  /// A file that says what the form says. A form that was given two other hosts is another cluster,
+  /// and takes nobody's place.
+  Path whole(ClusterSpec spec) throws IOException {
+    return file.isPresent() && unchanged.equals(model.kept().getValue())
+        ? file.get()
+        : shelf.keep(replaced(), spec);
+  }
+
+  /// The file that describes the same cluster as it was before.
+  Optional<Path> replaced() {
+    return file.filter(
+        _ ->
+            Stream.of("/nodes/0/address", "/nodes/1/address")
+                .anyMatch(place -> unchanged.at(place).equals(model.kept().getValue().at(place))));
+  }
+
+  /// What the form says stands in that file now.
+  void standsIn(Path path) {
+    file = Optional.of(path);
+    unchanged = model.kept().getValue();
+    keep();
+  }
+
+  private void keep() {
+    try {
+      ObjectNode typed = model.kept().getValue();
+      if (!typed.equals(unchanged)) {
+        draft = Optional.of(shelf.keep(draft, new Shelf.Typed(file, typed)));
+      } else if (draft.isPresent()) {
+        Files.deleteIfExists(draft.get());
+        draft = Optional.empty();
+      }
+      said.set(where());
+    } catch (IOException e) {
+      said.set(Message.of("ui.connect.kept.not", e.toString()));
+    }
+  }
+
+  private Message where() {
+    return file.filter(path -> !shelf.has(path))
+        .map(path -> Message.of("ui.connect.kept.copy", path.getFileName().toString()))
+        .orElse(Message.of("ui.connect.kept"));
+  }
+}

@@ -1,0 +1,55 @@
+package futago.ui.frame;
+
+import java.util.List;
+import java.util.Optional;
+import javafx.geometry.Rectangle2D;
+
+/// Where the window opens, and how large what is in it is drawn.
+final class Placement {
+
+  /// What every page is made for; in less, all is drawn smaller.
+  static final double LEAST_WIDTH = 1000;
+
+  static final double LEAST_HEIGHT = 630;
+
+  private static final double WIDTH = 1280;
+  private static final double HEIGHT = 830;
+
+  /// So much is on a projector, whatever its pixels.
+  private static final double PRESENTED_WIDTH = 940;
+
+  private static final double PRESENTED_HEIGHT = 600;
+
+  private Placement() {}
+
+  /// Where it was, as far as that is on a screen of today; else in the middle of the first.
+  ///
+  /// @param screens what each has room for, the main one first
+  static Settings.Place of(Optional<Settings.Place> before, List<Rectangle2D> screens) {
+    Optional<Rectangle2D> known =
+        before.flatMap(
+            place ->
+                screens.stream()
+                    .filter(each -> each.contains(place.x() + 40, place.y() + 20))
+                    .findFirst());
+    Rectangle2D screen = known.orElse(screens.getFirst());
+    double width = Math.min(before.map(Settings.Place::width).orElse(WIDTH), screen.getWidth());
+    double height = Math.min(before.map(Settings.Place::height).orElse(HEIGHT), screen.getHeight());
+    Optional<Settings.Place> there = before.filter(_ -> known.isPresent());
+    return new Settings.Place(
+        within(there.map(Settings.Place::x), screen.getMinX(), screen.getWidth() - width),
+        within(there.map(Settings.Place::y), screen.getMinY(), screen.getHeight() - height),
+        width,
+        height);
+  }
+
+  private static double within(Optional<Double> wanted, double edge, double room) {
+    return Math.clamp(wanted.orElse(edge + Math.floor(room / 2)), edge, edge + room);
+  }
+
+  static double scale(double width, double height, boolean presented) {
+    return presented
+        ? Math.min(width / PRESENTED_WIDTH, height / PRESENTED_HEIGHT)
+        : Math.min(1, Math.min(width / LEAST_WIDTH, height / LEAST_HEIGHT));
+  }
+}

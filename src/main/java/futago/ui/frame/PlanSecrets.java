@@ -1,0 +1,93 @@
+package futago.ui.frame;
+
+import futago.command.Secret;
+import futago.engine.NoSuchStepException;
+import futago.engine.RunOptions;
+import futago.site.PostgresPassword;
+import futago.site.Site;
+import futago.site.SwitchSecrets;
+import futago.spec.NodeSpec;
+import futago.text.Message;
+import futago.ui.ask.LoginDialogs;
+import futago.ui.ask.SecretsForm;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/// The passwords that a plan needs: from the environment, else asked for, all in one form.
+final class PlanSecrets {
+
+  private final Map<String, String> environment;
+  private final LoginDialogs dialogs;
+
+  /// The database's by file and role: who goes back to the form does not type it again.
+  private final Map<Object, Secret> chosen = new ConcurrentHashMap<>();
+
+  /// @param switches what the power switches ask for, by node
+  record Given(Secret postgres, Map<String, Secret> switches) {}
+
+  PlanSecrets(Map<String, String> environment, LoginDialogs dialogs) {
+    this.environment = environment;
+    this.dialogs = dialogs;
+  }
+
+  /// Blocks.
+  Given of(Site site, Optional<Path> file) throws Opener.NotOpenedException, NoSuchStepException {
+    String role = PostgresPassword.role(site);
+    Object key = List.of(file, role, site.survey().spec().name());
+    Optional<Secret> postgres =
+        PostgresPassword.given(environment).or(() -> Optional.ofNullable(chosen.get(key)));
+    Map<String, Secret> switches = SwitchSecrets.given(site, environment);
+    List<Message> objections =
+        Stream.concat(
+                postgres.flatMap(given -> objection(given, site)).stream(),
+                switches.values().stream()
+                    .flatMap(given -> SwitchSecrets.objectionTo(given).stream()))
+            .toList();
+    if (!objections.isEmpty()) {
+      throw new Opener.NotOpenedException(objections);
+    }
+
+    var wanted = new ArrayList<SecretsForm.Wanted>();
+    boolean asks = postgres.isEmpty() && PostgresPassword.isNeeded(site, RunOptions.standard());
+    if (asks) {
+      wanted.add(
+          SecretsForm.Wanted.of(
+              Message.of("ui.open.password", role), true, typed -> objection(typed, site)));
+    }
+    List<NodeSpec> missing = SwitchSecrets.missing(site, RunOptions.standard(), switches);
+    for (NodeSpec node : missing) {
+      Message prompt =
+          Message.of("ui.open.switch", node.name(), node.fencing().orElseThrow().agent());
+      wanted.add(
+          new SecretsForm.Wanted(
+              prompt, "switch", false, Optional.empty(), SwitchSecrets::objectionTo));
+    }
+    Deque<Secret> answers = new ArrayDeque<>(dialogs.ask(wanted));
+    if (answers.size() < wanted.size()) {
+      throw new Opener.NotOpenedException(List.of());
+    }
+    if (asks) {
+      postgres = Optional.of(answers.removeFirst());
+      chosen.put(key, postgres.get());
+    }
+    missing.forEach(node -> switches.put(node.name(), answers.removeFirst()));
+    return new Given(postgres.orElse(PostgresPassword.UNKNOWN), switches);
+  }
+
+  private static Optional<Message> objection(Secret password, Site site) {
+    try {
+      return password.isEmpty()
+          ? Optional.of(Message.of("ui.open.password-empty"))
+          : PostgresPassword.objectionTo(password, site, RunOptions.standard());
+    } catch (NoSuchStepException e) {
+      throw new IllegalStateException("a plan has steps", e);
+    }
+  }
+}

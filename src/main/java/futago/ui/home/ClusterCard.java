@@ -1,0 +1,110 @@
+package futago.ui.home;
+
+import futago.ui.look.Icon;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import futago.ui.look.Value;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import javafx.beans.value.ChangeListener;
+import javafx.beans.value.WeakChangeListener;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.OverrunStyle;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/// A cluster at Home: its state with the active node, what needs attention, and the way to it.
+public final class ClusterCard extends HBox {
+
+  /// What can be done with one.
+  ///
+  /// @param form opens the form of a file
+  /// @param forget takes its card away, or closes the one that is open
+  public record Ways(
+      Consumer<KnownCluster> open, Consumer<Path> form, Consumer<KnownCluster> forget) {}
+
+  /// Held, for the state outlives its cards and holds none of them.
+  private final ChangeListener<Glimpse> following;
+
+  public ClusterCard(KnownCluster cluster, Ways ways, Language language, ZoneId zone) {
+    super(12);
+    var state = new Value<>(cluster.state().getValue());
+    following = (_, _, now) -> state.set(now);
+    cluster.state().addListener(new WeakChangeListener<>(following));
+    Label said = Parts.words("", "cluster-state");
+    Label cure = Parts.words("", "cure");
+    Label where = Parts.label("", "faint");
+    where.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+    HBox title =
+        Parts.row(
+            10, Parts.label(cluster.name(), "dialog-title"), Parts.label(cluster.hosts(), "faint"));
+    Parts.fill(
+        this,
+        Parts.dot(),
+        Parts.wide(new VBox(2, title, said, cure, where)),
+        buttons(cluster, ways, language));
+    setAlignment(Pos.CENTER_LEFT);
+    language.follow(
+        () -> {
+          Glimpse now = state.get();
+          getStyleClass().setAll("card", "now", "cluster-card", now.tone().style());
+          said.setText(language.say(now.said()));
+          cure.setText(
+              now.attention().stream()
+                  .limit(3)
+                  .map(
+                      each ->
+                          language.say(each.what().equals(now.said()) ? each.cure() : each.what()))
+                  .collect(Collectors.joining("\n")));
+          Parts.show(cure, !now.attention().isEmpty());
+          where.setText(
+              cluster
+                  .last()
+                  .get()
+                  .filter(_ -> !now.runs())
+                  .map(
+                      last ->
+                          language.say(
+                              "ui.recent.last", language.say(last.at(), zone), last.what()))
+                  .or(() -> cluster.file().map(Path::toString))
+                  .orElseGet(() -> language.say("ui.top.simulated")));
+        },
+        state,
+        cluster.last());
+  }
+
+  private static HBox buttons(KnownCluster cluster, Ways ways, Language language) {
+    KnownCluster.Kind kind = cluster.kind();
+    Button open =
+        Parts.button(
+            language.saying(
+                switch (kind) {
+                  case OPEN -> "ui.home.back";
+                  case SAVED, BROKEN -> "ui.welcome.saved.button";
+                  case DRAFT -> "ui.run.go-on";
+                }),
+            () -> ways.open().accept(cluster),
+            "card-open");
+    open.setPrefWidth(112);
+    Button form =
+        Parts.iconOnly(
+            Icon.EDIT,
+            language.saying("ui.form"),
+            () -> cluster.file().ifPresent(ways.form()),
+            "card-form");
+    form.setVisible(
+        cluster.file().isPresent()
+            && (kind == KnownCluster.Kind.OPEN || kind == KnownCluster.Kind.SAVED));
+    Button forget =
+        Parts.iconOnly(
+            Icon.CLOSE,
+            language.saying(kind == KnownCluster.Kind.OPEN ? "ui.close" : "ui.home.forget"),
+            () -> ways.forget().accept(cluster),
+            "card-forget");
+    return Parts.whole(Parts.row(4, open, form, forget));
+  }
+}

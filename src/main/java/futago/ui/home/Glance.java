@@ -1,0 +1,80 @@
+package futago.ui.home;
+
+import futago.cluster.health.ClusterHealth;
+import futago.cluster.health.Past;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.NodeReport;
+import futago.cluster.reading.ClusterNodes;
+import futago.cluster.reading.ClusterWatch;
+import futago.spec.ClusterSpec;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/// Looks at a cluster that is not open now and then, on a thread of its own: one that cannot be
+/// reached holds up no other.
+final class Glance implements AutoCloseable {
+
+  private static final Duration REST = Duration.ofSeconds(15);
+
+  /// At the first look a node may only be slower to log us in than the other.
+  private static final Duration SECOND_LOOK = Duration.ofSeconds(2);
+
+  private final ClusterSpec spec;
+  private final Thread thread;
+  private volatile boolean closed;
+
+  /// @param nodes are closed in the end
+  /// @param told on the window's thread
+  Glance(ClusterSpec spec, ClusterNodes nodes, Executor window, Consumer<Glimpse> told) {
+    this.spec = spec;
+    thread =
+        Thread.ofVirtual()
+            .name("glance at " + spec.name())
+            .start(
+                () ->
+                    look(
+                        nodes,
+                        seen ->
+                            window.execute(
+                                () -> {
+                                  if (!closed) {
+                                    told.accept(seen);
+                                  }
+                                })));
+  }
+
+  /// Whether it goes on looking at that very cluster.
+  boolean isAt(ClusterSpec wanted) {
+    return spec.equals(wanted) && thread.isAlive();
+  }
+
+  private void look(ClusterNodes nodes, Consumer<Glimpse> told) {
+    try (nodes;
+        var watch = new ClusterWatch(spec, nodes)) {
+      ClusterStatus status = watch.read();
+      if (status.anyoneAnswered() && !status.nodes().stream().allMatch(NodeReport::answered)) {
+        Thread.sleep(SECOND_LOOK);
+        status = watch.read();
+      }
+      for (Past past = Past.NONE; !closed; status = watch.read()) {
+        past = past.after(status);
+        boolean locked = status.nodes().stream().noneMatch(node -> node.answered() || node.gone());
+        told.accept(
+            locked
+                ? Glimpse.plain("ui.home.locked")
+                : Glimpse.of(ClusterHealth.of(status, past).now(), Optional.of(status)));
+        Thread.sleep(REST);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,134 @@
+package futago.ui.home;
+
+import futago.cluster.reading.ClusterNodes;
+import futago.spec.BadSpecException;
+import futago.spec.ClusterSpec;
+import futago.spec.SpecReader;
+import futago.ui.home.KnownCluster.Kind;
+import futago.ui.look.Value;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.value.ChangeListener;
+
+/// All clusters that the window knows, and how each fares. Only to be used on the window's thread.
+public final class HomeModel {
+
+  private final Shelf shelf;
+  private final Path journals;
+  private final Function<ClusterSpec, ClusterNodes> connect;
+  private final Executor window;
+  private final Map<Path, Watched> watched = new HashMap<>();
+  private final Value<List<KnownCluster>> all = new Value<>(List.of());
+  private final Value<Integer> attention = new Value<>(0);
+  private final ChangeListener<Glimpse> counting = (_, _, _) -> count();
+
+  private record Watched(Glance glance, Value<Glimpse> state) {}
+
+  /// @param connect the way to a cluster's nodes, on which nobody is asked anything
+  /// @param window runs a task on the window's thread, later
+  public HomeModel(
+      Shelf shelf, Path journals, Function<ClusterSpec, ClusterNodes> connect, Executor window) {
+    this.shelf = shelf;
+    this.journals = journals;
+    this.connect = connect;
+    this.window = window;
+  }
+
+  /// The one that is open, those that were, and what else is on the shelf.
+  public ReadOnlyObjectProperty<List<KnownCluster>> all() {
+    return all;
+  }
+
+  /// How many things need attention, in all of them together.
+  public ReadOnlyObjectProperty<Integer> attention() {
+    return attention;
+  }
+
+  /// Reads their files anew.
+  ///
+  /// @param opened the files that were opened before
+  /// @param open the one that is, which is watched by its own page
+  public void read(Stream<Path> opened, Optional<KnownCluster> open) {
+    List<Path> files =
+        Stream.concat(opened, shelf.files().stream())
+            .distinct()
+            .filter(file -> !open.flatMap(KnownCluster::file).equals(Optional.of(file)))
+            .toList();
+    List.copyOf(watched.keySet()).stream()
+        .filter(file -> !files.contains(file))
+        .forEach(this::leave);
+    all.get().forEach(each -> each.state().removeListener(counting));
+    all.set(
+        Stream.concat(
+                open.stream(),
+                files.stream().map(file -> shelf.isDraft(file) ? draft(file) : saved(file)))
+            .toList());
+    all.get().forEach(each -> each.state().addListener(counting));
+    count();
+  }
+
+  /// Looks at none any more.
+  public void close() {
+    List.copyOf(watched.keySet()).forEach(this::leave);
+  }
+
+  private void leave(Path file) {
+    Optional.ofNullable(watched.remove(file)).ifPresent(each -> each.glance().close());
+  }
+
+  private void count() {
+    attention.set(
+        all.get().stream().mapToInt(each -> each.state().getValue().attention().size()).sum());
+  }
+
+  private KnownCluster draft(Path file) {
+    return shelf
+        .read(file)
+        .map(
+            typed ->
+                new KnownCluster(
+                    Kind.DRAFT,
+                    typed.cluster().path("name").asString("…"),
+                    typed.cluster().at("/nodes/0/name").asString("…")
+                        + " / "
+                        + typed.cluster().at("/nodes/1/name").asString("…"),
+                    file,
+                    Glimpse.plain(typed.of().isPresent() ? "ui.home.changed" : "ui.home.draft")))
+        .orElseGet(() -> broken(file));
+  }
+
+  private KnownCluster saved(Path file) {
+    try {
+      ClusterSpec spec = SpecReader.read(file);
+      if (!watched.containsKey(file) || !watched.get(file).glance().isAt(spec)) {
+        leave(file);
+        var state = new Value<>(Glimpse.plain("ui.home.asking"));
+        watched.put(
+            file, new Watched(new Glance(spec, connect.apply(spec), window, state::set), state));
+      }
+      KnownCluster known =
+          KnownCluster.of(Kind.SAVED, spec, Optional.of(file), watched.get(file).state());
+      Thread.startVirtualThread(
+          () -> {
+            Optional<LastRun> last = LastRun.of(journals, spec.name());
+            window.execute(() -> known.last().set(last));
+          });
+      return known;
+    } catch (BadSpecException e) {
+      leave(file);
+      return broken(file);
+    }
+  }
+
+  private static KnownCluster broken(Path file) {
+    return new KnownCluster(
+        Kind.BROKEN, file.getFileName().toString(), "", file, Glimpse.plain("ui.home.broken"));
+  }
+}

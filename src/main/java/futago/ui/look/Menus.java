@@ -1,0 +1,50 @@
+package futago.ui.look;
+
+import java.util.List;
+import java.util.function.Supplier;
+import javafx.scene.control.CustomMenuItem;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.layout.VBox;
+
+/// What menus are made of.
+public final class Menus {
+
+  private static final double WIDEST = 380;
+  private static final double LETTERS = 14;
+
+  private Menus() {}
+
+  /// Has a menu made each time it is opened, so that it stays as it is under the pointer.
+  public static void fill(MenuButton menu, Supplier<List<MenuItem>> items) {
+    menu.setOnShowing(
+        _ -> {
+          // A menu is a window of its own, which a projector's scale does not reach.
+          String size =
+              "-fx-font-size: "
+                  + Math.round(LETTERS * menu.getLocalToSceneTransform().getMxx())
+                  + "px";
+          menu.getItems().setAll(items.get());
+          menu.getItems().forEach(item -> item.setStyle(size));
+        });
+  }
+
+  /// An entry.
+  ///
+  /// @param detail stands below its title; may be empty
+  /// @param names as in [Parts]
+  public static MenuItem item(Label title, String detail, Runnable action, String... names) {
+    title.setMnemonicParsing(false);
+    VBox words = Parts.called(new VBox(1, title), names);
+    if (!detail.isEmpty()) {
+      Label more = Parts.words(detail, "item-reason");
+      more.setMaxWidth(WIDEST);
+      words.getChildren().add(more);
+    }
+    words.setAccessibleText(detail.isEmpty() ? title.getText() : title.getText() + ". " + detail);
+    var item = new CustomMenuItem(words);
+    item.setOnAction(_ -> action.run());
+    return item;
+  }
+}

@@ -1,0 +1,65 @@
+package futago.ui.probe;
+
+import futago.ui.look.Icon;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import futago.ui.look.Value;
+import java.time.Duration;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/// The strip of outages below the picture: what the nodes tell or, while one measures, what a
+/// client finds.
+public final class OutageBar extends HBox {
+
+  private final ProbeModel probe;
+  private final WatchedOutages watched;
+  private final Language language;
+  private final Value<Strip> shown = new Value<>(Strip.EMPTY);
+  private final Label words = Parts.label("", "#outage-words", "faint");
+  private final Button button = Parts.called(new Button("", Icon.TIMER.of(18)), "small");
+
+  public OutageBar(ProbeModel probe, WatchedOutages watched, Language language) {
+    super(12);
+    this.probe = probe;
+    this.watched = watched;
+    this.language = language;
+    button.setMinWidth(172);
+    Parts.fill(this, Parts.wide(new VBox(3, new StripView(shown, language), words)), button);
+    Parts.called(this, "#outages", "card", "outages").setAlignment(Pos.CENTER_LEFT);
+    setMinHeight(USE_PREF_SIZE);
+    language.follow(this::update, probe.stand(), probe.strip().shown(), watched.shown());
+  }
+
+  private void update() {
+    switch (probe.stand().get()) {
+      case ProbeModel.Stand.Off _, ProbeModel.Stand.Over _, ProbeModel.Stand.Failed _ ->
+          offer("ui.probe.begin", "probe-begin", probe::start);
+      case ProbeModel.Stand.Starting _, ProbeModel.Stand.Running _ ->
+          offer("ui.probe.stop", "probe-stop", probe::stop);
+      case ProbeModel.Stand.Reading _ -> offer("ui.probe.abandon", "probe-stop", probe::close);
+    }
+    boolean measured = probe.stand().get() instanceof ProbeModel.Stand.Running;
+    Strip strip = (measured ? probe.strip().shown() : watched.shown()).get();
+    shown.set(strip);
+    words.setText(measured ? ProbeFigures.outage(strip, language) : seen(strip));
+    Parts.style(words, "bad", strip.out());
+  }
+
+  private String seen(Strip strip) {
+    if (strip.outages() == 0) {
+      return language.say(strip.stretches().isEmpty() ? "ui.outages.unseen" : "ui.outages.none");
+    }
+    String time = language.say(Duration.ofSeconds(Math.ceilDiv(strip.lastOutageMillis(), 1000)));
+    return language.say(strip.out() ? "ui.outages.now" : "ui.outages.last", time);
+  }
+
+  private void offer(String key, String id, Runnable action) {
+    button.setText(language.say(key));
+    button.setId(id);
+    button.setOnAction(_ -> action.run());
+  }
+}

@@ -1,0 +1,38 @@
+package futago.ui;
+
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.ScrollPane;
+
+/// Finds what cannot be read whole: words that end in dots, or lie beyond the window's edge where
+/// nothing scrolls to them.
+public final class CutOff {
+
+  private CutOff() {}
+
+  /// Their words. On the window's thread.
+  public static List<String> in(Parent root) {
+    return in(root, root.getLayoutBounds(), false).toList();
+  }
+
+  private static Stream<String> in(Node part, Bounds window, boolean scrolls) {
+    if (!part.isVisible() || part.getStyleClass().contains("log")) {
+      return Stream.of();
+    }
+    if (part instanceof Labeled label && label.getText() != null && !label.getText().isEmpty()) {
+      Bounds place = part.localToScene(part.getLayoutBounds());
+      boolean beyond =
+          place.getMaxX() > window.getMaxX() + 1
+              || (!scrolls && place.getMaxY() > window.getMaxY() + 1);
+      return Stream.of(label.getText()).filter(_ -> beyond || label.isTextTruncated());
+    }
+    return part instanceof Parent parent
+        ? parent.getChildrenUnmodifiable().stream()
+            .flatMap(child -> in(child, window, scrolls || part instanceof ScrollPane))
+        : Stream.of();
+  }
+}

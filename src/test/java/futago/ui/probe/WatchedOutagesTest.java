@@ -1,0 +1,54 @@
+package futago.ui.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The strip says no more than was seen.
+class WatchedOutagesTest {
+
+  /// @param looks a second each: the node that serves, `-` for none, `?` where nobody can tell, `_`
+  ///   for no look
+  /// @param drawn the seconds between them: green, red or a gap
+  @ParameterizedTest
+  @CsvSource({
+    "aaaa, GGG, 0",
+    "--aa, G, 0",
+    "aa??--bb, GRRRRRG, 5",
+    "aa??aa, G...G, 0",
+    "aabb, GRG, 1",
+    "aa____aa, G.....G, 0",
+    "a---aa-aa, RRRRGRRG, 2",
+    "aa--, GRR, 2"
+  })
+  void looksBecomeStretches(String looks, String drawn, long last) {
+    var watched = new WatchedOutages(Duration.ofSeconds(3));
+    for (int i = 0; i < looks.length(); i++) {
+      Instant when = Instant.ofEpochSecond(i);
+      switch (looks.charAt(i)) {
+        case '-' -> watched.down(when);
+        case '?' -> watched.unknown(when);
+        case '_' -> {}
+        default -> watched.runs(looks.substring(i, i + 1), when);
+      }
+    }
+    Strip strip = watched.shown().get();
+    char[] seconds = ".".repeat((int) (strip.untilMillis() / 1000)).toCharArray();
+    strip
+        .stretches()
+        .forEach(
+            each ->
+                Arrays.fill(
+                    seconds,
+                    (int) (each.fromMillis() / 1000),
+                    (int) (each.untilMillis() / 1000),
+                    each.served() ? 'G' : 'R'));
+    assertThat(new String(seconds)).isEqualTo(drawn);
+    assertThat(strip.lastOutageMillis()).isEqualTo(last * 1000);
+    assertThat(strip.out()).isEqualTo(looks.endsWith("-"));
+  }
+}
