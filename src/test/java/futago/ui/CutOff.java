@@ -23,7 +23,7 @@ public final class CutOff {
     if (!part.isVisible() || part.getStyleClass().contains("log")) {
       return Stream.of();
     }
-    if (part instanceof Labeled label && label.getText() != null && !label.getText().isEmpty()) {
+    if (part instanceof Labeled label && label.getText() != null && label.getText().length() > 1) {
       Bounds place = part.localToScene(part.getLayoutBounds());
       boolean beyond =
           place.getMaxX() > window.getMaxX() + 1

@@ -53,7 +53,7 @@ final class PictureView extends Region {
   /// How large it is drawn in so much room: it grows with the window, and is never cut.
   double scaleAt(double width, double height) {
     double fits = Math.min(width / WIDTH, height / Math.max(HEIGHT, minHeight(-1)));
-    return fits <= 1 ? fits : Math.max(1, fits * 0.85);
+    return fits <= 1 ? fits : Math.clamp(fits * 0.85, 1, 1.4);
   }
 
   void show(Picture picture) {

@@ -93,6 +93,11 @@ public final class ConnectModel {
     FormField.ALL.forEach(field -> text(field).set(base.at(field).orElse("")));
     for (int node = 0; node < 2; node++) {
       switches.get(node).load(base.powerSwitch(node));
+      // Left there, it would still lead to the old machine when another address is typed.
+      StringProperty host = text(FormField.login(node).host());
+      if (host.get().equals(text(FormField.nodeAddress(node)).get())) {
+        host.set("");
+      }
     }
     diskKind.set(base.at(FormField.IMAGE).isPresent() ? DiskKind.IMAGE : DiskKind.DEVICE);
     loading = false;

@@ -4,9 +4,14 @@ import futago.text.Message;
 import java.util.Optional;
 
 /// The field of the form that a step's refusal, a failure or a piece of advice is about.
-final class FieldsMeant {
+public final class FieldsMeant {
 
   private FieldsMeant() {}
+
+  /// Whether a message is about any field.
+  public static boolean any(Message said) {
+    return by(said, 0, false).isPresent();
+  }
 
   /// @param node the place of the node of which it was said
   /// @param image whether DRBD has a file in place of a disk

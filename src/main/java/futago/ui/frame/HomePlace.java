@@ -69,6 +69,11 @@ final class HomePlace {
     view.focus();
   }
 
+  /// Whether something was typed for a file that it does not say yet.
+  boolean hasDraft(Path file) {
+    return shelf.draftOf(file).isPresent();
+  }
+
   /// A form that is still empty.
   ConnectPlace form() {
     return new ConnectPlace(frame, opening, shelf);

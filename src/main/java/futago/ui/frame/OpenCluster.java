@@ -6,6 +6,7 @@ import futago.spec.ClusterSpec;
 import futago.ui.care.CareView;
 import futago.ui.care.UseItNow;
 import futago.ui.home.KnownCluster;
+import futago.ui.home.Shelf;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
 import futago.ui.run.RunControl;
@@ -32,6 +33,7 @@ final class OpenCluster {
   private final NodeTime time;
   private final ClusterPlace place;
   private final Runnable parting;
+  private final Optional<ClusterSpec> written;
   private Optional<Path> file;
   private Optional<Session> session = Optional.empty();
   private Optional<WorkView> slides = Optional.empty();
@@ -105,6 +107,7 @@ final class OpenCluster {
     this.around = around;
     this.spec = spec;
     this.file = file;
+    written = file.flatMap(Shelf::spec);
     this.time = time;
     language = around.frame().language().branch();
     parting = close;
@@ -161,6 +164,11 @@ final class OpenCluster {
       case BUILD -> {
         show.accept(slides.<Node>map(view -> view).orElseGet(this::noPlan));
         slides.ifPresent(WorkView::focus);
+        slides.ifPresent(
+            view ->
+                view.outdated(
+                    file.filter(around.home()::hasDraft).isPresent()
+                        || !written.equals(file.flatMap(Shelf::spec))));
       }
       case CLUSTER, DRILLS -> {
         show.accept(place.view());

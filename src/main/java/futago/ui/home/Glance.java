@@ -60,11 +60,11 @@ final class Glance implements AutoCloseable {
       }
       for (Past past = Past.NONE; !closed; status = watch.read()) {
         past = past.after(status);
-        boolean locked = status.nodes().stream().noneMatch(node -> node.answered() || node.gone());
-        told.accept(
-            locked
-                ? Glimpse.plain("ui.home.locked")
-                : Glimpse.of(ClusterHealth.of(status, past).now(), Optional.of(status)));
+        if (status.nodes().stream().noneMatch(node -> node.answered() || node.gone())) {
+          told.accept(Glimpse.plain("ui.home.locked"));
+          return;
+        }
+        told.accept(Glimpse.of(ClusterHealth.of(status, past).now(), Optional.of(status)));
         Thread.sleep(REST);
       }
     } catch (InterruptedException e) {

@@ -1,7 +1,9 @@
 package futago.ui.home;
 
 import futago.computer.OwnFiles;
+import futago.spec.BadSpecException;
 import futago.spec.ClusterSpec;
+import futago.spec.SpecReader;
 import futago.spec.SpecWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,6 +78,15 @@ public record Shelf(Path folder) {
         .filter(this::isDraft)
         .filter(draft -> read(draft).flatMap(Typed::of).equals(Optional.of(file)))
         .findFirst();
+  }
+
+  /// What a file says; empty where that is no cluster.
+  public static Optional<ClusterSpec> spec(Path file) {
+    try {
+      return Optional.of(SpecReader.read(file));
+    } catch (BadSpecException e) {
+      return Optional.empty();
+    }
   }
 
   /// Keeps a draft: in place of that one, or as a new one.

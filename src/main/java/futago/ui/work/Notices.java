@@ -4,6 +4,7 @@ import futago.engine.RunOutcome;
 import futago.engine.StepFailure;
 import futago.engine.StepId;
 import futago.text.Message;
+import futago.ui.connect.FieldsMeant;
 import futago.ui.look.Icon;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
@@ -13,6 +14,7 @@ import futago.ui.step.SlideView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
@@ -58,6 +60,7 @@ final class Notices {
   private Optional<Button> form(String node, Message... said) {
     return around
         .form()
+        .filter(_ -> Stream.of(said).anyMatch(FieldsMeant::any))
         .map(
             form ->
                 Parts.button(

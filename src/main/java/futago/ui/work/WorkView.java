@@ -20,6 +20,7 @@ import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -32,14 +33,12 @@ public final class WorkView extends BorderPane {
   /// Of the height this much is the slide's, however little it says.
   private static final double SLIDE_SHARE = 0.54;
 
-  /// For the projector the slide is what is looked at.
-  private static final double PRESENTED_SHARE = 0.61;
-
-  /// What came of a run has to be seen whole; its output can wait.
-  private static final double NOTICE_SHARE = 0.66;
+  /// On a projector, and when something came of a run, the slide counts more than the output.
+  private static final double LARGE_SHARE = 0.66;
 
   private final WorkModel model;
   private final RunButtons buttons;
+  private final Label outdated;
 
   /// What it uses of the window.
   ///
@@ -73,7 +72,10 @@ public final class WorkView extends BorderPane {
       view.setPrefSize(100, 0);
       panes.getChildren().add(view);
     }
-    VBox centre = Parts.called(new VBox(10, slide, Parts.tall(panes), buttons), "work");
+    outdated =
+        Parts.words(language.saying("ui.run.outdated"), "#outdated", "fencing", "fencing-text");
+    outdated(false);
+    VBox centre = Parts.called(new VBox(10, outdated, slide, Parts.tall(panes), buttons), "work");
     centre.setMinSize(0, 0);
     slide
         .prefHeightProperty()
@@ -103,9 +105,14 @@ public final class WorkView extends BorderPane {
 
   private double share(boolean presented) {
     return switch (model.run().outcome().get().orElse(null)) {
-      case RunOutcome.Failed _, RunOutcome.Refused _ -> NOTICE_SHARE;
-      case null, default -> presented ? PRESENTED_SHARE : SLIDE_SHARE;
+      case RunOutcome.Failed _, RunOutcome.Refused _ -> LARGE_SHARE;
+      case null, default -> presented ? LARGE_SHARE : SLIDE_SHARE;
     };
+  }
+
+  /// Whether the form or the file says something else by now than these slides.
+  public void outdated(boolean now) {
+    Parts.show(outdated, now);
   }
 
   /// Gives the focus to what runs the step.
