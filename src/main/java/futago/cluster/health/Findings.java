@@ -97,7 +97,8 @@ public final class Findings {
           }
         }
         case OFFLINE -> {
-          if (!isExplained(status, node.name())
+          if (!status.partitioned()
+              && !isExplained(status, node.name())
               && !away.equals(Optional.of(node.name()))
               && !OldDataFindings.speakOf(node.name(), status)) {
             findings.add(Finding.of("cluster.finding.offline", node.name(), hand.start()));

@@ -1,6 +1,7 @@
 package futago.cluster.health;
 
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.DrbdRole;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.Tone;
@@ -92,6 +93,13 @@ public record Headline(Finding said, Tone tone, List<Finding> rest) {
     }
     if (!status.service().hasDatabase()) {
       return Message.of("cluster.now.untold");
+    }
+    if (status.partitioned()
+        && status.nodes().stream()
+            .allMatch(
+                node ->
+                    node.drbd().filter(device -> device.role() == DrbdRole.PRIMARY).isPresent())) {
+      return Message.of("cluster.now.twice");
     }
     Optional<String> on = status.groupOn().filter(node -> Passing.isMember(node, status));
     return on.map(

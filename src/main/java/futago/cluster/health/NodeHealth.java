@@ -93,7 +93,14 @@ public record NodeHealth(
 
   /// Whether what runs there can be told.
   public boolean tellsWhatRuns() {
-    return answers && condition != NodeCondition.UNKNOWN;
+    return answers && condition != NodeCondition.UNKNOWN && !writesApart();
+  }
+
+  /// Whether it may write although the node that tells of the cluster counts it as gone.
+  public boolean writesApart() {
+    return answers
+        && role() == DrbdRole.PRIMARY
+        && (condition == NodeCondition.OFFLINE || condition == NodeCondition.UNCLEAN);
   }
 
   /// How that is meant.

@@ -124,9 +124,11 @@ public final class ClusterModel {
     Optional<Past.Serving> serving =
         past.service()
             .filter(each -> read.groupOn().isPresent() && each.seen().equals(read.taken()));
-    if (serving.isPresent()) {
+    if (read.partitioned() && read.splitBrain()) {
+      outages.twice(read.taken());
+    } else if (serving.isPresent()) {
       outages.runs(serving.get().node(), read.taken());
-    } else if (read.known().isPresent() && read.groupOn().isEmpty() && !read.splitBrain()) {
+    } else if (read.known().isPresent() && read.groupOn().isEmpty() && !read.partitioned()) {
       outages.down(read.taken());
     } else {
       outages.unknown(read.taken());

@@ -5,6 +5,7 @@ import futago.cluster.model.DrbdRole;
 import futago.cluster.model.Tone;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
+import java.util.List;
 import java.util.Locale;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -16,6 +17,7 @@ import javafx.scene.layout.VBox;
 final class NodeCardView extends VBox {
   private final Language language;
   private final Region slot = new Region();
+  private List<Object> drawn = List.of();
 
   NodeCardView(Language language) {
     super(5);
@@ -30,6 +32,12 @@ final class NodeCardView extends VBox {
   }
 
   void show(NodeCard card) {
+    // Most looks find nothing new, and drawing it again would cost a laptop its battery.
+    List<Object> wanted = List.of(card, language.locale().get());
+    if (wanted.equals(drawn)) {
+      return;
+    }
+    drawn = wanted;
     NodeHealth node = card.health();
     setId("node-" + node.name());
     Parts.style(this, "serves", node.serves());
@@ -49,7 +57,11 @@ final class NodeCardView extends VBox {
           .add(
               Parts.words(
                   language.say(
-                      node.tellsWhatRuns() ? "ui.cluster.node.idle" : "ui.cluster.node.unseen",
+                      node.writesApart()
+                          ? "ui.cluster.node.apart"
+                          : node.tellsWhatRuns()
+                              ? "ui.cluster.node.idle"
+                              : "ui.cluster.node.unseen",
                       node.name()),
                   "node-empty"));
     }

@@ -46,7 +46,9 @@ record Offers(ClusterModel model, ClusterActions actions) {
     List<ActionOffer> others = all.stream().filter(offer -> !offer.equals(first)).toList();
     List<Predicate<ActionOffer>> calls =
         List.of(
-            offer -> offer.request() instanceof ActionRequest.Repair && offer.isPossible(),
+            offer ->
+                offer.request() instanceof ActionRequest.Repair
+                    && model.status().filter(ClusterStatus::splitBrain).isPresent(),
             offer -> offer.request() instanceof ActionRequest.ServeOldData && offer.isPossible(),
             offer -> offer.request() instanceof ActionRequest.Online,
             offer -> offer.request() instanceof ActionRequest.Maintenance it && !it.on(),

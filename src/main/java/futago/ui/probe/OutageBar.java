@@ -53,7 +53,7 @@ public final class OutageBar extends HBox {
     if (strip.outages() == 0) {
       return language.say(strip.stretches().isEmpty() ? "ui.outages.unseen" : "ui.outages.none");
     }
-    String time = language.say(Duration.ofSeconds(Math.ceilDiv(strip.lastOutageMillis(), 1000)));
+    String time = language.say(Duration.ofSeconds(Math.max(1, strip.lastOutageMillis() / 1000)));
     return language.say(strip.out() ? "ui.outages.now" : "ui.outages.last", time);
   }
 

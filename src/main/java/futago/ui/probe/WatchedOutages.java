@@ -39,10 +39,9 @@ public final class WatchedOutages {
   public void runs(String on, Instant when) {
     if (first.isEmpty()) {
       first = Optional.of(when);
-      node = on;
     }
     long now = millis(when);
-    if (out || !on.equals(node)) {
+    if (out || (!node.isEmpty() && !on.equals(node))) {
       stretch(now, false);
     } else if (!gap && now - served <= fresh.toMillis()) {
       stretch(now, true);
@@ -69,6 +68,12 @@ public final class WatchedOutages {
     if (first.isPresent()) {
       show(millis(when));
     }
+  }
+
+  /// Both may run it: whichever does so afterwards need not have been down.
+  public void twice(Instant when) {
+    node = "";
+    unknown(when);
   }
 
   private long millis(Instant when) {

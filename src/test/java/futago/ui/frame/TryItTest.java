@@ -2,6 +2,7 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.spec.PlatformName;
 import java.time.Duration;
 import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
@@ -63,5 +64,28 @@ class TryItTest extends WindowFixture {
         .filter(node -> window.isInside("#virtual-ip", "#node-" + node))
         .findFirst()
         .orElse("");
+  }
+
+  @Test
+  void aCutLineMakesASplitBrainThatCanBeRepaired() throws Exception {
+    SimulatedPair.open(window, PlatformName.EL6_HEARTBEAT, 30);
+    SimulatedPair.build(window);
+    window.fire("#power-line");
+    awaitSaid("#now", "The database may run on both nodes");
+    awaitSaid("#node-bob", "the database may run here, too");
+    window.fire("#power-line");
+    window.await(() -> window.has("#action-repair") && !window.says(".cluster-view", "OFFLINE"));
+    window.clickPossible("#action-repair");
+    window.write("#repair-name", "bob");
+    window.click("#action-yes");
+    awaitSaid("#now", "All is well");
+  }
+
+  private void awaitSaid(String part, String words) {
+    try {
+      window.await(Duration.ofMinutes(2), () -> window.says(part, words));
+    } catch (AssertionError e) {
+      throw new AssertionError(window.words(".cluster-view").toString(), e);
+    }
   }
 }

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The strip says no more than was seen.
 class WatchedOutagesTest {
 
-  /// @param looks a second each: the node that serves, `-` for none, `?` where nobody can tell, `_`
-  ///   for no look
+  /// @param looks a second each: the node that serves, `-` for none, `2` for both, `?` where nobody
+  ///   can tell, `_` for no look
   /// @param drawn the seconds between them: green, red or a gap
   @ParameterizedTest
   @CsvSource({
@@ -21,6 +21,7 @@ class WatchedOutagesTest {
     "aa??--bb, GRRRRRG, 5",
     "aa??aa, G...G, 0",
     "aabb, GRG, 1",
+    "aa2bb, G..G, 0",
     "aa____aa, G.....G, 0",
     "a---aa-aa, RRRRGRRG, 2",
     "aa--, GRR, 2"
@@ -32,6 +33,7 @@ class WatchedOutagesTest {
       switch (looks.charAt(i)) {
         case '-' -> watched.down(when);
         case '?' -> watched.unknown(when);
+        case '2' -> watched.twice(when);
         case '_' -> {}
         default -> watched.runs(looks.substring(i, i + 1), when);
       }
