@@ -2,6 +2,7 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.spec.PlatformName;
 import java.time.Duration;
 import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The way in that asks nothing, as a newcomer takes it: from the welcome to a running cluster of
-/// simulated nodes in two clicks, and a switchover in it.
+/// simulated nodes in two clicks, and a failover with the third.
 @Tag("slow")
 class TryItTest extends WindowFixture {
   /// One minute where nothing else runs.
@@ -22,11 +23,12 @@ class TryItTest extends WindowFixture {
   }
 
   @Test
-  void theKeyboardAloneMakesAClusterAndMovesIt() {
+  void threePressesLeadToAFailover() {
     window.on(() -> window.frame().preparation().begin());
     enter("#enter-simulated");
     window.await(LONG, window::isReady);
-    assertThat(title()).isNotBlank();
+    assertThat(window.work().slides().index().get()).isZero();
+    assertThat(window.text("#notice-first")).contains("10 seconds in one of yours");
 
     window.await(() -> window.isFocused("#run-step"));
     window.press(KeyCode.TAB);
@@ -37,15 +39,14 @@ class TryItTest extends WindowFixture {
     window.await(LONG, () -> window.text("#progress").matches(".* · .*(?<! 0 s)"));
     window.await(LONG, () -> window.has("#node-alice") || window.has("#failure-card"));
     assertThat(window.has("#failure-card")).isFalse();
-    assertThat(window.words("#notice-good").getFirst()).startsWith("The cluster is built");
+    assertThat(window.says("#notice-good", "The cluster is built")).isTrue();
 
     window.await(LONG, () -> !virtualIpOn().isEmpty());
     String before = virtualIpOn();
-    enter("#action-switchover");
-    enter("#action-yes");
-    window.await(LONG, () -> window.has("#action-close"));
-    window.press(KeyCode.ENTER);
+    window.fire("#power-" + before);
     window.await(LONG, () -> !virtualIpOn().isEmpty() && !virtualIpOn().equals(before));
+    window.await(LONG, () -> window.text("#outage-words").startsWith("Last outage: at most"));
+    assertThat(window.text("#power-" + before)).isEqualTo("Switch " + before + " on");
   }
 
   @Test
@@ -53,6 +54,7 @@ class TryItTest extends WindowFixture {
     window.fire("#try-el-corosync");
     window.await(LONG, window::isReady);
 
+    window.select("install.add-on");
     assertThat(title()).isEqualTo("Switch on the repository with the cluster's software");
   }
 
@@ -62,5 +64,28 @@ class TryItTest extends WindowFixture {
         .filter(node -> window.isInside("#virtual-ip", "#node-" + node))
         .findFirst()
         .orElse("");
+  }
+
+  @Test
+  void aCutLineMakesASplitBrainThatCanBeRepaired() throws Exception {
+    SimulatedPair.open(window, PlatformName.EL6_HEARTBEAT, 30);
+    SimulatedPair.build(window);
+    window.fire("#power-line");
+    awaitSaid("#now", "The database may run on both nodes");
+    awaitSaid("#node-bob", "the database may run here, too");
+    window.fire("#power-line");
+    window.await(() -> window.has("#action-repair") && !window.says(".cluster-view", "OFFLINE"));
+    window.clickPossible("#action-repair");
+    window.write("#repair-name", "bob");
+    window.click("#action-yes");
+    awaitSaid("#now", "All is well");
+  }
+
+  private void awaitSaid(String part, String words) {
+    try {
+      window.await(Duration.ofMinutes(2), () -> window.says(part, words));
+    } catch (AssertionError e) {
+      throw new AssertionError(window.words(".cluster-view").toString(), e);
+    }
   }
 }
