@@ -84,26 +84,26 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
     return new BackupInput(secrets, held, trial, RestorePoint.LAST);
   }
 
-  /// What a look has found, with a new key where there is none: enough for a run.
-  public BackupInput withKey(BackupInput look, Person person) throws InterruptedException {
+  /// What a look has found, with that new key where there is none: enough for a run.
+  public BackupInput withKey(BackupInput look, Secret key, Person person) throws InterruptedException {
     if (!(look.trial() instanceof Trial.Empty) || !look.secrets().key().isEmpty()) {
       return look;
     }
-    Secret key = BackupKey.fresh();
+    
     return person.keeps(key)
         ? new BackupInput(new BackupSecrets(key, look.secrets().login()), look.held(), look.trial(), look.recoverTo())
         : BackupInput.refused(site.survey().spec(), Message.of("backups.key.unkept"));
   }
 
-  /// The database that runs on the nodes; empty, too, if they do not tell: a run says why.
-  public Optional<BackupQuestions.Database> database() throws RemoteException, InterruptedException {
+  /// Whether the database has to be restarted for its backups. Where the nodes do not tell, a run stops.
+public boolean needsRestart() throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
     Probe question = BackupQuestions.database(spec);
     var all = new HashMap<String, Facts>();
     for (NodeSpec node : spec.nodes()) {
       all.put(node.name(), Inquiry.look(List.of(question), site.nodes().get(node.name())));
     }
-    return all.values().stream().allMatch(facts -> facts.tells(question)) ? BackupQuestions.database(spec, all) : Optional.empty();
+    return all.values().stream().allMatch(facts -> facts.tells(question)) && BackupQuestions.database(spec, all).filter(each -> !each.archives()).isPresent();
   }
 
   private Optional<Secret> login(BackupSpec backup, Map<String, BackupSecrets> held, Person person) throws InterruptedException {

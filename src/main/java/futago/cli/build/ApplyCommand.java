@@ -17,6 +17,7 @@ import futago.site.PostgresPassword;
 import futago.site.Site;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,14 +77,14 @@ public final class ApplyCommand implements Callable<Integer> {
 BackupAccess access = person.access(site);
 boolean backsUp = spec.backup().isPresent() && options.stepsOf(site.installation(PostgresPassword.UNKNOWN)).getLast().id().stage().equals("backup");
 BackupInput backups = backsUp ? access.look(person) : BackupInput.untried(spec);
-if (backsUp && access.database().filter(database -> !database.archives()).isPresent()) { cli.tell("backups.restart"); }
+if (backsUp && access.needsRestart()) { cli.tell("backups.restart"); }
 if (!yes && cli.context().prompter().isPresent()) { confirm(site, options, backups); }
       Secret postgres = PasswordQuestion.obtain(cli, site, options);
       return new PlanRun(
               cli,
               settings,
               site,
-              site.installation(postgres, SwitchQuestion.obtain(cli, site, options), access.withKey(backups, person)),
+              site.installation(postgres, SwitchQuestion.obtain(cli, site, options), access.withKey(backups, BackupKey.fresh(), person)),
               postgres.isEmpty() ? options : options.masking(Set.of(postgres)),
               again())
           .run();

@@ -1,12 +1,15 @@
 package futago.ui.ask;
 
+import futago.text.Plain;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -41,7 +44,23 @@ public record Dialogs(Overlay overlay, Language language) {
         });
   }
 
-  /// Tells something.
+  /// Asks for more than a yes: the cluster's name.
+public void confirmByName(String title, String text, String name, Runnable onYes) {
+askTyped(title, Parts.words(text, "dialog-text"), language.say("backups.type-name", name), typed -> Plain.text(typed).equals(name), agreed -> { if (agreed) { onYes.run(); } });
+}
+
+/// Asks for something to be typed, and takes no yes before it is right.
+void askTyped(String title, Node about, String prompt, Predicate<String> right, Consumer<Boolean> answer) {
+TextField field = Parts.called(new TextField(), "#dialog-typed");
+field.setAccessibleText(prompt);
+Button agree = Parts.button(language.saying("ui.ok"), () -> close(answer, true), "#dialog-yes", "primary");
+agree.disableProperty().bind(field.textProperty().map(typed -> !right.test(typed)));
+field.setOnAction(_ -> agree.fire());
+Button refuse = Parts.button(language.saying("ui.cancel"), () -> close(answer, false), "#dialog-no");
+overlay.open(card(Parts.words(language.saying(title), "dialog-title"), new VBox(10, about, Parts.words(prompt), field), refuse, agree), READING, field, () -> answer.accept(false));
+}
+
+/// Tells something.
   public void tell(String title, String text) {
     Button ok = Parts.button(language.saying("ui.ok"), overlay::close, "primary");
     ok.setDefaultButton(true);

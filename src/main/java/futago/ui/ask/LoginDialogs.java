@@ -7,11 +7,16 @@ import futago.remote.ssh.SecretRequest;
 import futago.remote.ssh.UnknownHostKey;
 import futago.text.Message;
 import futago.ui.look.Language;
+import futago.ui.look.Parts;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
 
 /// Puts the questions of connections to the person at the window, and lets the connection wait for
 /// the answer. What is typed is kept in memory only, by who connects.
@@ -84,7 +89,16 @@ public final class LoginDialogs implements Credentials, HostKeyPolicy {
     window.execute(() -> dialogs.tell("ui.login.note", language.say(note)));
   }
 
-  private <T> T wait(Consumer<Consumer<T>> question) {
+  /// Shows the new key of the backups, and waits; whether it was typed back. It is covered at first: this window may be on a projector.
+public boolean showKey(String key, Predicate<String> isIt) {
+return wait(answer -> {
+Label shown = Parts.label(key.replaceAll("[^-]", "•"), "#backup-key", "mono", "dialog-title");
+Button show = Parts.button(language.saying("ui.backup.key.show"), () -> shown.setText(key), "#backup-key-show", "small");
+dialogs.askTyped("ui.backup.key", new VBox(10, Parts.words(language.say("backups.key.new"), "dialog-text"), Parts.row(12, show, shown)), language.say("backups.key.type"), isIt, answer);
+});
+}
+
+private <T> T wait(Consumer<Consumer<T>> question) {
     var answer = new CompletableFuture<T>();
     window.execute(() -> question.accept(answer::complete));
     return answer.join();

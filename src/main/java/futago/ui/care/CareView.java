@@ -38,7 +38,8 @@ public final class CareView extends StackPane {
     }
   }
 
-  public CareView(Cared cluster, Language language) {
+  /// @param backups what their card has, where there are to be some
+public CareView(Cared cluster, Optional<? extends Node> backups, Language language) {
     this.language = language;
     ClusterSpec spec = cluster.spec();
     var all =
@@ -65,13 +66,10 @@ public final class CareView extends StackPane {
                 Icon.LOCK,
                 "ui.care.protection",
                 cluster.advice().survives(),
-                new VBox(
-                    4,
-                    said(
+                said(
                         cluster.advice().isSafe()
                             ? cluster.advice().next()
                             : Message.of("ui.cluster.fencing.more", cluster.advice().next())),
-                    said(Message.of("ui.care.no-backup"))),
                 protect(cluster, language)),
             card(
                 Icon.HOSTS,
@@ -97,14 +95,22 @@ public final class CareView extends StackPane {
                                 () -> cluster.form().accept(List.of()),
                                 "#care-form",
                                 "small"))));
-    all.setMaxWidth(1000);
+    all.getChildren().add(backups.isPresent() ? 0 : 1, backups(cluster, backups));
+all.setMaxWidth(1000);
     Parts.fill(
         this,
         Parts.reading(
             Parts.called(new StackPane(all), "#care", "care"), language.saying("ui.side.care")));
   }
 
-  /// Leads to the fields of the protection that helps next, where there is one to be added.
+  private Node backups(Cared cluster, Optional<? extends Node> view) {
+return card(Icon.SAVE, "stage.backup.title",
+cluster.spec().backup().map(backup -> Message.of("ui.backup.state", backup.to(), backup.at(), backup.keepDays())).orElse(Message.of("backups.none")),
+view.isPresent() ? view.get() : said(Message.of("ui.care.no-backup")),
+cluster.file().filter(_ -> view.isEmpty()).map(_ -> Parts.button(Icon.EDIT.of(16), language.saying("ui.care.protect"), () -> cluster.form().accept(List.of(Message.of("ui.care.no-backup"))), "#care-backup", "small")));
+}
+
+/// Leads to the fields of the protection that helps next, where there is one to be added.
   static Optional<Button> protect(Cared cluster, Language language) {
     return cluster
         .file()

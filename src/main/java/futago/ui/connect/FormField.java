@@ -51,7 +51,13 @@ record FormField(String path, Kind kind, String preset, String name, String prom
   static final FormField WITNESS_LOGIN =
       new FormField("witness.ssh", Kind.GROUP, "true", "ui.connect.witness.login", "");
 
-  /// Everything but the power switches, in the order in which it is filled in.
+  static final FormField BACKUP = text("backup.to", "ui.backup.to").prompting("ui.backup.to.prompt");
+static final FormField BACKUP_DAYS = number("backup.keepDays", "", "ui.backup.days").prompting("ui.backup.days.prompt");
+static final FormField BACKUP_AT = text("backup.at", "ui.backup.at").prompting("ui.backup.at.prompt");
+static final FormField BACKUP_IDENTITY = text("backup.identity", "ui.backup.identity");
+static final FormField BACKUP_REGION = text("backup.region", "ui.backup.region");
+
+/// Everything but the power switches, in the order in which it is filled in.
   static final List<FormField> ALL =
       Stream.of(
               Stream.of(NAME),
@@ -61,7 +67,7 @@ record FormField(String path, Kind kind, String preset, String name, String prom
               ofBoth(node -> Stream.of(linkInterface(node), linkAddress(node))),
               Stream.of(WITNESS),
               Login.at("witness").all(),
-              Stream.of(WITNESS_LOGIN))
+              Stream.of(WITNESS_LOGIN), Stream.of(BACKUP, BACKUP_DAYS, BACKUP_AT, BACKUP_IDENTITY, BACKUP_REGION))
           .flatMap(fields -> fields)
           .toList();
 

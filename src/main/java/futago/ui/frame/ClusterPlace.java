@@ -11,6 +11,9 @@ import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterWatch;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
+import futago.ui.ask.Dialogs;
+import futago.ui.backup.BackupModel;
+import futago.ui.backup.BackupView;
 import futago.ui.cluster.ActionModel;
 import futago.ui.cluster.ClusterModel;
 import futago.ui.cluster.ClusterView;
@@ -21,6 +24,7 @@ import futago.ui.drill.DrillView;
 import futago.ui.home.Glimpse;
 import futago.ui.look.Language;
 import futago.ui.probe.ProbeModel;
+import futago.ui.run.EngineRuns;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -47,14 +51,14 @@ final class ClusterPlace {
   private final ProbeTarget target;
   private final ProbeModel probe;
   private final DrillModel drills;
-  private final ReportSaver report;
+  private final BackupModel backups; private final ReportSaver report;
   private final ClusterView.Ways ways;
   private final Language language;
   private final Clock clock;
   private final double speed;
   private Optional<ClusterView> view = Optional.empty();
   private Optional<DrillView> drillView = Optional.empty();
-  private Optional<StatusPoller> poller = Optional.empty();
+  private Optional<BackupView> backupView = Optional.empty(); private Optional<StatusPoller> poller = Optional.empty();
 
   /// @param ground the cluster; whoever made the connections to its nodes closes them
   /// @param time the nodes' time
@@ -107,7 +111,8 @@ final class ClusterPlace {
                             each.hosts(),
                             model,
                             drills.stand().map(DrillModel.Stand.Running.class::isInstance))));
-    this.report = new ReportSaver(spec, nodes, time, context.files(), language, window);
+    this.backups = new BackupModel(spec, plan -> new ConnectingRuns(spec, nodes, both -> new EngineRuns(plan, both, time.state(), time.clock(), speed)), window);
+this.report = new ReportSaver(spec, nodes, time, context.files(), language, window);
   }
 
   private static Duration pace(double speed) {
@@ -141,19 +146,20 @@ final class ClusterPlace {
     return drillView.get();
   }
 
-  /// The switches of simulated nodes.
+  /// Its backups, to put into the window, where it is to have some.
+Optional<BackupView> backupView(Dialogs dialogs) {
+if (backupView.isEmpty() && spec.backup().isPresent()) { poll(); backupView = Optional.of(new BackupView(backups, language, dialogs)); }
+return backupView;
+}
+
+/// The switches of simulated nodes.
   Optional<SwitchModel> switches() {
     return ways.switches();
   }
 
   /// How it fares, for Home and the bell.
   ObservableValue<Glimpse> glimpse() {
-    return model
-        .now()
-        .map(
-            now ->
-                now.map(said -> Glimpse.of(said, model.status()))
-                    .orElse(Glimpse.plain("ui.home.building")));
+    return backups.backups().flatMap(_ -> model.now().map(now -> now.map(said -> Glimpse.of(said, model.status())).orElse(Glimpse.plain("ui.home.building"))));
   }
 
   /// Asks where to, and writes a report.
@@ -169,7 +175,7 @@ final class ClusterPlace {
 
   /// Whether something is being done to the cluster.
   boolean isBusy() {
-    return actions.isBusy() || drills.isBusy() || probe.isBusy();
+    return actions.isBusy() || drills.isBusy() || probe.isBusy() || backups.isBusy();
   }
 
   /// It is looked at, with its drills beside it or without.
@@ -196,7 +202,7 @@ final class ClusterPlace {
 
   private void take(ClusterStatus status) {
     model.take(status);
-    drills.take(status);
+    drills.take(status); status.backups().ifPresent(read -> backups.take(read, status.taken()));
   }
 
   /// Takes back what was asked or told on that side, or stops what goes on there.
@@ -215,7 +221,7 @@ final class ClusterPlace {
     poller.ifPresent(StatusPoller::close);
     actions.stop();
     probe.close();
-    drills.stop();
+    drills.stop(); backups.stop();
     // Whoever uses it may be waiting for an answer of the person at this window.
     Thread.startVirtualThread(target::close);
   }

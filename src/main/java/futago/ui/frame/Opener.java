@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 
 /// Opens a cluster: reads its file, connects to both hosts, looks at them, makes the plan. Blocks,
 /// so it has to run on a thread of its own; questions go to the window.
-record Opener(Logins logins, PlanSecrets secrets) {
+record Opener(Logins logins, PlanSecrets secrets, BackupDialogs backups) {
 
   /// @param dialogs asks for passwords
   Opener(WindowContext context, LoginDialogs dialogs) {
     this(
         new Logins(context.connector(), context.environment(), dialogs),
-        new PlanSecrets(context.environment(), dialogs));
+        new PlanSecrets(context.environment(), dialogs), new BackupDialogs(context, dialogs));
   }
 
   /// Why a cluster could not be opened.
@@ -84,13 +84,13 @@ record Opener(Logins logins, PlanSecrets secrets) {
         PlanSecrets.Given given = secrets.of(site, file);
         Secret postgres = given.postgres();
         return new Opened(
-            site.installation(postgres, given.switches()),
+            site.installation(postgres, given.switches(), backups.of(site)),
             site.nodes(),
             postgres.isEmpty() ? Set.of() : Set.of(postgres),
             file,
             site::close,
             Optional.empty());
-      } catch (NotOpenedException | NoSuchStepException | RuntimeException e) {
+      } catch (NotOpenedException | RemoteException | InterruptedException | NoSuchStepException | RuntimeException e) {
         site.close();
         throw e;
       }

@@ -37,7 +37,7 @@ public final class ClusterCard extends HBox {
     cluster.state().addListener(new WeakChangeListener<>(following));
     Label said = Parts.words("", "cluster-state");
     Label cure = Parts.words("", "cure");
-    Label where = Parts.label("", "faint");
+    Label backup = Parts.words("", "cure", "card-backup"); Label where = Parts.label("", "faint");
     where.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
     HBox title =
         Parts.row(
@@ -45,7 +45,7 @@ public final class ClusterCard extends HBox {
     Parts.fill(
         this,
         Parts.dot(),
-        Parts.wide(new VBox(2, title, said, cure, where)),
+        Parts.wide(new VBox(2, title, said, cure, backup, where)),
         buttons(cluster, ways, language));
     setAlignment(Pos.CENTER_LEFT);
     language.follow(
@@ -61,7 +61,7 @@ public final class ClusterCard extends HBox {
                           language.say(each.what().equals(now.said()) ? each.cure() : each.what()))
                   .collect(Collectors.joining("\n")));
           Parts.show(cure, !now.attention().isEmpty());
-          where.setText(
+          backup.setText(now.backup().map(language::say).orElse("")); Parts.show(backup, now.backup().isPresent()); where.setText(
               cluster
                   .last()
                   .get()

@@ -1,5 +1,6 @@
 package futago.ui.home;
 
+import futago.cluster.health.BackupWords;
 import futago.cluster.health.Headline;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
@@ -14,11 +15,12 @@ import java.util.stream.Stream;
 /// @param said its one sentence
 /// @param attention what a person has to see to
 /// @param runs whether there is a cluster to be looked at
-public record Glimpse(Tone tone, Message said, List<Finding> attention, boolean runs) {
+/// @param backup its last one, where it runs
+public record Glimpse(Tone tone, Message said, List<Finding> attention, boolean runs, Optional<Message> backup) {
 
   /// What is said where there is nothing to judge.
   public static Glimpse plain(String key) {
-    return new Glimpse(Tone.PLAIN, Message.of(key), List.of(), false);
+    return new Glimpse(Tone.PLAIN, Message.of(key), List.of(), false, Optional.empty());
   }
 
   /// What its own page says.
@@ -37,6 +39,5 @@ public record Glimpse(Tone tone, Message said, List<Finding> attention, boolean 
         status
             .flatMap(ClusterStatus::known)
             .filter(view -> view.primitives().findAny().isPresent())
-            .isPresent());
-  }
+            .isPresent(), status.filter(each -> runs && each.service().builtByFutago()).map(each -> BackupWords.last(each.backups()))); }
 }

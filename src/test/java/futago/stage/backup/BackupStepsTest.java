@@ -1,5 +1,6 @@
 package futago.stage.backup;
 
+import static futago.cluster.reading.BackupExample.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,10 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BackupStepsTest {
   private static final String SFTP = "{\"to\": \"sftp://backup@nas/srv/pg\"}";
 
-  static ClusterSpec spec(String backup) throws BadSpecException {
-    String example = SpecWriter.write(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
-    return SpecReader.parse("{\"backup\": " + backup + "," + example.substring(1));
-  }
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """

@@ -3,6 +3,7 @@ package futago.stage.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.model.Backups;
+import futago.cluster.reading.BackupExample;
 import futago.cluster.reading.BackupQuestion;
 import futago.command.Shell;
 import futago.command.WriteFile;
@@ -24,7 +25,7 @@ final class LocalDatabase {
   /// @param size of each file system, such as `700m`
   LocalDatabase(Path home, String size) throws Exception {
     this.home = home;
-    ClusterSpec spec = BackupStepsTest.spec("{\"to\": \"%s/nas\", \"keepDays\": 7}".formatted(home));
+    ClusterSpec spec = BackupExample.spec("{\"to\": \"%s/nas\", \"keepDays\": 7}".formatted(home));
     for (WriteFile file : new BackupFiles(spec).written(PROGRAMS)) {
       Path path = Path.of(home + file.path());
       Files.createDirectories(path.getParent());

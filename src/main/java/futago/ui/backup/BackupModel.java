@@ -1,0 +1,109 @@
+package futago.ui.backup;
+
+import futago.cluster.health.BackupFindings;
+import futago.cluster.model.Backups;
+import futago.cluster.model.Finding;
+import futago.engine.Plan;
+import futago.engine.RunEvent;
+import futago.engine.RunOptions;
+import futago.engine.RunOutcome;
+import futago.engine.StepId;
+import futago.spec.ClusterSpec;
+import futago.stage.backup.BackupWork;
+import futago.text.Message;
+import futago.ui.look.Value;
+import futago.ui.run.Runs;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+
+/// The backups of the cluster that is open, and the one thing that is being done with them. Only to be used on the window's thread.
+public final class BackupModel {
+  private final ClusterSpec spec;
+  private final Function<Plan, Runs> runs;
+  private final Executor window;
+  private final Value<Optional<Backups>> backups = new Value<>(Optional.empty());
+  private final Value<List<Finding>> findings = new Value<>(List.of());
+  private final Value<Optional<Doing>> doing = new Value<>(Optional.empty());
+  private final Value<List<Message>> results = new Value<>(List.of());
+  private Runs.Run run = () -> {};
+
+  /// @param part how far that step is, up to 1; negative while it does not tell
+  record Doing(StepId step, double part) {}
+
+  /// @param runs runs a plan on the nodes
+  /// @param window runs a task on the window's thread, later
+  public BackupModel(ClusterSpec spec, Function<Plan, Runs> runs, Executor window) {
+    this.spec = spec;
+    this.runs = runs;
+    this.window = window;
+  }
+
+  /// Takes in what was read at that time.
+  public void take(Backups read, Instant taken) {
+    backups.set(Optional.of(read));
+    findings.set(BackupFindings.of(read, taken));
+  }
+
+  ClusterSpec spec() { return spec; }
+
+  /// Empty before the first look.
+  public ReadOnlyObjectProperty<Optional<Backups>> backups() { return backups; }
+
+  ReadOnlyObjectProperty<List<Finding>> findings() { return findings; }
+
+  ReadOnlyObjectProperty<Optional<Doing>> doing() { return doing; }
+
+  /// What has come of the last work.
+  ReadOnlyObjectProperty<List<Message>> results() { return results; }
+
+  public boolean isBusy() { return doing.get().isPresent(); }
+
+  /// @param words what the person has allowed
+  void begin(BackupWork work, Set<String> words) {
+    Optional<String> active = backups.get().flatMap(Backups::toldBy);
+    if (isBusy() || active.isEmpty()) {
+      return;
+    }
+    var plan = new Plan(spec, active.get().equals(spec.act().name()) ? spec.act() : spec.sby(), List.of(work.stage()));
+    results.set(List.of());
+    doing.set(Optional.of(new Doing(plan.steps().getFirst().id(), -1)));
+    run = runs.apply(plan).begin(RunOptions.standard().erasing(words), false, event -> window.execute(() -> follow(event)),
+        trouble -> window.execute(() -> {
+          tell(trouble.stream());
+          doing.set(Optional.empty());
+        }));
+  }
+
+  /// Stops at once. An exchange of databases comes to its end on the node.
+  public void stop() {
+    if (isBusy()) {
+      run.stop();
+      run.stop();
+    }
+  }
+
+  private void follow(RunEvent event) {
+    switch (event) {
+      case RunEvent.Started started -> doing.set(Optional.of(new Doing(started.step(), -1)));
+      case RunEvent.Progressed told -> doing.set(Optional.of(new Doing(told.step(), told.percent() / 100)));
+      case RunEvent.Noticed noticed -> tell(Stream.of(noticed.what()));
+      case RunEvent.RunFinished finished -> tell(switch (finished.outcome()) {
+        case RunOutcome.Done _ -> Stream.of(Message.of("ui.backup.done"));
+        case RunOutcome.Failed failed -> failed.failures().stream().flatMap(each -> Stream.of(each.what(), each.cure()));
+        case RunOutcome.Refused refused -> refused.refusals().stream().map(each -> each.conflict().found());
+        case RunOutcome.Cancelled _ -> Stream.of(Message.of("ui.backup.stopped"));
+      });
+      default -> {}
+    }
+  }
+
+  private void tell(Stream<Message> more) {
+    results.set(Stream.concat(results.get().stream(), more).toList());
+  }
+}

@@ -1,0 +1,106 @@
+package futago.ui.backup;
+
+import futago.cluster.health.BackupWords;
+import futago.cluster.model.Backups;
+import futago.engine.ShownAction;
+import futago.slide.RunWords;
+import futago.spec.ClusterSpec;
+import futago.stage.backup.BackupSteps;
+import futago.stage.backup.BackupWork;
+import futago.stage.backup.RestorePoint;
+import futago.text.TypedMoment;
+import futago.ui.ask.Dialogs;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/// Back to a moment: the time line, what is to come back, and the question before it is done.
+final class RestoreView extends VBox {
+  private final BackupModel model;
+  private final Language language;
+  private final Dialogs dialogs;
+  private final TextField moment = Parts.called(new TextField(), "#restore-moment");
+  private final TextField database = Parts.called(new TextField(), "#restore-database");
+  private final TextField tables = Parts.called(new TextField(), "#restore-tables");
+  private final Label problem = Parts.words("", "#restore-problem", "field-problem");
+
+  RestoreView(BackupModel model, Language language, Dialogs dialogs) {
+    super(6);
+    this.model = model;
+    this.language = language;
+    this.dialogs = dialogs;
+    var line = new TimeLine(time -> moment.setText(BackupWords.time(time)));
+    Label oldest = Parts.label("", "faint");
+    database.setText(usualDatabase());
+    moment.promptTextProperty().bind(language.saying("ui.backup.moment.prompt"));
+    tables.promptTextProperty().bind(language.saying("ui.backup.tables.prompt"));
+    Parts.fill(this, line, Parts.row(0, oldest, Parts.spring(), Parts.label(language.saying("ui.backup.present"), "faint")),
+        new HBox(12, field("ui.backup.moment", moment), field("ui.backup.database", database), field("ui.backup.tables", tables)),
+        Parts.only(problem, problem.textProperty().isNotEmpty()),
+        new FlowPane(8, 6, Parts.button(language.saying("ui.backup.take"), () -> point().ifPresent(this::takeOver), "#restore-take", "small"),
+            Parts.button(language.saying("ui.backup.everything"), () -> point().ifPresent(this::everything), "#restore-everything", "small")));
+    language.follow(() -> problem.setText(""), moment.textProperty());
+    language.follow(() -> {
+      Optional<Backups> some = model.backups().get().filter(backups -> !backups.made().isEmpty());
+      Parts.show(this, some.isPresent());
+      some.ifPresent(backups -> {
+        line.show(backups, typed().map(ZonedDateTime::toInstant));
+        oldest.setText(BackupWords.time(backups.made().getFirst().ended()));
+      });
+    }, model.backups(), moment.textProperty());
+  }
+
+  private VBox field(String name, TextField input) {
+    input.accessibleTextProperty().bind(language.saying(name));
+    return Parts.wide(new VBox(3, Parts.label(language.saying(name), "field-name"), input));
+  }
+
+  private String usualDatabase() {
+    return model.spec().postgresql().access().database().orElse("postgres");
+  }
+
+  private Optional<ZonedDateTime> typed() {
+    return model.backups().get().flatMap(Backups::now).flatMap(now -> TypedMoment.read(moment.getText(), now.atZone(ZoneId.systemDefault())));
+  }
+
+  /// Says at the field why there is none.
+  private Optional<RestorePoint> point() {
+    Optional<ZonedDateTime> time = typed();
+    Optional<String> start = time.flatMap(each -> model.backups().get().orElseThrow().startFor(each.toInstant())).map(Backups.Backup::label);
+    if (start.isEmpty()) {
+      problem.setText(language.say(time.isEmpty() ? "backups.moment" : "backups.unreachable", moment.getText()));
+      moment.requestFocus();
+    }
+    return start.map(_ -> new RestorePoint(start, time));
+  }
+
+  private void takeOver(RestorePoint point) {
+    List<String> names = Stream.of(tables.getText().split("[,、，]")).map(String::strip).filter(name -> !name.isEmpty()).toList();
+    BackupWork work = BackupWork.takeOver(point, database.getText().isBlank() ? usualDatabase() : database.getText().strip(), names);
+    String what = language.say(names.isEmpty() ? "step.restore.database.why" : "step.restore.tables.why");
+    dialogs.confirm("stage.restore.title", what + commands(work), "ui.backup.begin", false, () -> model.begin(work, Set.of()));
+  }
+
+  private void everything(RestorePoint point) {
+    ClusterSpec spec = model.spec();
+    BackupWork work = BackupWork.everything(spec, point);
+    dialogs.confirmByName("stage.restore.title", language.say("backups.everything", spec.name()) + commands(work), spec.name(),
+        () -> model.begin(work, Set.of(BackupSteps.recovery(spec))));
+  }
+
+  private String commands(BackupWork work) {
+    return work.stage().steps().stream().flatMap(step -> step.actions(model.spec().act()).stream())
+        .map(ShownAction::of).map(new RunWords(language.texts())::action).collect(Collectors.joining("\n", "\n\n", ""));
+  }
+}

@@ -1,0 +1,55 @@
+package futago.ui.frame;
+
+import futago.command.Secret;
+import futago.remote.RemoteException;
+import futago.site.BackupAccess;
+import futago.site.Site;
+import futago.spec.ClusterSpec;
+import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupKey;
+import futago.stage.backup.Trial;
+import futago.text.Message;
+import futago.ui.ask.LoginDialogs;
+import futago.ui.ask.SecretsForm;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Asks the person at the window for the secrets of the backups, and shows a new key. Blocks.
+final class BackupDialogs implements BackupAccess.Person {
+  private final WindowContext context;
+  private final LoginDialogs dialogs;
+
+  /// Keys that are on paper and not yet on the nodes: who goes back to the form gets no other one.
+  private final Map<List<String>, Secret> written = new ConcurrentHashMap<>();
+
+  BackupDialogs(WindowContext context, LoginDialogs dialogs) {
+    this.context = context;
+    this.dialogs = dialogs;
+  }
+
+  /// What a plan needs. Unless the person has the key, that plan refuses to run.
+  BackupInput of(Site site) throws RemoteException, InterruptedException {
+    ClusterSpec spec = site.survey().spec();
+    var access = new BackupAccess(site, context.environment(), context.home());
+    BackupInput look = access.look(this);
+    if (look.trial() instanceof Trial.Failed) {
+      return look;
+    }
+    if (access.needsRestart()) {
+      dialogs.told(Message.of("backups.restart"));
+    }
+    return access.withKey(look, written.computeIfAbsent(List.of(spec.name(), spec.act().address()), _ -> BackupKey.fresh()), this);
+  }
+
+  @Override
+  public Optional<Secret> secret(Message question) {
+    return dialogs.ask(List.of(SecretsForm.Wanted.of(question, false, _ -> Optional.empty()))).stream().findFirst();
+  }
+
+  @Override
+  public boolean keeps(Secret key) {
+    return dialogs.showKey(BackupKey.forPaper(key), typed -> BackupKey.read(Secret.of(typed)).equals(Optional.of(key)));
+  }
+}

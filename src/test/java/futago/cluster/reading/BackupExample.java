@@ -1,0 +1,42 @@
+package futago.cluster.reading;
+
+import futago.cluster.model.Backups;
+import futago.spec.BadSpecException;
+import futago.spec.ClusterSpec;
+import futago.spec.ExampleSpec;
+import futago.spec.PlatformName;
+import futago.spec.SpecReader;
+import futago.spec.SpecWriter;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/// A cluster with backups, and what `futago-backup state` prints there: the lines as the lab's nodes have them, with times of several days.
+public final class BackupExample {
+  public static final Instant NOW = Instant.ofEpochSecond(1_798_164_619);
+  private static final String ACTIVE = """
+      now 1798164619
+      waiting 0\s
+      made 20261221-020012F_20261225-020009D
+      newest 00000001000000000000004C
+      backup 20261221-020012F 1797818412 1797818460 229926580 28283520
+      backup 20261221-020012F_20261222-020140D 1797904900 1797904921 231026580 1830210
+      backup 20261221-020012F_20261224-020310D 1798077790 1798077815 233126580 3120442
+      backup 20261221-020012F_20261225-020009D 1798164009 1798164033 234926580 4410870
+      archived 1798164588 00000001000000000000004D
+      gap 1797980000 1798070000 dropped
+      """;
+
+  private BackupExample() {}
+
+  /// @param backup that field, as JSON
+  public static ClusterSpec spec(String backup) throws BadSpecException {
+    String example = SpecWriter.write(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
+    return SpecReader.parse("{\"backup\": " + backup + "," + example.substring(1));
+  }
+
+  /// @param more lines that the active node prints besides
+  public static Backups state(String more) {
+    return BackupQuestion.read("/mnt/nas", Map.of("alice", ACTIVE + more + "\nend", "bob", "now 1798164619\nproven 1797818700 20261221-020012F\nend"));
+  }
+}

@@ -1,0 +1,85 @@
+package futago.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.cluster.reading.BackupExample;
+import futago.command.Secret;
+import futago.platform.Platforms;
+import futago.remote.CommandResult;
+import futago.remote.ScriptedNode;
+import futago.spec.ClusterSpec;
+import futago.spec.PlatformName;
+import futago.stage.Survey;
+import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupKey;
+import futago.stage.backup.Trial;
+import futago.text.Message;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// Where the key comes from, and that no plan gets one that nobody has.
+class BackupAccessTest implements BackupAccess.Person {
+  private static final String KEY = "0123456789ABCDEFGHJKMNPQRSTV";
+  private final ScriptedNode alice = new ScriptedNode("alice");
+  private final ScriptedNode bob = new ScriptedNode("bob");
+  private final List<String> typed = new ArrayList<>();
+  private final List<Secret> shown = new ArrayList<>();
+  private boolean writesDown = true;
+
+  @Override
+  public Optional<Secret> secret(Message question) {
+    return typed.isEmpty() ? Optional.empty() : Optional.of(Secret.of(typed.removeFirst()));
+  }
+
+  @Override
+  public boolean keeps(Secret key) {
+    shown.add(key);
+    return writesDown;
+  }
+
+  @Test
+  void aNewKeyCountsOnceThePersonHasIt() throws Exception {
+    assertThat(input("", "", "empty").secrets().key()).isEqualTo(shown.getFirst());
+    writesDown = false;
+    assertThat(input("", "", "empty").trial().toString()).contains("backups.key.unkept");
+  }
+
+  @Test
+  void aNewNodeGetsTheOthersKeyByStandardInputAlone() throws Exception {
+    assertThat(input("", KEY, "locked").secrets().key()).isEqualTo(Secret.of(KEY));
+    assertThat(alice.runs().toString()).contains("openssl").doesNotContain(KEY);
+    assertThat(shown).isEmpty();
+  }
+
+  @Test
+  void newHostsAskUntilTheKeyOpensTheOldBackups() throws Exception {
+    typed.addAll(List.of("A".repeat(28), "oi23-4567-89ab-cdef-ghjk-mnpq-rstv"));
+    assertThat(input("", "", "locked").trial()).isEqualTo(new Trial.Holds("7", "15"));
+  }
+
+  @Test
+  void noKeyIsMadeOnAGuess() throws Exception {
+    assertThat(input("", "", "locked").trial()).isEqualTo(new Trial.Locked());
+    assertThat(input("", "", "").trial()).isInstanceOf(Trial.Failed.class);
+    assertThat(input("?", "", "empty").trial().toString()).contains("backups.key.untold");
+    assertThat(input("ANOTHER", KEY, "empty").trial().toString()).contains("backups.key.differs");
+    assertThat(shown).isEmpty();
+  }
+
+  /// @param repository what a trial prints with any other key than the right one
+  private BackupInput input(String onAlice, String onBob, String repository) throws Exception {
+    Map.of(alice, onAlice, bob, onBob).forEach((node, key) -> node
+        .on("repo1-cipher-pass", (_, _) -> new CommandResult(0, key + "\n\n.\n", ""))
+        .on("openssl", (run, _) -> new CommandResult(0,
+            new String(run.input().bytes(), StandardCharsets.UTF_8).startsWith(KEY) ? "db-system-id=7\ndb-version=15" : repository, "")));
+    ClusterSpec spec = BackupExample.spec("{\"to\": \"/mnt/nas\"}");
+    var site = new Site(new Connections(Map.of("alice", alice, "bob", bob)), new Survey(spec, Map.of()), Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec));
+    var access = new BackupAccess(site, Map.of(), Path.of("."));
+    return access.withKey(access.look(this), BackupKey.fresh(), this);
+  }
+}

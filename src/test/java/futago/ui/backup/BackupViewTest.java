@@ -1,0 +1,100 @@
+package futago.ui.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.cluster.reading.BackupExample;
+import futago.remote.CommandResult;
+import futago.remote.RemoteNode;
+import futago.remote.ScriptedNode;
+import futago.ui.ask.Dialogs;
+import futago.ui.ask.Overlay;
+import futago.ui.look.Language;
+import futago.ui.run.EngineRuns;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import javafx.application.Platform;
+import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.StackPane;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxToolkit;
+import org.testfx.util.WaitForAsyncUtils;
+
+/// What the card for backups has the nodes do, and only after which answers.
+class BackupViewTest {
+  private final ScriptedNode alice = new ScriptedNode("alice").answersOthers(0, "");
+  private BackupModel model;
+  private StackPane root;
+
+  @BeforeEach
+  void theCard(@TempDir Path state) throws Exception {
+    FxToolkit.registerPrimaryStage();
+    Map<String, RemoteNode> nodes = Map.of("alice", alice, "bob", new ScriptedNode("bob").answersOthers(0, ""));
+    model = new BackupModel(BackupExample.spec("{\"to\": \"/mnt/nas\"}"), plan -> new EngineRuns(plan, nodes, state, Clock.systemUTC(), 1), Platform::runLater);
+    on(() -> {
+      var language = new Language(Locale.ENGLISH);
+      var below = new StackPane();
+      var overlay = new Overlay(below);
+      below.getChildren().add(new BackupView(model, language, new Dialogs(overlay, language)));
+      root = (StackPane) new Scene(new StackPane(below, overlay)).getRoot();
+      model.take(BackupExample.state(""), BackupExample.NOW);
+    });
+  }
+
+  @Test
+  void tablesComeBackFromAMomentThatCanBeReached() throws Exception {
+    alice.on("backup tables", (_, _) -> new CommandResult(0, "restored as public.orders\n", ""));
+    type("#restore-moment", "2026-12-23 12:00Z");
+    press("#restore-take");
+    assertThat(said("#restore-problem")).startsWith("No backup reaches");
+    type("#restore-moment", "2026-12-21 12:00Z");
+    type("#restore-tables", "orders、 order lines");
+    press("#restore-take");
+    press("#dialog-yes");
+    assertThat(alice.commands().toString()).contains("copy 20261221-020012F", "tables _20261221_120000", "order lines");
+    assertThat(said("#backup-results")).contains("Restored as public.orders.");
+  }
+
+  @Test
+  void everythingTakesTheClustersName() throws Exception {
+    type("#restore-moment", "2026-12-21 12:00Z");
+    press("#restore-everything");
+    type("#dialog-typed", "yes");
+    press("#dialog-yes");
+    assertThat(alice.commands()).isEmpty();
+    type("#dialog-typed", model.spec().name());
+    press("#dialog-yes");
+    assertThat(alice.commands().toString()).contains("prepare 20261221-020012F", "replace 20261221-020012F");
+  }
+
+  @Test
+  void aFullRepositoryIsNotTakenForTheNodesDisk() throws Exception {
+    alice.on("backup backup", 1, "futago-backup: [28] No space left on device");
+    press("#backup-now");
+    assertThat(said("#backup-results")).contains("the repository is full");
+  }
+
+  private void type(String field, String text) {
+    on(() -> ((TextField) root.lookup(field)).setText(text));
+  }
+
+  private void press(String button) throws Exception {
+    on(() -> ((Button) root.lookup(button)).fire());
+    WaitForAsyncUtils.waitFor(1, TimeUnit.MINUTES, () -> !WaitForAsyncUtils.waitForAsyncFx(60_000, model::isBusy));
+  }
+
+  private String said(String label) {
+    return ((Label) root.lookup(label)).getText();
+  }
+
+  private static void on(Runnable action) {
+    WaitForAsyncUtils.waitForAsyncFx(60_000, action);
+  }
+}
