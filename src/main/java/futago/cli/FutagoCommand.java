@@ -115,8 +115,10 @@ public final class FutagoCommand implements Callable<Integer> {
     all.putAll(ActionCommands.all());
     all.put("probe", ProbeCommand::new);
     all.put("drill", DrillCommand::new);
-    all.put("backup", BackupCommand::new); all.put("backups", BackupsCommand::new); all.put("restore", RestoreCommand::new);
-all.put("report", ReportCommand::new);
+    all.put("backup", BackupCommand::new);
+    all.put("backups", BackupsCommand::new);
+    all.put("restore", RestoreCommand::new);
+    all.put("report", ReportCommand::new);
     all.put("remove", RemoveCommand::new);
     all.put("demo", DemoCommand::new);
     all.put("lab", LabCommand::with);

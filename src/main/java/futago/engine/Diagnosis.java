@@ -83,7 +83,10 @@ public record Diagnosis(Predicate<String> hasText) {
   /// What to do about a command that ended with that status. What was printed decides; else the
   /// step's own advice, `step.ID.cure`; else a general one.
   Message cure(StepId step, String node, int status, String error, String output) {
-    Optional<Message> told = BackupProgram.complaint(error).map(said -> BackupCause.of(said).on(node)).or(() -> byText(node, error))
+    Optional<Message> told =
+        BackupProgram.complaint(error)
+            .map(said -> BackupCause.of(said).on(node))
+            .or(() -> byText(node, error))
             .or(
                 () ->
                     status == COMMAND_NOT_FOUND

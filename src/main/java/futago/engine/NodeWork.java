@@ -75,7 +75,8 @@ final class NodeWork {
       case Run run -> {
         CommandResult result = untilFetched(files.into(run), action);
         finished(number, start, result.status(), true);
-        check(run, action, result); tellResults(run, result);
+        check(run, action, result);
+        tellResults(run, result);
       }
       case WriteFile file -> file(FileScripts.write(file), action, number, start);
       case EditFile file -> file(FileScripts.edit(file), action, number, start);
@@ -99,13 +100,18 @@ final class NodeWork {
   }
 
   /// Under which name a table has come back is known to the node alone.
-private void tellResults(Run run, CommandResult result) {
-if (run.argv().getFirst().equals(BackupProgram.PATH)) {
-reporter.masker().text(result.output()).lines().flatMap(line -> BackupProgram.result(line).stream())
-.forEach(said -> reporter.tell(at -> new RunEvent.Noticed(at, step, node, said)));
-}}
+  private void tellResults(Run run, CommandResult result) {
+    if (run.argv().getFirst().equals(BackupProgram.PATH)) {
+      reporter
+          .masker()
+          .text(result.output())
+          .lines()
+          .flatMap(line -> BackupProgram.result(line).stream())
+          .forEach(said -> reporter.tell(at -> new RunEvent.Noticed(at, step, node, said)));
+    }
+  }
 
-/// Runs a command, and where what it fetches from does not answer, once more after a pause: each
+  /// Runs a command, and where what it fetches from does not answer, once more after a pause: each
   /// twice as long as the one before.
   private CommandResult untilFetched(Run run, Action action)
       throws StepFailedException, StoppedException, InterruptedException {

@@ -16,18 +16,22 @@ final class ProgressReader {
   private static final Pattern DRBDSETUP = Pattern.compile("\\bdone:(\\d+(?:\\.\\d+)?)");
 
   /// The program for backups.
-private static final Pattern BACKUP = Pattern.compile("progress:(\\d+)");
+  private static final Pattern BACKUP = Pattern.compile("progress:(\\d+)");
 
-private ProgressReader() {}
+  private ProgressReader() {}
 
   /// Whether a line is there for programs alone and need not be shown.
   static boolean onlyForPrograms(String line) {
-    return line.startsWith("pmstatus:") || line.startsWith("dlstatus:") || BACKUP.matcher(line).matches();
+    return line.startsWith("pmstatus:")
+        || line.startsWith("dlstatus:")
+        || BACKUP.matcher(line).matches();
   }
 
   /// The progress that a line, or a whole output, tells.
   static Optional<Completion> read(String text) {
-    Matcher told = (text.startsWith("progress:") ? BACKUP : APT).matcher(text); if (onlyForPrograms(text) && told.matches()) { return Optional.of(new Completion(percent(told), Optional.empty()));
+    Matcher told = (text.startsWith("progress:") ? BACKUP : APT).matcher(text);
+    if (onlyForPrograms(text) && told.matches()) {
+      return Optional.of(new Completion(percent(told), Optional.empty()));
     }
     Matcher drbdsetup = DRBDSETUP.matcher(text);
     return Completion.ofDrbd(text)

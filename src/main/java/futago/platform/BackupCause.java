@@ -7,7 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Why something about backups fails, told from the words of the program that failed. The first sign that fits counts.
+/// Why something about backups fails, told from the words of the program that failed. The first
+/// sign that fits counts.
 ///
 /// @param name of its texts
 /// @param words what the sign has picked out of them; else all of them
@@ -42,7 +43,11 @@ public record BackupCause(String name, String words) {
       denied: Permission denied|AccessDenied|Read-only file system
       bucket: NoSuchBucket
       path: No such file|missing stanza|FileMissingError|Stale file handle
-      """.lines().map(line -> line.split(": ", 2)).map(sign -> Map.entry(sign[0], Pattern.compile(sign[1]))).toList();
+      """
+          .lines()
+          .map(line -> line.split(": ", 2))
+          .map(sign -> Map.entry(sign[0], Pattern.compile(sign[1])))
+          .toList();
 
   /// The cause of a complaint.
   public static BackupCause of(String said) {
@@ -50,7 +55,9 @@ public record BackupCause(String name, String words) {
     for (var sign : SIGNS) {
       Matcher found = sign.getValue().matcher(said);
       if (found.find()) {
-        return new BackupCause(sign.getKey(), found.groupCount() > 0 && found.group(1) != null ? found.group(1) : brief);
+        return new BackupCause(
+            sign.getKey(),
+            found.groupCount() > 0 && found.group(1) != null ? found.group(1) : brief);
       }
     }
     return new BackupCause("other", brief);

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The program on the nodes that makes and restores backups (`installer-resources/backup`): where it lies, how it is called, and what it says for people.
+/// The program on the nodes that makes and restores backups (`installer-resources/backup`): where
+/// it lies, how it is called, and what it says for people.
 public final class BackupProgram {
   public static final String PATH = "/usr/local/sbin/futago-backup";
   public static final String SETTINGS = "/etc/futago-backup";
@@ -16,28 +17,43 @@ public final class BackupProgram {
   public static final String OWN = "/var/lib/futago-backup";
 
   private static final String COMPLAINT = "futago-backup: ";
-  private static final Map<String, String> RESULTS = Map.of(
-      "the archive breaks off before ", "backups.said.short", "made ", "backups.said.made",
-      "restored as ", "backups.said.restored",
-      "what was replaced is in ", "backups.said.replaced",
-      "the newest row is the cluster's: ", "backups.said.proven",
-      "last completed transaction was at log time ", "backups.said.until");
+  private static final Map<String, String> RESULTS =
+      Map.of(
+          "the archive breaks off before ",
+          "backups.said.short",
+          "made ",
+          "backups.said.made",
+          "restored as ",
+          "backups.said.restored",
+          "what was replaced is in ",
+          "backups.said.replaced",
+          "the newest row is the cluster's: ",
+          "backups.said.proven",
+          "last completed transaction was at log time ",
+          "backups.said.until");
 
   private BackupProgram() {}
 
   /// A call, with time enough for a large database and a slow repository.
   public static Run call(String... words) {
-    return Run.asRoot(Stream.concat(Stream.of(PATH), Stream.of(words)).toList()).within(Duration.ofHours(24));
+    return Run.asRoot(Stream.concat(Stream.of(PATH), Stream.of(words)).toList())
+        .within(Duration.ofHours(24));
   }
 
   /// Why it has failed, by its standard error.
   public static Optional<String> complaint(String error) {
-    return error.lines().filter(line -> line.startsWith(COMPLAINT)).reduce((_, last) -> last).map(line -> line.substring(COMPLAINT.length()));
+    return error
+        .lines()
+        .filter(line -> line.startsWith(COMPLAINT))
+        .reduce((_, last) -> last)
+        .map(line -> line.substring(COMPLAINT.length()));
   }
 
   /// What has come of a call, where a line of its output tells.
   public static Optional<Message> result(String line) {
-    return RESULTS.entrySet().stream().filter(each -> line.startsWith(each.getKey())).findAny()
+    return RESULTS.entrySet().stream()
+        .filter(each -> line.startsWith(each.getKey()))
+        .findAny()
         .map(each -> Message.of(each.getValue(), line.substring(each.getKey().length())));
   }
 }

@@ -29,7 +29,10 @@ final class Risks {
             advice.isSafe() ? Emphasis.GOOD : Emphasis.DANGER, advice.survives(), advice.next()));
     risks.addAll(ofPlatform(spec, platform));
     risks.add(Risk.warning("report.risk.alone", "report.risk.alone.cure"));
-    risks.add(spec.backup().isPresent() ? Risk.warning("report.risk.key", "report.risk.key.cure") : Risk.danger("report.risk.backup", "report.risk.backup.cure"));
+    risks.add(
+        spec.backup().isPresent()
+            ? Risk.warning("report.risk.key", "report.risk.key.cure")
+            : Risk.danger("report.risk.backup", "report.risk.backup.cure"));
     risks.add(Risk.warning("report.risk.two-nodes", "report.risk.two-nodes.cure", act, sby));
     String clients = spec.postgresql().clientsInOneLine();
     if (spec.postgresql().clients().stream().anyMatch(Risks::isWide)) {

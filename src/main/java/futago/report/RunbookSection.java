@@ -206,17 +206,26 @@ final class RunbookSection {
   }
 
   private void restore(BackupSpec backup) {
-String desk = say.of("report.book.desk");
-title("report.book.backup");
-blocks.add(new Paragraph(say.of("report.book.backups.text", backup.to(), backup.at(), backup.keepDays())));
-commands(on(say.of("report.book.active"), "futago-backup backup", "report.book.backups.now"),
-on(desk, "futago backups cluster.json", "report.book.backups.list"),
-on(desk, "futago restore cluster.json --to \"2026-12-24 10:15\" --table orders", "report.book.backups.table"));
-chapter("report.book.lost", "report.book.lost.text", on(desk, "futago restore cluster.json --everything", "report.book.lost.restore"));
-blocks.add(new Blanks(List.of(say.of("report.book.lost.key"))));
-}
+    String desk = say.of("report.book.desk");
+    title("report.book.backup");
+    blocks.add(
+        new Paragraph(
+            say.of("report.book.backups.text", backup.to(), backup.at(), backup.keepDays())));
+    commands(
+        on(say.of("report.book.active"), "futago-backup backup", "report.book.backups.now"),
+        on(desk, "futago backups cluster.json", "report.book.backups.list"),
+        on(
+            desk,
+            "futago restore cluster.json --to \"2026-12-24 10:15\" --table orders",
+            "report.book.backups.table"));
+    chapter(
+        "report.book.lost",
+        "report.book.lost.text",
+        on(desk, "futago restore cluster.json --everything", "report.book.lost.restore"));
+    blocks.add(new Blanks(List.of(say.of("report.book.lost.key"))));
+  }
 
-private void chapter(String key, String text, Command... commands) {
+  private void chapter(String key, String text, Command... commands) {
     title(key);
     blocks.add(new Paragraph(say.of(text, act, sby)));
     commands(commands);

@@ -43,8 +43,17 @@ final class StateSection {
     blocks.add(new Picture(new ClusterDrawing(source.spec(), status, health, say)));
     blocks.addAll(attention(health, say));
     blocks.add(replication(health, say));
-status.backups().ifPresent(backups -> blocks.add(new Callout(Emphasis.PLAIN, say.of(BackupWords.last(status.backups())),
-BackupWords.reach(backups).stream().map(say::of).collect(Collectors.joining(" ")))));
+    status
+        .backups()
+        .ifPresent(
+            backups ->
+                blocks.add(
+                    new Callout(
+                        Emphasis.PLAIN,
+                        say.of(BackupWords.last(status.backups())),
+                        BackupWords.reach(backups).stream()
+                            .map(say::of)
+                            .collect(Collectors.joining(" ")))));
     status
         .pacemaker()
         .ifPresent(

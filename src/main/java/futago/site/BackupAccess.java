@@ -28,7 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Comes by the secrets for a cluster's backups, and tries the repository with them. They are taken from the environment, else from the nodes, else from the person. A new key is made only for a repository that is known to be empty, and used only once the person has it.
+/// Comes by the secrets for a cluster's backups, and tries the repository with them. They are taken
+/// from the environment, else from the nodes, else from the person. A new key is made only for a
+/// repository that is known to be empty, and used only once the person has it.
 ///
 /// @param home what `~` stands for
 public record BackupAccess(Site site, Map<String, String> environment, Path home) {
@@ -53,9 +55,11 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
     BackupSpec backup = spec.backup().get();
     var held = new HashMap<String, BackupSecrets>();
     for (NodeSpec node : spec.nodes()) {
-      Optional<BackupSecrets> secrets = BackupSecrets.on(site.nodes().get(node.name()), backup.place());
+      Optional<BackupSecrets> secrets =
+          BackupSecrets.on(site.nodes().get(node.name()), backup.place());
       if (secrets.isEmpty()) {
-        return BackupInput.refused(spec, Message.of("backups.key.untold", node.name(), BackupProgram.SETTINGS));
+        return BackupInput.refused(
+            spec, Message.of("backups.key.untold", node.name(), BackupProgram.SETTINGS));
       }
       held.put(node.name(), secrets.get());
     }
@@ -63,58 +67,86 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
     if (given.isEmpty() && given(KEY).isPresent()) {
       return BackupInput.refused(spec, Message.of("backups.key.form", KEY));
     }
-    List<Secret> keys = Stream.concat(given.stream(), held.values().stream().map(BackupSecrets::key)).filter(key -> !key.isEmpty()).distinct().toList();
+    List<Secret> keys =
+        Stream.concat(given.stream(), held.values().stream().map(BackupSecrets::key))
+            .filter(key -> !key.isEmpty())
+            .distinct()
+            .toList();
     if (keys.size() > 1) {
-      return BackupInput.refused(spec, Message.of("backups.key.differs", KEY, BackupProgram.SETTINGS));
+      return BackupInput.refused(
+          spec, Message.of("backups.key.differs", KEY, BackupProgram.SETTINGS));
     }
     Optional<Secret> login = login(backup, held, person);
     if (login.isEmpty()) {
-      return BackupInput.refused(spec, backup.place().kind() == BackupPlace.Kind.S3 ? Message.of("backups.login.s3", PASSWORD) : Message.of("backups.login.sftp"));
+      return BackupInput.refused(
+          spec,
+          backup.place().kind() == BackupPlace.Kind.S3
+              ? Message.of("backups.login.s3", PASSWORD)
+              : Message.of("backups.login.sftp"));
     }
-    var secrets = new BackupSecrets(keys.isEmpty() ? BackupSecrets.NONE.key() : keys.getFirst(), login.get());
+    var secrets =
+        new BackupSecrets(keys.isEmpty() ? BackupSecrets.NONE.key() : keys.getFirst(), login.get());
     Trial trial = Trial.of(spec, site.nodes(), secrets);
     for (int asked = 0; trial instanceof Trial.Locked && keys.isEmpty() && asked < 3; asked++) {
-      Optional<Secret> typed = person.secret(Message.of(asked == 0 ? "backups.key.ask" : "backups.key.again", backup.to()));
+      Optional<Secret> typed =
+          person.secret(
+              Message.of(asked == 0 ? "backups.key.ask" : "backups.key.again", backup.to()));
       if (typed.isEmpty()) {
         break;
       }
-      secrets = new BackupSecrets(typed.flatMap(BackupKey::read).orElse(secrets.key()), login.get());
+      secrets =
+          new BackupSecrets(typed.flatMap(BackupKey::read).orElse(secrets.key()), login.get());
       trial = Trial.of(spec, site.nodes(), secrets);
     }
     return new BackupInput(secrets, held, trial, RestorePoint.LAST);
   }
 
   /// What a look has found, with that new key where there is none: enough for a run.
-  public BackupInput withKey(BackupInput look, Secret key, Person person) throws InterruptedException {
+  public BackupInput withKey(BackupInput look, Secret key, Person person)
+      throws InterruptedException {
     if (!(look.trial() instanceof Trial.Empty) || !look.secrets().key().isEmpty()) {
       return look;
     }
-    
+
     return person.keeps(key)
-        ? new BackupInput(new BackupSecrets(key, look.secrets().login()), look.held(), look.trial(), look.recoverTo())
+        ? new BackupInput(
+            new BackupSecrets(key, look.secrets().login()),
+            look.held(),
+            look.trial(),
+            look.recoverTo())
         : BackupInput.refused(site.survey().spec(), Message.of("backups.key.unkept"));
   }
 
-  /// Whether the database has to be restarted for its backups. Where the nodes do not tell, a run stops.
-public boolean needsRestart() throws RemoteException, InterruptedException {
+  /// Whether the database has to be restarted for its backups. Where the nodes do not tell, a run
+  /// stops.
+  public boolean needsRestart() throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
     Probe question = BackupQuestions.database(spec);
     var all = new HashMap<String, Facts>();
     for (NodeSpec node : spec.nodes()) {
       all.put(node.name(), Inquiry.look(List.of(question), site.nodes().get(node.name())));
     }
-    return all.values().stream().allMatch(facts -> facts.tells(question)) && BackupQuestions.database(spec, all).filter(each -> !each.archives()).isPresent();
+    return all.values().stream().allMatch(facts -> facts.tells(question))
+        && BackupQuestions.database(spec, all).filter(each -> !each.archives()).isPresent();
   }
 
-  private Optional<Secret> login(BackupSpec backup, Map<String, BackupSecrets> held, Person person) throws InterruptedException {
-    Optional<Secret> theirs = held.values().stream().map(BackupSecrets::login).filter(each -> !each.isEmpty()).findFirst();
+  private Optional<Secret> login(BackupSpec backup, Map<String, BackupSecrets> held, Person person)
+      throws InterruptedException {
+    Optional<Secret> theirs =
+        held.values().stream()
+            .map(BackupSecrets::login)
+            .filter(each -> !each.isEmpty())
+            .findFirst();
     return switch (backup.place().kind()) {
       case SHARE -> Optional.of(BackupSecrets.NONE.login());
       case SFTP -> backup.identity().flatMap(this::read).or(() -> theirs);
       case S3 -> {
         Optional<Secret> known = given(PASSWORD).or(() -> theirs);
-        yield (known.isPresent() ? known : person.secret(Message.of("backups.login.ask", backup.place().user())))
-            .map(typed -> stripped(typed.reveal())).filter(each -> each.isOneLine() && !each.isEmpty());
+        yield (known.isPresent()
+                ? known
+                : person.secret(Message.of("backups.login.ask", backup.place().user())))
+            .map(typed -> stripped(typed.reveal()))
+            .filter(each -> each.isOneLine() && !each.isEmpty());
       }
     };
   }
@@ -122,7 +154,8 @@ public boolean needsRestart() throws RemoteException, InterruptedException {
   /// A colleague's computer need not have the file, once the nodes have it.
   private Optional<Secret> read(String file) {
     try {
-      return Optional.of(stripped(Files.readAllBytes(home.resolve(file.replaceFirst("^~[/\\\\]", "")))));
+      return Optional.of(
+          stripped(Files.readAllBytes(home.resolve(file.replaceFirst("^~[/\\\\]", "")))));
     } catch (IOException | InvalidPathException e) {
       return Optional.empty();
     }
@@ -133,6 +166,8 @@ public boolean needsRestart() throws RemoteException, InterruptedException {
   }
 
   private Optional<Secret> given(String variable) {
-    return Optional.ofNullable(environment.get(variable)).filter(value -> !value.isEmpty()).map(Secret::of);
+    return Optional.ofNullable(environment.get(variable))
+        .filter(value -> !value.isEmpty())
+        .map(Secret::of);
   }
 }

@@ -74,11 +74,13 @@ public record Site(Connections connections, Survey survey, Platform platform)
 
   /// The same with new secrets for the nodes' power switches.
   public Plan installation(Secret postgres, Map<String, Secret> switches) {
-    return installation(postgres, switches, BackupInput.untried(survey.spec())); }
+    return installation(postgres, switches, BackupInput.untried(survey.spec()));
+  }
 
-/// The same with what {@link BackupAccess} has found out.
-public Plan installation(Secret postgres, Map<String, Secret> switches, BackupInput backups) {
-return Plans.installation(input(PlanInput.Secrets.fresh(postgres).withSwitches(switches)), backups);
+  /// The same with what {@link BackupAccess} has found out.
+  public Plan installation(Secret postgres, Map<String, Secret> switches, BackupInput backups) {
+    return Plans.installation(
+        input(PlanInput.Secrets.fresh(postgres).withSwitches(switches)), backups);
   }
 
   /// The plan that takes the cluster down again.
@@ -88,7 +90,13 @@ return Plans.installation(input(PlanInput.Secrets.fresh(postgres).withSwitches(s
 
   private PlanInput input(PlanInput.Secrets secrets) {
     return new PlanInput(
-        survey.spec(), survey.act(), platform, secrets, survey.fenced(), survey.witnessed(), survey.backedUp());
+        survey.spec(),
+        survey.act(),
+        platform,
+        secrets,
+        survey.fenced(),
+        survey.witnessed(),
+        survey.backedUp());
   }
 
   @Override

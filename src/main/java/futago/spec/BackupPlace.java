@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 public record BackupPlace(Kind kind, String user, String host, int port, String path) {
   /// How it is reached.
   public enum Kind {
-    SHARE, SFTP, S3;
+    SHARE,
+    SFTP,
+    S3;
 
     /// As addresses and scripts have it.
     public String word() {
@@ -22,12 +24,15 @@ public record BackupPlace(Kind kind, String user, String host, int port, String 
   }
 
   private static final String WORD = "[\\p{L}\\p{M}\\p{N}._+@=-]+";
-  private static final String PATH = "(?<path>(?:/(?!\\.\\.?(?:/|$))" + WORD + "(?: " + WORD + ")*)+)/?";
+  private static final String PATH =
+      "(?<path>(?:/(?!\\.\\.?(?:/|$))" + WORD + "(?: " + WORD + ")*)+)/?";
   private static final Pattern SHARE = Pattern.compile("(?:file://)?" + PATH);
 
   /// Also as `scp` has it: `backup@nas:/srv/pg`.
-  private static final Pattern REMOTE = Pattern.compile(
-      "(?:(?<kind>(?i:sftp|ssh|s3))://)?(?<user>\\w[\\w.@+-]*)@(?<host>\\w[\\w.-]*|\\[[0-9A-Fa-f:]+])(?::(?<port>[0-9]{1,5})?)?" + PATH);
+  private static final Pattern REMOTE =
+      Pattern.compile(
+          "(?:(?<kind>(?i:sftp|ssh|s3))://)?(?<user>\\w[\\w.@+-]*)@(?<host>\\w[\\w.-]*|\\[[0-9A-Fa-f:]+])(?::(?<port>[0-9]{1,5})?)?"
+              + PATH);
 
   /// What a text names, if anything.
   public static Optional<BackupPlace> parse(String text) {
@@ -40,9 +45,12 @@ public record BackupPlace(Kind kind, String user, String host, int port, String 
       return Optional.empty();
     }
     boolean s3 = "s3".equalsIgnoreCase(remote.group("kind"));
-    int port = Optional.ofNullable(remote.group("port")).map(Integer::valueOf).orElse(s3 ? 443 : 22);
+    int port =
+        Optional.ofNullable(remote.group("port")).map(Integer::valueOf).orElse(s3 ? 443 : 22);
     String host = remote.group("host").replaceAll("[\\[\\]]", "");
-    return Optional.of(new BackupPlace(s3 ? Kind.S3 : Kind.SFTP, remote.group("user"), host, port, remote.group("path")))
+    return Optional.of(
+            new BackupPlace(
+                s3 ? Kind.S3 : Kind.SFTP, remote.group("user"), host, port, remote.group("path")))
         .filter(place -> IntRange.PORT.contains(port) && (!s3 || place.path.matches("[\\w./-]+")));
   }
 

@@ -11,8 +11,12 @@ final class BackupShape {
 
   /// What may have a password in it is not repeated.
   private static final Rule TO =
-      Rule.of(to -> !to.matches("(\\w+://)?+[^/:@]*:.*@.*") || BackupPlace.parse(to).isPresent(), _ -> Message.of("spec.backup.password"))
-          .and(Rule.of(to -> !to.matches("(?i)(smb:|cifs:|nfs:|//|\\\\\\\\).*"), "spec.backup.mount"))
+      Rule.of(
+              to -> !to.matches("(\\w+://)?+[^/:@]*:.*@.*") || BackupPlace.parse(to).isPresent(),
+              _ -> Message.of("spec.backup.password"))
+          .and(
+              Rule.of(
+                  to -> !to.matches("(?i)(smb:|cifs:|nfs:|//|\\\\\\\\).*"), "spec.backup.mount"))
           .and(Rule.of(to -> BackupPlace.parse(to).isPresent(), "spec.backup.to"));
 
   private BackupShape() {}
@@ -24,9 +28,13 @@ final class BackupShape {
     Fields fields = spec.optionalSection("backup", "to keepDays at identity region");
     String to = fields.required("to", "sftp://backup@nas/srv/pg", TO);
     String at = fields.text("at", AT, "02:00");
-    return Optional.of(new BackupSpec(to, fields.number("keepDays", DAYS, 30), at.length() == 4 ? "0" + at : at,
-        fields.text("identity", SshRules.IDENTITY),
-        fields.text("region", Rule.form("[A-Za-z0-9-]{1,40}", "spec.backup.region"))));
+    return Optional.of(
+        new BackupSpec(
+            to,
+            fields.number("keepDays", DAYS, 30),
+            at.length() == 4 ? "0" + at : at,
+            fields.text("identity", SshRules.IDENTITY),
+            fields.text("region", Rule.form("[A-Za-z0-9-]{1,40}", "spec.backup.region"))));
   }
 
   static void write(BackupSpec backup, ObjectNode json) {

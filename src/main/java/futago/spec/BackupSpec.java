@@ -9,7 +9,8 @@ import java.util.Optional;
 /// @param at the time of the daily backup by the nodes' clocks, `HH:MM`
 /// @param identity for SFTP: the private key with which the nodes log in, a file of this computer
 /// @param region for S3, where the service wants to hear one
-public record BackupSpec(String to, int keepDays, String at, Optional<String> identity, Optional<String> region) {
+public record BackupSpec(
+    String to, int keepDays, String at, Optional<String> identity, Optional<String> region) {
   /// The repository in its parts.
   public BackupPlace place() {
     return BackupPlace.parse(to).orElseThrow();

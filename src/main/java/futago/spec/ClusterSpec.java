@@ -25,7 +25,8 @@ public record ClusterSpec(
     PacemakerSpec pacemaker,
     Optional<PlatformName> platform,
     El6Spec el6,
-    Optional<WitnessSpec> witness, Optional<BackupSpec> backup) {
+    Optional<WitnessSpec> witness,
+    Optional<BackupSpec> backup) {
   public ClusterSpec {
     nodes = List.copyOf(nodes);
   }
@@ -52,13 +53,32 @@ public record ClusterSpec(
       PacemakerSpec pacemaker,
       Optional<PlatformName> platform,
       El6Spec el6) {
-    this(name, nodes, virtualIp, drbd, postgresql, pacemaker, platform, el6, Optional.empty(), Optional.empty());
+    this(
+        name,
+        nodes,
+        virtualIp,
+        drbd,
+        postgresql,
+        pacemaker,
+        platform,
+        el6,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /// The same cluster with two votes.
   public ClusterSpec withoutWitness() {
     return new ClusterSpec(
-        name, nodes, virtualIp, drbd, postgresql, pacemaker, platform, el6, Optional.empty(), backup);
+        name,
+        nodes,
+        virtualIp,
+        drbd,
+        postgresql,
+        pacemaker,
+        platform,
+        el6,
+        Optional.empty(),
+        backup);
   }
 
   /// All machines that Futago works on: both nodes, and the witness where it is to be set up.

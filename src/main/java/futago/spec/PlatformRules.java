@@ -35,7 +35,7 @@ public final class PlatformRules {
       }
       fourAlone("virtualIp.address", spec.virtualIp().address(), platform, problems);
       notThere("backup", spec.backup().isPresent(), platform, problems);
-notThere("witness", spec.witness().isPresent(), platform, problems);
+      notThere("witness", spec.witness().isPresent(), platform, problems);
     } else {
       El6Spec el6 = spec.el6();
       SourcesSpec usual = SourcesSpec.of(ElVariant.EL6_X86_64);

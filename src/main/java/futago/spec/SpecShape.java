@@ -46,7 +46,8 @@ final class SpecShape {
         pacemaker(fields, nodes),
         fields.text("platform", NameRules.PLATFORM).flatMap(PlatformName::of),
         El6Shape.read(fields),
-        witness(fields), BackupShape.read(fields));
+        witness(fields),
+        BackupShape.read(fields));
   }
 
   private static NodeSpec node(Fields fields) {

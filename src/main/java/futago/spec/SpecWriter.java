@@ -31,7 +31,7 @@ public final class SpecWriter {
     }
     spec.witness().ifPresent(witness -> write(witness, root.putObject("witness")));
     spec.backup().ifPresent(backup -> BackupShape.write(backup, root.putObject("backup")));
-El6Writer.write(spec.el6(), root);
+    El6Writer.write(spec.el6(), root);
     return writer().writeValueAsString(root) + "\n";
   }
 

@@ -25,7 +25,8 @@ public record PlanInput(
     Platform platform,
     Secrets secrets,
     boolean fenced,
-    boolean witnessed, boolean backedUp) {
+    boolean witnessed,
+    boolean backedUp) {
   /// For a cluster that is not there yet.
   public PlanInput(ClusterSpec spec, NodeSpec act, Platform platform, Secrets secrets) {
     this(spec, act, platform, secrets, false, false, false);

@@ -29,37 +29,36 @@ public final class Plans {
   /// Everything from the first package to the last check: on today's systems with Corosync, on the
   /// talk's own with Heartbeat, slide by slide from the first `yum` on.
   public static Plan installation(PlanInput input) {
-return installation(input, BackupInput.untried(input.spec()));
-}
+    return installation(input, BackupInput.untried(input.spec()));
+  }
 
-/// The same, with an eighth stage where there are to be backups, or no more.
-public static Plan installation(PlanInput input, BackupInput backups) {
-var stages = new ArrayList<>(ofTalk(input));
-if (input.spec().backup().isPresent()) {
-stages.add(new InstallStage("backup", new BackupSteps(input, backups).inOrder()));
-} else if (input.backedUp()) {
-stages.add(new InstallStage("backup", List.of(BackupSteps.off(input.spec()))));
-}
-return new Plan(input.spec(), input.act(), stages);
-}
+  /// The same, with an eighth stage where there are to be backups, or no more.
+  public static Plan installation(PlanInput input, BackupInput backups) {
+    var stages = new ArrayList<>(ofTalk(input));
+    if (input.spec().backup().isPresent()) {
+      stages.add(new InstallStage("backup", new BackupSteps(input, backups).inOrder()));
+    } else if (input.backedUp()) {
+      stages.add(new InstallStage("backup", List.of(BackupSteps.off(input.spec()))));
+    }
+    return new Plan(input.spec(), input.act(), stages);
+  }
 
-private static List<InstallStage> ofTalk(PlanInput input) {
+  private static List<InstallStage> ofTalk(PlanInput input) {
     boolean corosync = input.platform().name().hasCorosync();
     var settings = new SettingsSteps(input);
     List<Step> drbd = new DrbdSteps(input).inOrder();
-    return List.of(new InstallStage("install",
-                corosync
-                    ? new InstallSteps(input).inOrder(drbd)
-                    : new TalkPackages(input).inOrder()),
-            new InstallStage(
-                "ossettings", corosync ? settings.inOrder() : settings.inOrderOfTalk()),
-            corosync
-                ? new InstallStage("messaging", new CorosyncSteps(input).inOrder())
-                : new InstallStage("heartbeat", new HeartbeatSteps(input).inOrder()),
-            new InstallStage("drbd", drbd),
-            new InstallStage("postgresql", new PostgresqlSteps(input).inOrder()),
-            new InstallStage("pacemaker", new PacemakerSteps(input).inOrder()),
-            new InstallStage("verify", new VerifySteps(input).inOrder()));
+    return List.of(
+        new InstallStage(
+            "install",
+            corosync ? new InstallSteps(input).inOrder(drbd) : new TalkPackages(input).inOrder()),
+        new InstallStage("ossettings", corosync ? settings.inOrder() : settings.inOrderOfTalk()),
+        corosync
+            ? new InstallStage("messaging", new CorosyncSteps(input).inOrder())
+            : new InstallStage("heartbeat", new HeartbeatSteps(input).inOrder()),
+        new InstallStage("drbd", drbd),
+        new InstallStage("postgresql", new PostgresqlSteps(input).inOrder()),
+        new InstallStage("pacemaker", new PacemakerSteps(input).inOrder()),
+        new InstallStage("verify", new VerifySteps(input).inOrder()));
   }
 
   /// Takes the cluster down again. Packages stay; so does the data, unless it is to be erased.
@@ -69,7 +68,8 @@ private static List<InstallStage> ofTalk(PlanInput input) {
     var settings = new SettingsSteps(input);
     List<Step> steps =
         Entry.inOrder(
-            BackupSteps.removal().plannedIf(input.backedUp()), pacemaker.disarm(),
+            BackupSteps.removal().plannedIf(input.backedUp()),
+            pacemaker.disarm(),
             pacemaker.stopStandby(),
             pacemaker.stopActive(),
             pacemaker.forgetSecrets(),

@@ -167,9 +167,11 @@ public record Survey(ClusterSpec spec, Map<String, Facts> facts) {
   }
 
   /// Whether the cluster that is there makes backups.
-public boolean backedUp() { return Questions.anyYes(facts, BackupQuestions.SET_UP); }
+  public boolean backedUp() {
+    return Questions.anyYes(facts, BackupQuestions.SET_UP);
+  }
 
-/// The nodes whose power switches ask for a secret that the other node does not have yet.
+  /// The nodes whose power switches ask for a secret that the other node does not have yet.
   public List<NodeSpec> switchesWithoutSecret() {
     return spec.nodes().stream()
         .filter(node -> node.fencing().isPresent())

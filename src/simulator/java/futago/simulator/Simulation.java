@@ -179,7 +179,8 @@ public final class Simulation implements SimulatedHosts {
             .map(
                 witness ->
                     new WitnessSpec(
-                        witness.address(), witness.host().map(host -> loginTo(host.name())))), wanted.backup());
+                        witness.address(), witness.host().map(host -> loginTo(host.name())))),
+        wanted.backup());
   }
 
   @Override

@@ -87,7 +87,14 @@ class ArchitectureTest {
   void noStageUsesAnother() {
     for (String stage :
         List.of(
-            "install", "ossettings", "messaging", "drbd", "postgresql", "pacemaker", "verify", "backup")) {
+            "install",
+            "ossettings",
+            "messaging",
+            "drbd",
+            "postgresql",
+            "pacemaker",
+            "verify",
+            "backup")) {
       classes()
           .that(resideInAPackage("futago.stage." + stage))
           .should()

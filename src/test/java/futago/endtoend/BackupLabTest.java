@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Backups of a real cluster, by the commands that a user types, while a client writes. After the first, each case finds a whole cluster with good backups, and leaves one.
+/// Backups of a real cluster, by the commands that a user types, while a client writes. After the
+/// first, each case finds a whole cluster with good backups, and leaves one.
 ///
 /// `-Dfutago.lab.name=NAME` takes a lab that is up, and leaves it up.
 @Tag("backups")
@@ -25,8 +26,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(StopAtFirstFailure.class)
 class BackupLabTest {
   private static final Duration LONG = Duration.ofMinutes(10);
-  private static final Optional<String> GIVEN = Optional.ofNullable(System.getProperty("futago.lab.name"));
-  private static final String ORDERS = "SELECT count(*), md5(string_agg(o::text, $$,$$ ORDER BY n)) FROM orders o".replace("$", "\\$");
+  private static final Optional<String> GIVEN =
+      Optional.ofNullable(System.getProperty("futago.lab.name"));
+  private static final String ORDERS =
+      "SELECT count(*), md5(string_agg(o::text, $$,$$ ORDER BY n)) FROM orders o"
+          .replace("$", "\\$");
 
   private static LabCluster cluster;
   private static LabLooks looks;
@@ -59,31 +63,39 @@ class BackupLabTest {
     }
   }
 
-  @Test @Order(1)
+  @Test
+  @Order(1)
   void applySetsThemUp() throws Exception {
     nas.setUp();
-    assertThat(nas.futago(LabNas.KEY, "/srv/nas/typo", 3, "apply", "--from", "backup")).contains("On alice, the repository's directory is not there", "On bob, ");
+    assertThat(nas.futago(LabNas.KEY, "/srv/nas/typo", 3, "apply", "--from", "backup"))
+        .contains("On alice, the repository's directory is not there", "On bob, ");
     assertThat(nas.futago(0, "apply")).contains("Proven: ");
     assertThat(nas.futago(0, "apply", "--from", "backup")).doesNotContain("[ ok ]");
     assertThat(nas.futago(0, "status")).contains("last proven on");
   }
 
-  @Test @Order(2)
+  @Test
+  @Order(2)
   void aDroppedTableComesBack() throws Exception {
     ClientRun writer = writing();
     String rows = orders();
     String before = moment();
     looks.sql("UPDATE orders SET what = NULL");
     looks.sql("DROP TABLE orders");
-    assertThat(nas.futago(0, "restore", "--to", before, "--table", "orders", "--table", "client_rows")).contains("Restored as public.orders.", "Restored as public.client_rows_2");
+    assertThat(
+            nas.futago(0, "restore", "--to", before, "--table", "orders", "--table", "client_rows"))
+        .contains("Restored as public.orders.", "Restored as public.client_rows_2");
     assertThat(looks.sql(ORDERS)).isEqualTo(rows);
     looks.nothingIsLost(writer);
   }
 
-  @Test @Order(3)
+  @Test
+  @Order(3)
   void theDrillNoticesChangedBytes() throws Exception {
     nas.futago(0, "backup", "--full");
-    nas.run("cd \"$(ls -d %s/backup/pgha/*F | tail -n 1)\" && printf damaged | dd of=bundle/1 bs=1 seek=200000 conv=notrunc".formatted(LabNas.DIRECTORY));
+    nas.run(
+        "cd \"$(ls -d %s/backup/pgha/*F | tail -n 1)\" && printf damaged | dd of=bundle/1 bs=1 seek=200000 conv=notrunc"
+            .formatted(LabNas.DIRECTORY));
     assertThat(nas.futago(1, "drill", "restore")).contains("the backup is damaged");
     says("the backup is damaged");
     assertThat(nas.futago(0, "backup")).containsPattern("The backup \\S+F is made");
@@ -92,27 +104,35 @@ class BackupLabTest {
     nas.futago(0, "backups");
   }
 
-  @Test @Order(4)
+  @Test
+  @Order(4)
   void everythingGoesBack() throws Exception {
     String rows = orders();
     String before = moment();
     looks.sql("DELETE FROM orders");
     nas.futago(3, "restore", "--to", before, "--everything");
-    assertThat(nas.futago(0, "restore", "--to", before, "--everything", "--confirm", "pgha")).contains("is kept in");
+    assertThat(nas.futago(0, "restore", "--to", before, "--everything", "--confirm", "pgha"))
+        .contains("is kept in");
     assertThat(looks.sql(ORDERS)).isEqualTo(rows);
     nas.futago(0, "restore", "--erase-replaced", "--confirm", "pgha");
     assertThat(isGoodAgain()).contains("everything was restored").doesNotContain("is kept in");
   }
 
-  @Test @Order(5)
+  @Test
+  @Order(5)
   void aFullRepositoryCostsTheArchiveAlone() throws Exception {
     ClientRun writer = writing();
     String active = looks.active();
-    nas.run("cd /srv/nas; fallocate -l $(($(stat -f -c '%a*%S' .) - 1000000)) filler; ! cat /dev/zero >>filler");
-    cluster.mustOn(active, "cd /mnt/pgsql-data; fallocate -l $(($(stat -f -c '%a*%S' .) - 200000000)) filler");
+    nas.run(
+        "cd /srv/nas; fallocate -l $(($(stat -f -c '%a*%S' .) - 1000000)) filler; ! cat /dev/zero"
+            + " >>filler");
+    cluster.mustOn(
+        active, "cd /mnt/pgsql-data; fallocate -l $(($(stat -f -c '%a*%S' .) - 200000000)) filler");
     // More log than there is room for.
     for (int piece = 0; piece < 20; piece++) {
-      cluster.mustOn(active, "su - postgres -c \"psql -c 'SELECT txid_current(), pg_switch_wal()' -c CHECKPOINT\"");
+      cluster.mustOn(
+          active,
+          "su - postgres -c \"psql -c 'SELECT txid_current(), pg_switch_wal()' -c CHECKPOINT\"");
     }
     says("the repository is full", "log was dropped");
     nas.run("rm /srv/nas/filler");
@@ -121,7 +141,8 @@ class BackupLabTest {
     looks.nothingIsLost(writer);
   }
 
-  @Test @Order(6)
+  @Test
+  @Order(6)
   void aSilentRepositoryHoldsNoSwitchoverUp() throws Exception {
     ClientRun writer = writing();
     long gaps = gaps(nas.futago(0, "backups"));
@@ -129,7 +150,10 @@ class BackupLabTest {
     looks.sql("SELECT pg_switch_wal()");
     cluster.succeeds("switchover", "--wait", "5m");
     String active = looks.active();
-    await("it is noticed", LONG, () -> cluster.on(active, "sleep 5; futago-backup state").contains("trouble archive"));
+    await(
+        "it is noticed",
+        LONG,
+        () -> cluster.on(active, "sleep 5; futago-backup state").contains("trouble archive"));
     says("archives nothing", nas.bySftp() ? "cannot be reached" : "does not answer in time");
     nas.run(Drops.END);
     assertThat(gaps(isGoodAgain())).isEqualTo(gaps);
@@ -138,7 +162,8 @@ class BackupLabTest {
     looks.nothingIsLost(writer);
   }
 
-  @Test @Order(7)
+  @Test
+  @Order(7)
   void aSwitchoverAndAFailoverInTheMidstOfABackup() throws Exception {
     ClientRun writer = writing();
     long gaps = gaps(nas.futago(0, "backups"));
@@ -158,7 +183,8 @@ class BackupLabTest {
   }
 
   /// The worse way round: the side that is given up has got into the archive first.
-  @Test @Order(8)
+  @Test
+  @Order(8)
   void aSplitBrainInTheMidstOfABackup() throws Exception {
     String active = inTheMidstOfABackup();
     String other = TwoHosts.peerOf(active);
@@ -167,29 +193,39 @@ class BackupLabTest {
     cluster.mustOn(other, "futago-backup flush && futago-backup backup");
     cluster.on(active, "pkill -CONT -x pgbackrest");
     cluster.mustOnBoth(Drops.END);
-    await("DRBD refuses to connect", LONG, () -> (cluster.on(active, "cat /proc/drbd") + cluster.on(other, "cat /proc/drbd")).contains("cs:StandAlone"));
+    await(
+        "DRBD refuses to connect",
+        LONG,
+        () ->
+            (cluster.on(active, "cat /proc/drbd") + cluster.on(other, "cat /proc/drbd"))
+                .contains("cs:StandAlone"));
     cluster.succeeds("repair", "--discard", other, "--wait", "5m");
     looks.awaitWhole(LONG);
     assertThat(isGoodAgain()).contains("the other side of a split brain");
   }
 
-  @Test @Order(9)
+  @Test
+  @Order(9)
   void bothHostsAreLost() throws Exception {
     String rows = orders();
     cluster.mustOn(looks.active(), "futago-backup flush");
     nas.outliveTheNodes();
-    assertThat(nas.futago("A".repeat(28), LabNas.DIRECTORY, 3, "apply", "--from", "backup")).contains("their key was not given, or another one");
-    assertThat(nas.futago(3, "apply", "--from", "backup")).contains("futago restore cluster.json --everything");
+    assertThat(nas.futago("A".repeat(28), LabNas.DIRECTORY, 3, "apply", "--from", "backup"))
+        .contains("their key was not given, or another one");
+    assertThat(nas.futago(3, "apply", "--from", "backup"))
+        .contains("futago restore cluster.json --everything");
     assertThat(nas.futago(0, "restore", "--everything", "--confirm", "pgha")).contains("Proven: ");
     assertThat(looks.sql(ORDERS)).isEqualTo(rows);
     // With the password that it had.
     looks.nothingIsLost(writing());
   }
 
-  @Test @Order(10)
+  @Test
+  @Order(10)
   void removeLeavesBackupsAndKey() throws Exception {
     nas.futago(0, "remove", "--yes");
-    assertThat(cluster.on("alice", "find /etc /usr/local ! -type d -path '*futago-backup*'")).isEqualTo("/etc/futago-backup/conf.d/key.conf");
+    assertThat(cluster.on("alice", "find /etc /usr/local ! -type d -path '*futago-backup*'"))
+        .isEqualTo("/etc/futago-backup/conf.d/key.conf");
     nas.run("test -s " + LabNas.DIRECTORY + "/backup/pgha/backup.info");
   }
 
@@ -203,7 +239,9 @@ class BackupLabTest {
 
   /// A new table, and the digest of all its rows.
   private static String orders() throws Exception {
-    looks.sql("DROP TABLE IF EXISTS orders; CREATE TABLE orders AS SELECT n, md5(random()::text) AS what FROM generate_series(1, 20000) n");
+    looks.sql(
+        "DROP TABLE IF EXISTS orders; CREATE TABLE orders AS SELECT n, md5(random()::text) AS what"
+            + " FROM generate_series(1, 20000) n");
     String rows = looks.sql(ORDERS);
     assertThat(rows).startsWith("20000|");
     return rows;
@@ -216,7 +254,9 @@ class BackupLabTest {
   /// Begins one, and has it stand still once it copies; gives the node.
   private static String inTheMidstOfABackup() throws Exception {
     String active = looks.active();
-    cluster.mustOn(active, """
+    cluster.mustOn(
+        active,
+        """
         : >/run/backup.out; setsid futago-backup backup full >/run/backup.out 2>&1 </dev/null &
         timeout 300 sh -c 'until pkill -STOP -f "[b]ackup:local"; do sleep 0.1; done'
         """);
@@ -231,7 +271,8 @@ class BackupLabTest {
 
   /// What the timer does is enough for that.
   private static String isGoodAgain() throws Exception {
-    cluster.mustOn(looks.active(), "rm -f /run/futago-backup.tried; futago-backup flush; futago-backup tick");
+    cluster.mustOn(
+        looks.active(), "rm -f /run/futago-backup.tried; futago-backup flush; futago-backup tick");
     nas.futago(0, "drill", "restore");
     String said = nas.futago(0, "backups");
     say(said);

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// The lab's third machine as a NAS, and the cluster that has its backups there: by SFTP where pgBackRest has that, else on a share by NFS.
+/// The lab's third machine as a NAS, and the cluster that has its backups there: by SFTP where
+/// pgBackRest has that, else on a share by NFS.
 record LabNas(LabCluster cluster) {
   static final String KEY = "7Q2M-K9XD-4TRB-W6HC-0NZF-1VGJ-8PYS";
   static final String DIRECTORY = "/srv/nas/pg";
   private static final String ADDRESS = "192.168.137.9";
-  private static final String INSTALL = "dpkg -s %1$s >/dev/null || apt-get -qy --no-install-recommends install %1$s";
+  private static final String INSTALL =
+      "dpkg -s %1$s >/dev/null || apt-get -qy --no-install-recommends install %1$s";
 
   boolean bySftp() {
     return cluster.lab().settings().suite() != Suite.BOOKWORM;
@@ -21,12 +23,16 @@ record LabNas(LabCluster cluster) {
 
   void setUp() throws Exception {
     cluster.lab().addWitness();
-    run("mountpoint -q /srv/nas || { mkfs.ext4 -q -m 0 /dev/vdb && mount -m /dev/vdb /srv/nas && install -d -m 777 -o nosudo %s; }".formatted(DIRECTORY));
+    run(
+        "mountpoint -q /srv/nas || { mkfs.ext4 -q -m 0 /dev/vdb && mount -m /dev/vdb /srv/nas && install -d -m 777 -o nosudo %s; }"
+            .formatted(DIRECTORY));
     if (!bySftp()) {
       run(INSTALL.formatted("nfs-kernel-server"));
       run("echo \"/srv/nas 192.168.137.0/24(rw,no_subtree_check)\" >/etc/exports && exportfs -a");
       cluster.mustOnBoth(INSTALL.formatted("nfs-common"));
-      cluster.mustOnBoth("grep -q /srv/nas /etc/fstab || { echo '%s:/srv/nas /srv/nas nfs lookupcache=none,actimeo=1 0 0' >>/etc/fstab && mount -m /srv/nas; }".formatted(ADDRESS));
+      cluster.mustOnBoth(
+          "grep -q /srv/nas /etc/fstab || { echo '%s:/srv/nas /srv/nas nfs lookupcache=none,actimeo=1 0 0' >>/etc/fstab && mount -m /srv/nas; }"
+              .formatted(ADDRESS));
     }
   }
 
@@ -45,7 +51,8 @@ record LabNas(LabCluster cluster) {
   }
 
   private ProcessBuilder tar(String what) throws Exception {
-    return new ProcessBuilder(cluster.lab().sshCommand("witness", List.of("tar --numeric-owner -C /srv/nas " + what)));
+    return new ProcessBuilder(
+        cluster.lab().sshCommand("witness", List.of("tar --numeric-owner -C /srv/nas " + what)));
   }
 
   /// Runs a command of `futago` on the cluster with backups, which must end so.
@@ -53,12 +60,21 @@ record LabNas(LabCluster cluster) {
     return futago(KEY, DIRECTORY, status, command, more);
   }
 
-  String futago(String key, String directory, int status, String command, String... more) throws Exception {
+  String futago(String key, String directory, int status, String command, String... more)
+      throws Exception {
     String to = bySftp() ? "sftp://nosudo@" + ADDRESS + directory : directory;
     Path spec = Path.of("target/lab/backup.json");
-    Files.writeString(spec, Files.readString(cluster.spec()).replaceFirst("\\{",
-        "{\"backup\": {\"to\": \"%s\", \"identity\": \"%s\"},".formatted(to, cluster.lab().files().identity())));
-    var result = cluster.futagoWith(Map.of("FUTAGO_POSTGRES_PASSWORD", LabCluster.PASSWORD, "FUTAGO_BACKUP_KEY", key), LabCluster.words(command, spec, more));
+    Files.writeString(
+        spec,
+        Files.readString(cluster.spec())
+            .replaceFirst(
+                "\\{",
+                "{\"backup\": {\"to\": \"%s\", \"identity\": \"%s\"},"
+                    .formatted(to, cluster.lab().files().identity())));
+    var result =
+        cluster.futagoWith(
+            Map.of("FUTAGO_POSTGRES_PASSWORD", LabCluster.PASSWORD, "FUTAGO_BACKUP_KEY", key),
+            LabCluster.words(command, spec, more));
     assertThat(result.status()).as(result.output()).isEqualTo(status);
     assertThat(result.output()).doesNotContain(KEY, KEY.replace("-", ""));
     return result.output();

@@ -73,12 +73,26 @@ class BackupAccessTest implements BackupAccess.Person {
 
   /// @param repository what a trial prints with any other key than the right one
   private BackupInput input(String onAlice, String onBob, String repository) throws Exception {
-    Map.of(alice, onAlice, bob, onBob).forEach((node, key) -> node
-        .on("repo1-cipher-pass", (_, _) -> new CommandResult(0, key + "\n\n.\n", ""))
-        .on("openssl", (run, _) -> new CommandResult(0,
-            new String(run.input().bytes(), StandardCharsets.UTF_8).startsWith(KEY) ? "db-system-id=7\ndb-version=15" : repository, "")));
+    Map.of(alice, onAlice, bob, onBob)
+        .forEach(
+            (node, key) ->
+                node.on("repo1-cipher-pass", (_, _) -> new CommandResult(0, key + "\n\n.\n", ""))
+                    .on(
+                        "openssl",
+                        (run, _) ->
+                            new CommandResult(
+                                0,
+                                new String(run.input().bytes(), StandardCharsets.UTF_8)
+                                        .startsWith(KEY)
+                                    ? "db-system-id=7\ndb-version=15"
+                                    : repository,
+                                "")));
     ClusterSpec spec = BackupExample.spec("{\"to\": \"/mnt/nas\"}");
-    var site = new Site(new Connections(Map.of("alice", alice, "bob", bob)), new Survey(spec, Map.of()), Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec));
+    var site =
+        new Site(
+            new Connections(Map.of("alice", alice, "bob", bob)),
+            new Survey(spec, Map.of()),
+            Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec));
     var access = new BackupAccess(site, Map.of(), Path.of("."));
     return access.withKey(access.look(this), BackupKey.fresh(), this);
   }

@@ -34,7 +34,9 @@ class TextsTest {
       List.of(
           "step.",
           "stage.",
-          "diagnosis.", "backups.cause.", "backups.gap.",
+          "diagnosis.",
+          "backups.cause.",
+          "backups.gap.",
           "ui.switch.",
           "cli.help.",
           "drill.title.",

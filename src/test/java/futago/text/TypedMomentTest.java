@@ -10,19 +10,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TypedMomentTest {
   @ParameterizedTest
-  @CsvSource(textBlock = """
-      2026-12-24 10:15,                2026-12-24T09:15:00Z
-      ２０２６／１２／２４　１０：１５, 2026-12-24T09:15:00Z
-      2026年12月24日 10時15分 JST,     2026-12-24T01:15:00Z
-      2026-12-24 10:15:07.123456+09,   2026-12-24T01:15:07Z
-      9:05,                            2026-12-25T08:05:00Z
-      2026-10-25 02:30 +01,            2026-10-25T01:30:00Z
-      2026-10-25 02:30,
-      2026-02-30 10:15,
-      2026-12-24,
-      """)
+  @CsvSource(
+      textBlock =
+          """
+          2026-12-24 10:15,                2026-12-24T09:15:00Z
+          ２０２６／１２／２４　１０：１５, 2026-12-24T09:15:00Z
+          2026年12月24日 10時15分 JST,     2026-12-24T01:15:00Z
+          2026-12-24 10:15:07.123456+09,   2026-12-24T01:15:07Z
+          9:05,                            2026-12-25T08:05:00Z
+          2026-10-25 02:30 +01,            2026-10-25T01:30:00Z
+          2026-10-25 02:30,
+          2026-02-30 10:15,
+          2026-12-24,
+          """)
   void inBerlin(String typed, Instant meant) {
     ZonedDateTime now = ZonedDateTime.parse("2026-12-25T12:00+01:00[Europe/Berlin]");
-    assertThat(TypedMoment.read(typed, now).map(ZonedDateTime::toInstant)).isEqualTo(Optional.ofNullable(meant));
+    assertThat(TypedMoment.read(typed, now).map(ZonedDateTime::toInstant))
+        .isEqualTo(Optional.ofNullable(meant));
   }
 }

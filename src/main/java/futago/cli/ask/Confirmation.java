@@ -10,14 +10,23 @@ public final class Confirmation {
   private Confirmation() {}
 
   /// Has the cluster's name typed, unless an option gave it.
-///
-/// @param unasked the text for when nobody is there to type it
-/// @throws CliFailure if it is not
-public static void requireName(Cli cli, String name, Optional<String> given, String question, String unasked) throws CliFailure {
-Optional<String> typed = given.or(() -> cli.context().prompter().flatMap(prompter -> prompter.line(question))); if (typed.isEmpty()) { throw new CliFailure(ExitStatus.REFUSED, unasked, name); } if (!typed.get().strip().equals(name)) { throw new CliFailure(ExitStatus.REFUSED, "cli.remove.other-name", name); }
-}
+  ///
+  /// @param unasked the text for when nobody is there to type it
+  /// @throws CliFailure if it is not
+  public static void requireName(
+      Cli cli, String name, Optional<String> given, String question, String unasked)
+      throws CliFailure {
+    Optional<String> typed =
+        given.or(() -> cli.context().prompter().flatMap(prompter -> prompter.line(question)));
+    if (typed.isEmpty()) {
+      throw new CliFailure(ExitStatus.REFUSED, unasked, name);
+    }
+    if (!typed.get().strip().equals(name)) {
+      throw new CliFailure(ExitStatus.REFUSED, "cli.remove.other-name", name);
+    }
+  }
 
-/// Asks the person; where there is nobody to ask, what was typed is enough.
+  /// Asks the person; where there is nobody to ask, what was typed is enough.
   ///
   /// @throws CliFailure if the answer is anything but yes
   public static void require(Cli cli, String question) throws CliFailure {

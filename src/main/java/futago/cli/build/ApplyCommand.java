@@ -74,17 +74,31 @@ public final class ApplyCommand implements Callable<Integer> {
         CliSite.describe(cli, site);
       }
       var person = new BackupPerson(cli);
-BackupAccess access = person.access(site);
-boolean backsUp = spec.backup().isPresent() && options.stepsOf(site.installation(PostgresPassword.UNKNOWN)).getLast().id().stage().equals("backup");
-BackupInput backups = backsUp ? access.look(person) : BackupInput.untried(spec);
-if (backsUp && access.needsRestart()) { cli.tell("backups.restart"); }
-if (!yes && cli.context().prompter().isPresent()) { confirm(site, options, backups); }
+      BackupAccess access = person.access(site);
+      boolean backsUp =
+          spec.backup().isPresent()
+              && options
+                  .stepsOf(site.installation(PostgresPassword.UNKNOWN))
+                  .getLast()
+                  .id()
+                  .stage()
+                  .equals("backup");
+      BackupInput backups = backsUp ? access.look(person) : BackupInput.untried(spec);
+      if (backsUp && access.needsRestart()) {
+        cli.tell("backups.restart");
+      }
+      if (!yes && cli.context().prompter().isPresent()) {
+        confirm(site, options, backups);
+      }
       Secret postgres = PasswordQuestion.obtain(cli, site, options);
       return new PlanRun(
               cli,
               settings,
               site,
-              site.installation(postgres, SwitchQuestion.obtain(cli, site, options), access.withKey(backups, BackupKey.fresh(), person)),
+              site.installation(
+                  postgres,
+                  SwitchQuestion.obtain(cli, site, options),
+                  access.withKey(backups, BackupKey.fresh(), person)),
               postgres.isEmpty() ? options : options.masking(Set.of(postgres)),
               again())
           .run();
@@ -97,9 +111,14 @@ if (!yes && cli.context().prompter().isPresent()) { confirm(site, options, backu
 
   /// A person is told how much there is to do, and that it is done to these hosts, before anything
   /// changes.
-  private void confirm(Site site, RunOptions options, BackupInput backups) throws CliFailure, NoSuchStepException {
+  private void confirm(Site site, RunOptions options, BackupInput backups)
+      throws CliFailure, NoSuchStepException {
     Preflight look =
-        Preflight.at(cli, site.installation(PostgresPassword.UNKNOWN, Map.of(), backups), site.nodes(), options);
+        Preflight.at(
+            cli,
+            site.installation(PostgresPassword.UNKNOWN, Map.of(), backups),
+            site.nodes(),
+            options);
     if (look.todo().isEmpty()) {
       return;
     }

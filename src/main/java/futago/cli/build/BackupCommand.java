@@ -14,17 +14,19 @@ import picocli.CommandLine.Option;
 /// `futago backup`: makes one now.
 @Command
 public final class BackupCommand implements Callable<Integer> {
-private final Cli cli;
+  private final Cli cli;
 
-@Mixin private final SpecFile file = new SpecFile();
-@Mixin private final HostKeyOption hostKeys = new HostKeyOption();
-@Mixin private final LockOption lock = new LockOption();
-@Mixin private final RunSettings settings = new RunSettings();
+  @Mixin private final SpecFile file = new SpecFile();
+  @Mixin private final HostKeyOption hostKeys = new HostKeyOption();
+  @Mixin private final LockOption lock = new LockOption();
+  @Mixin private final RunSettings settings = new RunSettings();
 
   @Option(names = "--full", descriptionKey = "backup-full")
   private boolean full;
 
-  public BackupCommand(Cli cli) { this.cli = cli; }
+  public BackupCommand(Cli cli) {
+    this.cli = cli;
+  }
 
   @Override
   public Integer call() throws Exception {

@@ -32,7 +32,8 @@ public final class BackupSite implements AutoCloseable {
   private final String again;
 
   /// @param again the command line that goes on after a failure
-  BackupSite(Cli cli, ClusterSpec spec, boolean acceptHostKeys, RunSettings settings, String again) throws Exception {
+  BackupSite(Cli cli, ClusterSpec spec, boolean acceptHostKeys, RunSettings settings, String again)
+      throws Exception {
     if (spec.backup().isEmpty()) {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.backup.none");
     }
@@ -45,8 +46,15 @@ public final class BackupSite implements AutoCloseable {
   }
 
   /// `futago drill cluster.json restore`.
-  public static int drill(Cli cli, SpecFile file, boolean acceptHostKeys, boolean json) throws Exception {
-    try (var site = new BackupSite(cli, file.read(cli).withoutWitness(), acceptHostKeys, new RunSettings(json), "futago drill " + file.typed() + " restore")) {
+  public static int drill(Cli cli, SpecFile file, boolean acceptHostKeys, boolean json)
+      throws Exception {
+    try (var site =
+        new BackupSite(
+            cli,
+            file.read(cli).withoutWitness(),
+            acceptHostKeys,
+            new RunSettings(json),
+            "futago drill " + file.typed() + " restore")) {
       return site.run(BackupWork.drill(), Set.of());
     }
   }
@@ -62,14 +70,22 @@ public final class BackupSite implements AutoCloseable {
     return run(new Plan(spec, site.survey().act(), List.of(work.stage())), words);
   }
 
-  /// Builds the cluster where it is not there, with the repository's database in it. That brings its passwords along.
+  /// Builds the cluster where it is not there, with the repository's database in it. That brings
+  /// its passwords along.
   int recover(RestorePoint point, Set<String> words) throws Exception {
     var person = new BackupPerson(cli);
     BackupInput found = person.access(site).look(person);
     if (found.trial() instanceof Trial.Empty) {
-      throw new CliFailure(ExitStatus.REFUSED, "cli.restore.nothing", spec.backup().orElseThrow().to(), spec.name());
+      throw new CliFailure(
+          ExitStatus.REFUSED, "cli.restore.nothing", spec.backup().orElseThrow().to(), spec.name());
     }
-    int status = run(site.installation(Secret.password(), SwitchQuestion.obtain(cli, site, RunOptions.standard()), found.to(point)), words);
+    int status =
+        run(
+            site.installation(
+                Secret.password(),
+                SwitchQuestion.obtain(cli, site, RunOptions.standard()),
+                found.to(point)),
+            words);
     if (status == ExitStatus.DONE && backups().replaced().isEmpty()) {
       throw new CliFailure(ExitStatus.REFUSED, "cli.restore.had-it");
     }
@@ -77,7 +93,14 @@ public final class BackupSite implements AutoCloseable {
   }
 
   private int run(Plan plan, Set<String> words) throws IOException, NoSuchStepException {
-    return new PlanRun(cli, settings, site, plan, RunOptions.standard().withTexts(cli.texts()::has).erasing(words), again).run();
+    return new PlanRun(
+            cli,
+            settings,
+            site,
+            plan,
+            RunOptions.standard().withTexts(cli.texts()::has).erasing(words),
+            again)
+        .run();
   }
 
   @Override

@@ -56,7 +56,8 @@ public final class CheckCommand implements Callable<Integer> {
     try (Site site = CliSite.open(cli, spec, hostKeys.accept())) {
       CliSite.describe(cli, site);
       var person = new BackupPerson(cli);
-Plan plan = site.installation(PostgresPassword.UNKNOWN, Map.of(), person.access(site).look(person));
+      Plan plan =
+          site.installation(PostgresPassword.UNKNOWN, Map.of(), person.access(site).look(person));
       Preflight look = Preflight.at(cli, plan, site.nodes(), RunOptions.standard());
       print(look, new StepNames(plan, cli.texts()));
       attention(spec, site);

@@ -6,7 +6,6 @@ import futago.cli.ask.LockOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
-import futago.cli.context.ExitStatus;
 import futago.engine.RunOptions;
 import futago.site.Site;
 import futago.spec.ClusterSpec;

@@ -14,10 +14,12 @@ final class RunSettings {
 
   RunSettings() {}
 
-/// For a command that has options of its own.
-RunSettings(boolean json) { this.json = json; }
+  /// For a command that has options of its own.
+  RunSettings(boolean json) {
+    this.json = json;
+  }
 
-/// Whether programs read the output.
+  /// Whether programs read the output.
   boolean json() {
     return json;
   }

@@ -25,18 +25,21 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// `futago backups`: which there are, and how far one can go back. Fails where something is wrong with them.
+/// `futago backups`: which there are, and how far one can go back. Fails where something is wrong
+/// with them.
 @Command
 public final class BackupsCommand implements Callable<Integer> {
-private final Cli cli;
+  private final Cli cli;
 
-@Mixin private final SpecFile file = new SpecFile();
-@Mixin private final HostKeyOption hostKeys = new HostKeyOption();
+  @Mixin private final SpecFile file = new SpecFile();
+  @Mixin private final HostKeyOption hostKeys = new HostKeyOption();
 
   @Option(names = "--json", descriptionKey = "backups-json")
   private boolean json;
 
-  public BackupsCommand(Cli cli) { this.cli = cli; }
+  public BackupsCommand(Cli cli) {
+    this.cli = cli;
+  }
 
   @Override
   public Integer call() throws Exception {
@@ -48,9 +51,14 @@ private final Cli cli;
       ClusterStatus status = new ClusterReader(spec, nodes).read();
       Backups backups = status.backups().orElseThrow();
       print(backups);
-      List<Finding> findings = backups.toldBy().isEmpty() ? ClusterHealth.of(status).findings() : BackupFindings.of(backups, status.taken());
+      List<Finding> findings =
+          backups.toldBy().isEmpty()
+              ? ClusterHealth.of(status).findings()
+              : BackupFindings.of(backups, status.taken());
       if (backups.toldBy().isEmpty() || !findings.isEmpty()) {
-        throw new CliFailure(ExitStatus.FAILED, findings.stream().map(each -> Trouble.of(each.what(), each.cure())).toList());
+        throw new CliFailure(
+            ExitStatus.FAILED,
+            findings.stream().map(each -> Trouble.of(each.what(), each.cure())).toList());
       }
       return ExitStatus.DONE;
     }
@@ -65,8 +73,12 @@ private final Cli cli;
       return;
     }
     cli.out(backups.to());
-    backups.made().forEach(backup -> cli.out("  " + cli.texts().say(BackupWords.row(backups, backup))));
+    backups
+        .made()
+        .forEach(backup -> cli.out("  " + cli.texts().say(BackupWords.row(backups, backup))));
     cli.out("");
-    new StatusText(cli.texts()::say, cli.context().clock().getZone()).backups(backups).forEach(cli::out);
+    new StatusText(cli.texts()::say, cli.context().clock().getZone())
+        .backups(backups)
+        .forEach(cli::out);
   }
 }

@@ -55,9 +55,15 @@ public final class StatusCommand implements Callable<Integer> {
       throws InterruptedException {
     ClusterStatus status = new ClusterReader(spec, nodes).read();
     print(status, screens);
-if (!json && spec.backup().isEmpty() && status.groupOn().isPresent() && status.service().builtByFutago() && status.platform().filter(PlatformName::hasCorosync).isPresent()) {
-cli.out(""); cli.out(cli.text("cli.backup.none")); }
-return status.pacemaker().isPresent() ? ExitStatus.DONE : ExitStatus.FAILED;
+    if (!json
+        && spec.backup().isEmpty()
+        && status.groupOn().isPresent()
+        && status.service().builtByFutago()
+        && status.platform().filter(PlatformName::hasCorosync).isPresent()) {
+      cli.out("");
+      cli.out(cli.text("cli.backup.none"));
+    }
+    return status.pacemaker().isPresent() ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 
   /// Ends only with Ctrl-C, like crm_mon.

@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 public final class DrillCommand implements Callable<Integer> {
   private static final String ALL = "all";
 
-/// No failure, and so none of the others: it interrupts nothing, and needs no client.
-private static final String RESTORE = "restore";
+  /// No failure, and so none of the others: it interrupts nothing, and needs no client.
+  private static final String RESTORE = "restore";
 
   private final Cli cli;
 
@@ -91,8 +91,10 @@ private static final String RESTORE = "restore";
     if (words.size() != names) {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.drill.what", ids());
     }
-    if (!demo && words.getLast().equals(RESTORE)) { return BackupSite.drill(cli, SpecFile.of(words.getFirst()), hostKeys.accept(), json); }
-ClusterSpec spec =
+    if (!demo && words.getLast().equals(RESTORE)) {
+      return BackupSite.drill(cli, SpecFile.of(words.getFirst()), hostKeys.accept(), json);
+    }
+    ClusterSpec spec =
         demo ? ExampleSpec.of(platform.platform()) : SpecFile.of(words.getFirst()).read(cli);
     List<Drill> drills = chosen(words.getLast(), spec);
     var settings = new DrillSettings(yes, acceptRisk, stay, patience, json);
@@ -108,7 +110,9 @@ ClusterSpec spec =
       String mark = drill.endangersData() ? " " + cli.text("cli.drill.risky") : "";
       cli.out(cli.style().doubtful(drill.id()) + "  " + cli.texts().say(drill.title()) + mark);
       text.expected(drill).forEach(line -> cli.out("    " + line));
-    } cli.out(cli.style().doubtful(RESTORE) + "  " + cli.text("step.backup.drill.title")); cli.out("    " + cli.text("step.backup.drill.why"));
+    }
+    cli.out(cli.style().doubtful(RESTORE) + "  " + cli.text("step.backup.drill.title"));
+    cli.out("    " + cli.text("step.backup.drill.why"));
   }
 
   /// Those that were named, in that order; of `--count` as many, over and over.

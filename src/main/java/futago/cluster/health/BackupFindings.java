@@ -14,6 +14,7 @@ import java.util.Optional;
 public final class BackupFindings {
   /// A day, and time to make one.
   private static final Duration OLD = Duration.ofHours(36);
+
   private static final Duration UNPROVEN = Duration.ofDays(35);
   private static final Duration SKEW = Duration.ofMinutes(10);
 
@@ -26,14 +27,27 @@ public final class BackupFindings {
       findings.add(Finding.of("backups.not-set-up", String.join(", ", backups.lacking())));
     }
     failing(backups).ifPresent(findings::add);
-    backups.gaps().stream().filter(gap -> backups.after(gap).isEmpty()).findFirst()
-        .ifPresent(gap -> findings.add(Finding.of("backups.open-gap", BackupWords.time(gap.from()), BackupWords.cause(gap))));
-    backups.trouble("drill").ifPresent(trouble -> findings.add(of("backups.fails.drill", trouble, "")));
-    backups.clocks().forEach((node, time) -> {
-      if (Duration.between(time, taken).abs().compareTo(SKEW) > 0) {
-        findings.add(Finding.of("backups.clock", node, BackupWords.time(time), BackupWords.time(taken)));
-      }
-    });
+    backups.gaps().stream()
+        .filter(gap -> backups.after(gap).isEmpty())
+        .findFirst()
+        .ifPresent(
+            gap ->
+                findings.add(
+                    Finding.of(
+                        "backups.open-gap", BackupWords.time(gap.from()), BackupWords.cause(gap))));
+    backups
+        .trouble("drill")
+        .ifPresent(trouble -> findings.add(of("backups.fails.drill", trouble, "")));
+    backups
+        .clocks()
+        .forEach(
+            (node, time) -> {
+              if (Duration.between(time, taken).abs().compareTo(SKEW) > 0) {
+                findings.add(
+                    Finding.of(
+                        "backups.clock", node, BackupWords.time(time), BackupWords.time(taken)));
+              }
+            });
     if (findings.isEmpty()) {
       backups.now().flatMap(now -> overdue(backups, now)).ifPresent(findings::add);
     }
@@ -43,10 +57,20 @@ public final class BackupFindings {
   /// A repository that is away fails all work at once: it is said once.
   private static Optional<Finding> failing(Backups backups) {
     String until = backups.archived().map(BackupWords::time).orElse("–");
-    return backups.trouble("archive").map(trouble -> of("backups.fails.archive", trouble, until))
+    return backups
+        .trouble("archive")
+        .map(trouble -> of("backups.fails.archive", trouble, until))
         .or(() -> backups.trouble("list").map(trouble -> of("backups.fails.list", trouble, until)))
-        .or(() -> backups.trouble("backup").map(trouble -> of("backups.fails.backup", trouble, until)))
-        .or(() -> backups.lagging().map(since -> Finding.of("backups.lagging", BackupWords.time(since), until)));
+        .or(
+            () ->
+                backups
+                    .trouble("backup")
+                    .map(trouble -> of("backups.fails.backup", trouble, until)))
+        .or(
+            () ->
+                backups
+                    .lagging()
+                    .map(since -> Finding.of("backups.lagging", BackupWords.time(since), until)));
   }
 
   private static Optional<Finding> overdue(Backups backups, Instant now) {
@@ -54,12 +78,20 @@ public final class BackupFindings {
       return Optional.of(Finding.of("backups.overdue", OLD.toHours()));
     }
     // The node that does not answer may be the one that has the proof.
-    return backups.clocks().size() == 2 && backups.proven().orElse(backups.made().getFirst().ended()).plus(UNPROVEN).isBefore(now)
-        ? Optional.of(Finding.of("backups.unproven", UNPROVEN.toDays())) : Optional.empty();
+    return backups.clocks().size() == 2
+            && backups
+                .proven()
+                .orElse(backups.made().getFirst().ended())
+                .plus(UNPROVEN)
+                .isBefore(now)
+        ? Optional.of(Finding.of("backups.unproven", UNPROVEN.toDays()))
+        : Optional.empty();
   }
 
   private static Finding of(String key, Backups.Trouble trouble, String until) {
     BackupCause cause = BackupCause.of(trouble.words());
-    return new Finding(Message.of(key, trouble.node(), BackupWords.time(trouble.since()), cause.what(), until), cause.cure());
+    return new Finding(
+        Message.of(key, trouble.node(), BackupWords.time(trouble.since()), cause.what(), until),
+        cause.cure());
   }
 }

@@ -25,30 +25,55 @@ public final class BackupWords {
     }
     Backups backups = wanted.get();
     if (backups.made().isEmpty()) {
-      return Message.of(backups.toldBy().isEmpty() && backups.lacking().size() < 2 ? "backups.untold" : "backups.none-yet");
+      return Message.of(
+          backups.toldBy().isEmpty() && backups.lacking().size() < 2
+              ? "backups.untold"
+              : "backups.none-yet");
     }
     Message age = age(backups, backups.made().getLast());
-    return backups.proven().map(time -> Message.of("backups.last", age, LocalDate.ofInstant(time, ZoneId.systemDefault()).toString()))
+    return backups
+        .proven()
+        .map(
+            time ->
+                Message.of(
+                    "backups.last",
+                    age,
+                    LocalDate.ofInstant(time, ZoneId.systemDefault()).toString()))
         .orElseGet(() -> Message.of("backups.last-unproven", age));
   }
 
   /// What can be restored and what cannot, and what restores have left.
   public static List<Message> reach(Backups backups) {
     var said = new ArrayList<Message>();
-    backups.reach().forEach(span -> said.add(Message.of("backups.span", time(span.from()), time(span.to()))));
+    backups
+        .reach()
+        .forEach(span -> said.add(Message.of("backups.span", time(span.from()), time(span.to()))));
     var closing = new HashSet<Backups.Backup>();
     for (Backups.Gap gap : backups.gaps()) {
-      backups.after(gap).filter(next -> !next.equals(backups.made().getFirst()) && closing.add(next))
-          .ifPresent(next -> said.add(Message.of("backups.gap", time(gap.from()), time(next.ended()), cause(gap))));
+      backups
+          .after(gap)
+          .filter(next -> !next.equals(backups.made().getFirst()) && closing.add(next))
+          .ifPresent(
+              next ->
+                  said.add(
+                      Message.of("backups.gap", time(gap.from()), time(next.ended()), cause(gap))));
     }
     backups.copies().forEach(node -> said.add(Message.of("backups.copy", node)));
-    backups.replaced().forEach(directory -> said.add(Message.of("backups.said.replaced", directory)));
+    backups
+        .replaced()
+        .forEach(directory -> said.add(Message.of("backups.said.replaced", directory)));
     return said;
   }
 
   /// One backup in a line.
   public static Message row(Backups backups, Backups.Backup backup) {
-    return Message.of(backup.full() ? "backups.row.full" : "backups.row.changes", time(backup.ended()), age(backups, backup), backup.bytes() / 1e6, backup.stored() / 1e6, backup.label());
+    return Message.of(
+        backup.full() ? "backups.row.full" : "backups.row.changes",
+        time(backup.ended()),
+        age(backups, backup),
+        backup.bytes() / 1e6,
+        backup.stored() / 1e6,
+        backup.label());
   }
 
   /// In this computer's time zone, as it can be typed again.
@@ -65,6 +90,8 @@ public final class BackupWords {
     if (age.toHours() >= 48) {
       return Message.of("backups.age.days", age.toDays());
     }
-    return age.toHours() > 0 ? Message.of("backups.age.hours", age.toHours()) : Message.of("backups.age.minutes", Math.max(0, age.toMinutes()));
+    return age.toHours() > 0
+        ? Message.of("backups.age.hours", age.toHours())
+        : Message.of("backups.age.minutes", Math.max(0, age.toMinutes()));
   }
 }

@@ -50,8 +50,13 @@ public record ClusterHealth(
     if (findings.isEmpty() && !whole) {
       findings = List.of(Finding.of("cluster.finding.settling"));
     }
-    findings = Stream.concat(findings.stream(), status.backups().stream().flatMap(backups -> BackupFindings.of(backups, status.taken()).stream())).toList();
-OverallHealth overall = overall(status, nodes, findings.isEmpty(), past.doing().isPresent());
+    findings =
+        Stream.concat(
+                findings.stream(),
+                status.backups().stream()
+                    .flatMap(backups -> BackupFindings.of(backups, status.taken()).stream()))
+            .toList();
+    OverallHealth overall = overall(status, nodes, findings.isEmpty(), past.doing().isPresent());
     return new ClusterHealth(
         Headline.of(status, past, overall, findings),
         overall,

@@ -71,16 +71,25 @@ public record StatusText(Function<Message, String> say, ZoneId zone) {
       health.nodes().forEach(node -> lines.add("  " + node.name() + ": " + drbd(node)));
     }
     status.known().ifPresent(view -> resources(view, status, lines));
-status.backups().ifPresent(backups -> { lines.add(""); lines.addAll(backups(backups)); });
+    status
+        .backups()
+        .ifPresent(
+            backups -> {
+              lines.add("");
+              lines.addAll(backups(backups));
+            });
     return lines;
   }
 
   /// The last backup, and how far one can go back.
-public List<String> backups(Backups backups) {
-return Stream.concat(Stream.of(say.apply(BackupWords.last(Optional.of(backups)))), BackupWords.reach(backups).stream().map(each -> "  " + say.apply(each))).toList();
-}
+  public List<String> backups(Backups backups) {
+    return Stream.concat(
+            Stream.of(say.apply(BackupWords.last(Optional.of(backups)))),
+            BackupWords.reach(backups).stream().map(each -> "  " + say.apply(each)))
+        .toList();
+  }
 
-/// What else needs attention, and what to do about it.
+  /// What else needs attention, and what to do about it.
   public List<String> attention(ClusterHealth health) {
     if (health.now().rest().isEmpty()) {
       return List.of();

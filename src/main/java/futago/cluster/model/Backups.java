@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /// @param to the repository
 /// @param lacking the nodes on which backups are not set up
 /// @param clocks what time it is on each of the others
-/// @param toldBy the node that has the data, and so knows what follows, but for drills and copies; empty if none told
+/// @param toldBy the node that has the data, and so knows what follows, but for drills and copies;
+///   empty if none told
 /// @param made the oldest first
 /// @param archived until when the log is in the repository
 /// @param waitingSince when the oldest piece of it was finished that is not there yet
@@ -22,8 +23,19 @@ import java.util.stream.Stream;
 /// @param proven the last restore drill that went well
 /// @param replaced directories with what restores have replaced
 /// @param copies the nodes that have a restored copy beside the database
-public record Backups(String to, List<String> lacking, Map<String, Instant> clocks, Optional<String> toldBy, List<Backup> made,
-    Optional<Instant> archived, Optional<Instant> waitingSince, List<Gap> gaps, List<Trouble> troubles, Optional<Instant> proven, List<String> replaced, List<String> copies) {
+public record Backups(
+    String to,
+    List<String> lacking,
+    Map<String, Instant> clocks,
+    Optional<String> toldBy,
+    List<Backup> made,
+    Optional<Instant> archived,
+    Optional<Instant> waitingSince,
+    List<Gap> gaps,
+    List<Trouble> troubles,
+    Optional<Instant> proven,
+    List<String> replaced,
+    List<String> copies) {
   /// Longer than the nodes wait for one piece, twice.
   private static final Duration SLOW = Duration.ofMinutes(5);
 
@@ -71,28 +83,38 @@ public record Backups(String to, List<String> lacking, Map<String, Instant> cloc
     return waitingSince.filter(since -> now().filter(since.plus(SLOW)::isBefore).isPresent());
   }
 
-  /// What can be reached from a backup: up to the next gap. While the archive works that is up to now, for a restore has the rest sent first.
+  /// What can be reached from a backup: up to the next gap. While the archive works that is up to
+  /// now, for a restore has the rest sent first.
   public Optional<Span> reach(Backup backup) {
     boolean stands = trouble("archive").isPresent() || lagging().isPresent();
     Instant from = backup.ended().plusSeconds(1);
-    return Stream.concat((stands ? archived : now()).stream(), gaps.stream().filter(gap -> gap.to().isAfter(backup.began())).map(Gap::from))
-        .min(Comparator.naturalOrder()).filter(end -> !end.isBefore(from)).map(end -> new Span(from, end));
+    return Stream.concat(
+            (stands ? archived : now()).stream(),
+            gaps.stream().filter(gap -> gap.to().isAfter(backup.began())).map(Gap::from))
+        .min(Comparator.naturalOrder())
+        .filter(end -> !end.isBefore(from))
+        .map(end -> new Span(from, end));
   }
 
   /// All that can be reached, the oldest first.
   public List<Span> reach() {
     var spans = new ArrayList<Span>();
-    made.stream().flatMap(backup -> reach(backup).stream()).forEach(span -> {
-      if (spans.isEmpty() || !spans.getLast().has(span.from())) {
-        spans.add(span);
-      }
-    });
+    made.stream()
+        .flatMap(backup -> reach(backup).stream())
+        .forEach(
+            span -> {
+              if (spans.isEmpty() || !spans.getLast().has(span.from())) {
+                spans.add(span);
+              }
+            });
     return spans;
   }
 
   /// The newest backup from which a moment is reached.
   public Optional<Backup> startFor(Instant moment) {
-    return made.reversed().stream().filter(backup -> reach(backup).filter(span -> span.has(moment)).isPresent()).findFirst();
+    return made.reversed().stream()
+        .filter(backup -> reach(backup).filter(span -> span.has(moment)).isPresent())
+        .findFirst();
   }
 
   /// The first backup after a gap.

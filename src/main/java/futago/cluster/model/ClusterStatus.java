@@ -44,7 +44,8 @@ public record ClusterStatus(
     boolean splitBrain,
     Optional<OldData> oldData,
     List<String> unfenced,
-    Optional<WitnessVote> witness, Optional<Backups> backups) {
+    Optional<WitnessVote> witness,
+    Optional<Backups> backups) {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     unfenced = List.copyOf(unfenced);

@@ -15,15 +15,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the nodes have noted of their backups, asked only where there are to be some. The repository is not asked: it may hang.
+/// What the nodes have noted of their backups, asked only where there are to be some. The
+/// repository is not asked: it may hang.
 public final class BackupQuestion {
   private static final String ABSENT = "absent";
-  private static final Probe PROBE = Probe.open("backups", "if [ -e %1$s ]; then %1$s state; else echo %2$s; fi".formatted(BackupProgram.PATH, ABSENT));
+  private static final Probe PROBE =
+      Probe.open(
+          "backups",
+          "if [ -e %1$s ]; then %1$s state; else echo %2$s; fi"
+              .formatted(BackupProgram.PATH, ABSENT));
 
   /// All that `futago-backup state` prints; `#` is a time.
-  private static final Pattern LINE = Pattern.compile(("(?s)now #|waiting \\d+( #)?|archived # \\S+|gap # # (dropped|missed|parted|restored)"
-      + "|backup [0-9A-Z_-]+ # # \\d{1,18} \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+ .+"
-      + "|(replaced|copy|newest|made) \\S+|end|").replace("#", "\\d{1,11}"));
+  private static final Pattern LINE =
+      Pattern.compile(
+          ("(?s)now #|waiting \\d+( #)?|archived # \\S+|gap # #"
+               + " (dropped|missed|parted|restored)|backup [0-9A-Z_-]+ # # \\d{1,18}"
+               + " \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+"
+               + " .+|(replaced|copy|newest|made) \\S+|end|")
+              .replace("#", "\\d{1,11}"));
 
   private BackupQuestion() {}
 
@@ -37,7 +46,8 @@ public final class BackupQuestion {
     }
 
     Backups.Trouble trouble(String work, int timeAt) {
-      return new Backups.Trouble(work, node, time(timeAt), String.join(" ", words.subList(3, words.size())));
+      return new Backups.Trouble(
+          work, node, time(timeAt), String.join(" ", words.subList(3, words.size())));
     }
   }
 
@@ -49,7 +59,8 @@ public final class BackupQuestion {
     return facts.answers().containsKey(PROBE.name()) ? facts.of(PROBE).output() : "";
   }
 
-  /// What the answers come to. One that is not understood as a whole counts as none: the line that is missing may be a gap.
+  /// What the answers come to. One that is not understood as a whole counts as none: the line that
+  /// is missing may be a gap.
   ///
   /// @param said by node
   public static Backups read(String to, Map<String, String> said) {
@@ -57,17 +68,40 @@ public final class BackupQuestion {
     List<Line> all = nodes.stream().flatMap(node -> lines(node, said.get(node))).toList();
     Optional<String> active = kind(all, "waiting").map(Line::node).findFirst();
     List<Line> its = all.stream().filter(line -> active.equals(Optional.of(line.node()))).toList();
-    Optional<Instant> proven = kind(all, "proven").map(line -> line.time(1)).max(Comparator.naturalOrder());
-    return new Backups(to,
+    Optional<Instant> proven =
+        kind(all, "proven").map(line -> line.time(1)).max(Comparator.naturalOrder());
+    return new Backups(
+        to,
         nodes.stream().filter(node -> said.get(node).strip().equals(ABSENT)).toList(),
-        kind(all, "now").collect(Collectors.toMap(Line::node, line -> line.time(1), (one, _) -> one, LinkedHashMap::new)),
+        kind(all, "now")
+            .collect(
+                Collectors.toMap(
+                    Line::node, line -> line.time(1), (one, _) -> one, LinkedHashMap::new)),
         active,
-        kind(its, "backup").map(line -> new Backups.Backup(line.words().get(1), line.time(2), line.time(3), line.number(4), line.number(5))).toList(),
+        kind(its, "backup")
+            .map(
+                line ->
+                    new Backups.Backup(
+                        line.words().get(1),
+                        line.time(2),
+                        line.time(3),
+                        line.number(4),
+                        line.number(5)))
+            .toList(),
         kind(its, "archived").map(line -> line.time(1)).findFirst(),
-        kind(its, "waiting").filter(line -> line.words().size() > 2).map(line -> line.time(2)).findFirst(),
-        kind(its, "gap").map(line -> new Backups.Gap(line.time(1), line.time(2), line.words().get(3))).toList(),
-        Stream.concat(kind(its, "trouble").map(line -> line.trouble(line.words().get(1), 2)),
-            kind(all, "unproven").map(line -> line.trouble("drill", 1)).filter(drill -> proven.filter(drill.since()::isBefore).isEmpty())).toList(),
+        kind(its, "waiting")
+            .filter(line -> line.words().size() > 2)
+            .map(line -> line.time(2))
+            .findFirst(),
+        kind(its, "gap")
+            .map(line -> new Backups.Gap(line.time(1), line.time(2), line.words().get(3)))
+            .toList(),
+        Stream.concat(
+                kind(its, "trouble").map(line -> line.trouble(line.words().get(1), 2)),
+                kind(all, "unproven")
+                    .map(line -> line.trouble("drill", 1))
+                    .filter(drill -> proven.filter(drill.since()::isBefore).isEmpty()))
+            .toList(),
         proven,
         kind(its, "replaced").map(line -> line.words().get(1)).toList(),
         kind(all, "copy").map(Line::node).toList());
@@ -75,8 +109,13 @@ public final class BackupQuestion {
 
   private static Stream<Line> lines(String node, String said) {
     List<String> lines = said.lines().map(String::strip).toList();
-    boolean whole = said.startsWith("now ") && lines.contains("end") && lines.stream().allMatch(LINE.asMatchPredicate());
-    return whole ? lines.stream().map(line -> new Line(node, List.of(line.split(" ")))) : Stream.empty();
+    boolean whole =
+        said.startsWith("now ")
+            && lines.contains("end")
+            && lines.stream().allMatch(LINE.asMatchPredicate());
+    return whole
+        ? lines.stream().map(line -> new Line(node, List.of(line.split(" "))))
+        : Stream.empty();
   }
 
   private static Stream<Line> kind(List<Line> lines, String kind) {

@@ -28,7 +28,8 @@ record NodeAnswer(
     boolean unfenced,
     boolean locked,
     Optional<PlatformName> platform,
-    Optional<Boolean> witness, String backups) {
+    Optional<Boolean> witness,
+    String backups) {
   static NodeAnswer none(NodeReport report) {
     return new NodeAnswer(
         report,
@@ -39,6 +40,7 @@ record NodeAnswer(
         false,
         false,
         Optional.empty(),
-        Optional.empty(), "");
+        Optional.empty(),
+        "");
   }
 }

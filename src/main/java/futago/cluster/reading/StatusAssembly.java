@@ -56,7 +56,16 @@ final class StatusAssembly {
             .filter(NodeAnswer::unfenced)
             .map(answer -> answer.report().node())
             .toList(),
-        WitnessQuestion.vote(spec, answers), spec.backup().map(backup -> BackupQuestion.read(backup.to(), answers.stream().collect(Collectors.toMap(answer -> answer.report().node(), NodeAnswer::backups)))));
+        WitnessQuestion.vote(spec, answers),
+        spec.backup()
+            .map(
+                backup ->
+                    BackupQuestion.read(
+                        backup.to(),
+                        answers.stream()
+                            .collect(
+                                Collectors.toMap(
+                                    answer -> answer.report().node(), NodeAnswer::backups)))));
   }
 
   /// While somebody is at work, the constraints of a move are his, and not left behind.

@@ -54,7 +54,8 @@ final class StatusQuestions {
 
   private final String address;
   private final DrbdQuestions drbd;
-  private final List<Probe> witness; private final List<Probe> backups;
+  private final List<Probe> witness;
+  private final List<Probe> backups;
 
   /// Asked only where there are two networks.
   private final List<Probe> links;
@@ -69,7 +70,8 @@ final class StatusQuestions {
     this.address = spec.virtualIp().address();
     this.drbd = new DrbdQuestions(spec.drbd());
     this.links = spec.hasSecondNetwork() ? List.of(LinkStatus.PROBE) : List.of();
-    this.witness = WitnessQuestion.of(spec); this.backups = BackupQuestion.of(spec);
+    this.witness = WitnessQuestion.of(spec);
+    this.backups = BackupQuestion.of(spec);
   }
 
   /// Everything, for a node of which nothing is known.
@@ -79,7 +81,9 @@ final class StatusQuestions {
             Stream.of(ConfiguredResources.PROBE, MAINTENANCE),
             drbd.everything().stream(),
             links.stream(),
-            witness.stream(), backups.stream(), Detection.questions().stream())
+            witness.stream(),
+            backups.stream(),
+            Detection.questions().stream())
         .flatMap(each -> each)
         .toList();
   }
@@ -104,7 +108,9 @@ final class StatusQuestions {
   /// The same, and what is not worth a program more while a node has its hands full with a change.
   List<Probe> allDetails(Manner known) {
     return known.xml()
-        ? Stream.of(details(known), List.of(ConfiguredResources.PROBE), backups).flatMap(List::stream).toList()
+        ? Stream.of(details(known), List.of(ConfiguredResources.PROBE), backups)
+            .flatMap(List::stream)
+            .toList()
         : details(known);
   }
 
@@ -185,7 +191,8 @@ final class StatusQuestions {
         drbd.unfenced(facts),
         facts.of(NodeLock.HELD).yes(),
         known.map(Manner::platform).or(() -> platform(facts)).or(() -> byManner(facts)),
-        WitnessQuestion.hasVote(facts), BackupQuestion.said(facts));
+        WitnessQuestion.hasVote(facts),
+        BackupQuestion.said(facts));
   }
 
   private static Optional<PlatformName> platform(Facts facts) {

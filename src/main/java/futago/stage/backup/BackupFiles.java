@@ -15,27 +15,57 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The files that a cluster's backups take on a node. pgBackRest's own configuration is not among them: it stays the user's.
+/// The files that a cluster's backups take on a node. pgBackRest's own configuration is not among
+/// them: it stays the user's.
 record BackupFiles(ClusterSpec spec) {
   static final String PARTS = "/usr/local/lib/futago-backup";
   static final String TIMER = "futago-backup.timer";
   private static final String UNITS = "/etc/systemd/system/";
   private static final String CONFIGURATION = BackupProgram.SETTINGS + "/pgbackrest.conf";
 
-  /// Each is filled in from the template of its name. The program comes when all that it reads is there.
-  static final List<String> ALL = Stream.concat(
-      Stream.of("archive", "backups", "cluster", "copy", "replace", "setup", "take").map(part -> PARTS + "/" + part + ".sh"),
-      Stream.of(CONFIGURATION, UNITS + "futago-backup.service", UNITS + TIMER, BackupProgram.PATH)).toList();
+  /// Each is filled in from the template of its name. The program comes when all that it reads is
+  /// there.
+  static final List<String> ALL =
+      Stream.concat(
+              Stream.of("archive", "backups", "cluster", "copy", "replace", "setup", "take")
+                  .map(part -> PARTS + "/" + part + ".sh"),
+              Stream.of(
+                  CONFIGURATION,
+                  UNITS + "futago-backup.service",
+                  UNITS + TIMER,
+                  BackupProgram.PATH))
+          .toList();
 
   /// @param programs PostgreSQL's directory
   List<WriteFile> written(String programs) {
     Map<String, Object> values = common();
-    values.putAll(Map.of("programs", programs, "port", spec.postgresql().port(), "repository", repository(),
-        "data", spec.drbd().mount() + "/data", "resource", spec.drbd().resource(),
-        "at", backup().at(), "keepDays", backup().keepDays(), "place", FileScripts.digest(backup().to()).substring(0, 8)));
-    return ALL.stream().map(path -> path.equals(BackupProgram.PATH)
-        ? WriteFile.text(path, Template.fill("backup/futago-backup.sh", values)).with(FileMode.EXECUTABLE)
-        : WriteFile.text(path, Template.fill(path.replaceFirst(".*/", "backup/"), values))).toList();
+    values.putAll(
+        Map.of(
+            "programs",
+            programs,
+            "port",
+            spec.postgresql().port(),
+            "repository",
+            repository(),
+            "data",
+            spec.drbd().mount() + "/data",
+            "resource",
+            spec.drbd().resource(),
+            "at",
+            backup().at(),
+            "keepDays",
+            backup().keepDays(),
+            "place",
+            FileScripts.digest(backup().to()).substring(0, 8)));
+    return ALL.stream()
+        .map(
+            path ->
+                path.equals(BackupProgram.PATH)
+                    ? WriteFile.text(path, Template.fill("backup/futago-backup.sh", values))
+                        .with(FileMode.EXECUTABLE)
+                    : WriteFile.text(
+                        path, Template.fill(path.replaceFirst(".*/", "backup/"), values)))
+        .toList();
   }
 
   /// See `try.sh`.
@@ -45,15 +75,38 @@ record BackupFiles(ClusterSpec spec) {
     for (BackupPlace.Kind kind : BackupPlace.Kind.values()) {
       values.put(kind.word(), kind == place.kind());
     }
-    values.putAll(Map.of("path", Shell.quote(place.path()), "port", place.port(), "user", Shell.quote(place.user()), "region", region(),
-        "login", Shell.quote(place.user() + "@" + place.bracketed()),
-        "endpoint", Shell.quote("https://" + place.bracketed() + ":" + place.port())));
+    values.putAll(
+        Map.of(
+            "path",
+            Shell.quote(place.path()),
+            "port",
+            place.port(),
+            "user",
+            Shell.quote(place.user()),
+            "region",
+            region(),
+            "login",
+            Shell.quote(place.user() + "@" + place.bracketed()),
+            "endpoint",
+            Shell.quote("https://" + place.bracketed() + ":" + place.port())));
     return Run.script(Template.fill("backup/try.sh", values), how, name).withInput(secrets.input());
   }
 
   private Map<String, Object> common() {
-    return new HashMap<>(Map.of("self", BackupProgram.PATH, "parts", PARTS, "settings", BackupProgram.SETTINGS, "own", BackupProgram.OWN,
-        "stanza", spec.name(), "mount", Shell.quote(spec.drbd().mount())));
+    return new HashMap<>(
+        Map.of(
+            "self",
+            BackupProgram.PATH,
+            "parts",
+            PARTS,
+            "settings",
+            BackupProgram.SETTINGS,
+            "own",
+            BackupProgram.OWN,
+            "stanza",
+            spec.name(),
+            "mount",
+            Shell.quote(spec.drbd().mount())));
   }
 
   private List<String> repository() {
@@ -61,11 +114,26 @@ record BackupFiles(ClusterSpec spec) {
     return switch (place.kind()) {
       // "cifs" is "posix" without links, which not every share has.
       case SHARE -> List.of("type=cifs", "path=" + place.path());
-      case SFTP -> List.of("type=sftp", "path=" + place.path(), "sftp-host=" + place.host(), "sftp-host-port=" + place.port(),
-          "sftp-host-user=" + place.user(), "sftp-host-key-hash-type=sha256",
-          "sftp-private-key-file=" + BackupProgram.SETTINGS + "/identity", "sftp-known-host=" + BackupProgram.SETTINGS + "/known_hosts");
-      case S3 -> List.of("type=s3", "path=" + place.path().replaceFirst("/[^/]+/?", "/"), "s3-bucket=" + place.path().split("/", -1)[1],
-          "s3-endpoint=" + place.bracketed(), "storage-port=" + place.port(), "s3-uri-style=path", "s3-region=" + region(), "s3-key=" + place.user());
+      case SFTP ->
+          List.of(
+              "type=sftp",
+              "path=" + place.path(),
+              "sftp-host=" + place.host(),
+              "sftp-host-port=" + place.port(),
+              "sftp-host-user=" + place.user(),
+              "sftp-host-key-hash-type=sha256",
+              "sftp-private-key-file=" + BackupProgram.SETTINGS + "/identity",
+              "sftp-known-host=" + BackupProgram.SETTINGS + "/known_hosts");
+      case S3 ->
+          List.of(
+              "type=s3",
+              "path=" + place.path().replaceFirst("/[^/]+/?", "/"),
+              "s3-bucket=" + place.path().split("/", -1)[1],
+              "s3-endpoint=" + place.bracketed(),
+              "storage-port=" + place.port(),
+              "s3-uri-style=path",
+              "s3-region=" + region(),
+              "s3-key=" + place.user());
     };
   }
 

@@ -6,7 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The key that backups are encrypted with. It has to come back from paper: Crockford's Base32, where small and capital letters are the same, and so are O and 0, and I, L and 1.
+/// The key that backups are encrypted with. It has to come back from paper: Crockford's Base32,
+/// where small and capital letters are the same, and so are O and 0, and I, L and 1.
 public final class BackupKey {
   private static final String LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
@@ -23,8 +24,12 @@ public final class BackupKey {
 
   /// The key that is meant by what was typed; empty if that cannot be one.
   public static Optional<Secret> read(Secret typed) {
-    String key = Plain.text(new String(typed.reveal(), StandardCharsets.UTF_8)).toUpperCase(Locale.ROOT)
-        .replaceAll("[\\s-]", "").replace('O', '0').replaceAll("[IL]", "1");
+    String key =
+        Plain.text(new String(typed.reveal(), StandardCharsets.UTF_8))
+            .toUpperCase(Locale.ROOT)
+            .replaceAll("[\\s-]", "")
+            .replace('O', '0')
+            .replaceAll("[IL]", "1");
     return key.matches("[0-9A-Z]{24,128}") ? Optional.of(Secret.of(key)) : Optional.empty();
   }
 

@@ -15,23 +15,33 @@ import java.util.Optional;
 /// What the steps for backups ask.
 public final class BackupQuestions {
   /// Whether a node has the program for backups.
-  public static final Probe SET_UP = Probe.yesOrNo("backups-set-up", "[ -e " + BackupProgram.PATH + " ]");
+  public static final Probe SET_UP =
+      Probe.yesOrNo("backups-set-up", "[ -e " + BackupProgram.PATH + " ]");
 
   /// What the program knows, without asking the repository.
-  static final Probe STATE = Probe.words("backups", "(?s)(now .*\\n)?end",
-      "if [ -e %1$s ]; then %1$s state; else echo end; fi".formatted(BackupProgram.PATH));
+  static final Probe STATE =
+      Probe.words(
+          "backups",
+          "(?s)(now .*\\n)?end",
+          "if [ -e %1$s ]; then %1$s state; else echo end; fi".formatted(BackupProgram.PATH));
 
   /// Of pgBackRest: the one that is installed, else the one that apt would take, where it knows.
-  static final Probe VERSION = Probe.words("pgbackrest-version", "pgBackRest \\d{1,4}\\.\\d{1,4}\\S*|absent( \\d{1,4}\\.\\d{1,4})?", """
-      if command -v pgbackrest >/dev/null; then pgbackrest version; exit; fi
-      echo absent $(apt-cache policy pgbackrest 2>/dev/null | sed -n 's/^ *Candidate: \\([0-9]*\\.[0-9]*\\).*/\\1/p')
-      """);
+  static final Probe VERSION =
+      Probe.words(
+          "pgbackrest-version",
+          "pgBackRest \\d{1,4}\\.\\d{1,4}\\S*|absent( \\d{1,4}\\.\\d{1,4})?",
+          """
+          if command -v pgbackrest >/dev/null; then pgbackrest version; exit; fi
+          echo absent $(apt-cache policy pgbackrest 2>/dev/null | sed -n 's/^ *Candidate: \\([0-9]*\\.[0-9]*\\).*/\\1/p')
+          """);
 
-  private static final String SETTINGS = """
+  private static final String SETTINGS =
+      """
       SELECT system_identifier, (SELECT sum(pg_database_size(oid)) FROM pg_database), current_setting('archive_mode'),
         (SELECT setting FROM pg_file_settings WHERE name IN ('archive_command', 'archive_library') AND setting <> ''
           AND seqno IN (SELECT max(seqno) FROM pg_file_settings GROUP BY name) ORDER BY name DESC LIMIT 1)
-      FROM pg_control_system()""";
+      FROM pg_control_system()\
+      """;
 
   private BackupQuestions() {}
 
@@ -40,13 +50,27 @@ public final class BackupQuestions {
   /// @param identity its system identifier
   /// @param archives whether it was started with `archive_mode`
   /// @param command what its files say archives its log
-  public record Database(String node, String identity, long bytes, boolean archives, String command) {}
+  public record Database(
+      String node, String identity, long bytes, boolean archives, String command) {}
 
   /// Asks for the {@link Database}.
   public static Probe database(ClusterSpec spec) {
-    Run ask = Run.as("postgres", "psql", "-XAt", "-p", Integer.toString(spec.postgresql().port()), "-c", SETTINGS);
-    return Probe.words("archiving", "(?s)none|-?\\d+\\|\\d{1,18}\\|(on|off|always)\\|.*",
-        "if [ -s %s ]; then %s; else echo none; fi".formatted(Shell.quote(spec.drbd().mount() + "/data/postmaster.pid"), Shell.quote(Shell.argvForRoot(ask))));
+    Run ask =
+        Run.as(
+            "postgres",
+            "psql",
+            "-XAt",
+            "-p",
+            Integer.toString(spec.postgresql().port()),
+            "-c",
+            SETTINGS);
+    return Probe.words(
+        "archiving",
+        "(?s)none|-?\\d+\\|\\d{1,18}\\|(on|off|always)\\|.*",
+        "if [ -s %s ]; then %s; else echo none; fi"
+            .formatted(
+                Shell.quote(spec.drbd().mount() + "/data/postmaster.pid"),
+                Shell.quote(Shell.argvForRoot(ask))));
   }
 
   /// The database, on whichever node it runs.
@@ -56,7 +80,13 @@ public final class BackupQuestions {
       if (words.length == 4) {
         // From 2038 on PostgreSQL shows it as a negative number.
         String identity = Long.toUnsignedString(new BigInteger(words[0]).longValue());
-        return Optional.of(new Database(node.name(), identity, Long.parseLong(words[1]), !words[2].equals("off"), words[3]));
+        return Optional.of(
+            new Database(
+                node.name(),
+                identity,
+                Long.parseLong(words[1]),
+                !words[2].equals("off"),
+                words[3]));
       }
     }
     return Optional.empty();
@@ -64,6 +94,7 @@ public final class BackupQuestions {
 
   /// Whether any node's {@link #STATE} has a line of that kind.
   static boolean knows(Seen seen, String kind) {
-    return seen.all().values().stream().anyMatch(facts -> facts.text(STATE).contains("\n" + kind + " "));
+    return seen.all().values().stream()
+        .anyMatch(facts -> facts.text(STATE).contains("\n" + kind + " "));
   }
 }

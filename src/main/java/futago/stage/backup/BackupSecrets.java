@@ -21,7 +21,8 @@ public record BackupSecrets(Secret key, Secret login) {
   public static final BackupSecrets NONE = new BackupSecrets(Secret.of(""), Secret.of(""));
 
   /// Prints them as {@link #input} has them.
-  private static final String READ = """
+  private static final String READ =
+      """
       [ -d "$1" ] || { printf '\\n\\n.\\n'; exit; }
       cd "$1" || exit
       if [ -e conf.d/key.conf ]; then sed -n 's/^repo1-cipher-pass=//p' conf.d/key.conf; else echo; fi || exit
@@ -30,21 +31,27 @@ public record BackupSecrets(Secret key, Secret login) {
       else echo
       fi && echo .
       """;
+
   private static final Pattern BOTH = Pattern.compile("(?s)([0-9A-Z]*)\n(.*)\n\\.\n?");
 
   /// Those that a node has, so that a new one beside it can be given them; empty if it cannot tell.
-  public static Optional<BackupSecrets> on(RemoteNode node, BackupPlace place) throws RemoteException, InterruptedException {
+  public static Optional<BackupSecrets> on(RemoteNode node, BackupPlace place)
+      throws RemoteException, InterruptedException {
     CommandResult result = node.run(Run.script(READ, BackupProgram.SETTINGS, place.kind().word()));
     Matcher both = BOTH.matcher(result.output());
     return result.succeeded() && both.matches()
-        ? Optional.of(new BackupSecrets(Secret.of(both.group(1)), Secret.of(both.group(2)))) : Optional.empty();
+        ? Optional.of(new BackupSecrets(Secret.of(both.group(1)), Secret.of(both.group(2))))
+        : Optional.empty();
   }
 
   /// As a standard input.
   Content input() {
     String form = "%s\n%s\n.\n";
     return new Content.Confidential(
-        Secret.of(form.formatted(new String(key.reveal(), StandardCharsets.UTF_8), new String(login.reveal(), StandardCharsets.UTF_8))),
+        Secret.of(
+            form.formatted(
+                new String(key.reveal(), StandardCharsets.UTF_8),
+                new String(login.reveal(), StandardCharsets.UTF_8))),
         form.formatted(Secret.MASK, Secret.MASK));
   }
 }

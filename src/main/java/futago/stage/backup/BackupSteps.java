@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The last stage of a cluster with backups. Pacemaker has the database by then: each step asks where it is.
+/// The last stage of a cluster with backups. Pacemaker has the database by then: each step asks
+/// where it is.
 public record BackupSteps(PlanInput input, BackupInput given) {
   /// What archives nothing.
   private static final Set<String> IDLE = Set.of("", "/bin/true", "true", ":");
@@ -32,31 +33,54 @@ public record BackupSteps(PlanInput input, BackupInput given) {
   /// The steps in order.
   public List<Step> inOrder() {
     var tools = new BackupTools(input, given);
-    return Entry.inOrder(tools.place(), tools.pgbackrest(), tools.program(), tools.secrets(), tools.hostKey(),
-        recover(), archive(), restart(), first(), tools.timer(), prove());
+    return Entry.inOrder(
+        tools.place(),
+        tools.pgbackrest(),
+        tools.program(),
+        tools.secrets(),
+        tools.hostKey(),
+        recover(),
+        archive(),
+        restart(),
+        first(),
+        tools.timer(),
+        prove());
   }
 
-  /// Where the repository is another database's than the nodes', these are new hosts, or somebody has copied a cluster's file: a person says which. Nodes that have its key and no database that runs are asked when it does.
+  /// Where the repository is another database's than the nodes', these are new hosts, or somebody
+  /// has copied a cluster's file: a person says which. Nodes that have its key and no database that
+  /// runs are asked when it does.
   private Entry recover() {
     String identity = given.trial() instanceof Trial.Holds holds ? holds.identity() : "";
     boolean hadKey = given.held().values().stream().anyMatch(each -> !each.key().isEmpty());
-    Message found = Message.of("backups.found", input.spec().backup().orElseThrow().to(), input.spec().name());
-    return withDatabase("backup.recover", BackupProgram.call("notes"), given.recoverTo().call("prepare"), given.recoverTo().call("replace"))
+    Message found =
+        Message.of("backups.found", input.spec().backup().orElseThrow().to(), input.spec().name());
+    return withDatabase(
+            "backup.recover",
+            BackupProgram.call("notes"),
+            given.recoverTo().call("prepare"),
+            given.recoverTo().call("replace"))
         .plannedIf(!identity.isEmpty())
-        .doneWhen(seen -> database(seen).map(each -> each.identity().equals(identity)).orElse(hadKey))
+        .doneWhen(
+            seen -> database(seen).map(each -> each.identity().equals(identity)).orElse(hadKey))
         .judged(_ -> Optional.of(new StepState.Conflict(found, recovery(input.spec()))));
   }
 
   private Entry archive() {
     return withDatabase("backup.archive", BackupProgram.call("notes"), BackupProgram.call("begin"))
-        .doneWhen(seen -> given.trial() instanceof Trial.Holds && command(seen).contains(BackupProgram.PATH))
-        .missingIf(seen -> IDLE.contains(command(seen)) || command(seen).contains(BackupProgram.PATH), "backups.missing.not-yet")
+        .doneWhen(
+            seen ->
+                given.trial() instanceof Trial.Holds && command(seen).contains(BackupProgram.PATH))
+        .missingIf(
+            seen -> IDLE.contains(command(seen)) || command(seen).contains(BackupProgram.PATH),
+            "backups.missing.not-yet")
         .judged(seen -> seen.refusedUnlessTyped("archive_command", "backups.other-archive"));
   }
 
   private Entry restart() {
     return withDatabase("backup.restart", BackupProgram.call("restart"))
-        .missingIf(seen -> database(seen).filter(each -> !each.archives()).isPresent(), "backups.restart");
+        .missingIf(
+            seen -> database(seen).filter(each -> !each.archives()).isPresent(), "backups.restart");
   }
 
   private Entry first() {
@@ -69,14 +93,24 @@ public record BackupSteps(PlanInput input, BackupInput given) {
         .maySkip()
         .asks(BackupQuestions.STATE)
         .missingIf(seen -> !BackupQuestions.knows(seen, "proven"), "backups.missing.not-yet")
-        .runs(new OnlyIf(Message.of("stage.condition.database-there"), Questions.notMounted(input.spec().drbd().mount()), List.of(BackupProgram.call("prove"))));
+        .runs(
+            new OnlyIf(
+                Message.of("stage.condition.database-there"),
+                Questions.notMounted(input.spec().drbd().mount()),
+                List.of(BackupProgram.call("prove"))));
   }
 
   private Entry withDatabase(String id, Action... actions) {
     return Entry.of(id)
         .asks(BackupQuestions.database(input.spec()), BackupQuestions.STATE)
-        .doneWhen(seen -> database(seen).filter(each -> !each.node().equals(seen.node().name())).isPresent())
-        .runs(new OnlyIf(Message.of("stage.condition.database-here"), Questions.mounted(input.spec().drbd().mount()), List.of(actions)));
+        .doneWhen(
+            seen ->
+                database(seen).filter(each -> !each.node().equals(seen.node().name())).isPresent())
+        .runs(
+            new OnlyIf(
+                Message.of("stage.condition.database-here"),
+                Questions.mounted(input.spec().drbd().mount()),
+                List.of(actions)));
   }
 
   private Optional<Database> database(Seen seen) {
@@ -87,12 +121,17 @@ public record BackupSteps(PlanInput input, BackupInput given) {
     return database(seen).map(Database::command).orElse("");
   }
 
-  /// For a cluster that has backups and whose file says none. That may be an old file, so it takes a word.
+  /// For a cluster that has backups and whose file says none. That may be an old file, so it takes
+  /// a word.
   public static Entry off(ClusterSpec spec) {
     return Entry.of("backup.off")
         .asks(BackupQuestions.SET_UP)
         .doneWhen(seen -> !seen.yes(BackupQuestions.SET_UP))
-        .judged(_ -> Optional.of(new StepState.Conflict(Message.of("backups.unwanted"), spec.name() + ":schedule")))
+        .judged(
+            _ ->
+                Optional.of(
+                    new StepState.Conflict(
+                        Message.of("backups.unwanted"), spec.name() + ":schedule")))
         .runs(undo());
   }
 
@@ -104,11 +143,18 @@ public record BackupSteps(PlanInput input, BackupInput given) {
   /// The repository stays, and so does its key: the paper may be lost.
   private static List<Action> undo() {
     var actions = new ArrayList<Action>();
-    actions.add(Run.script("""
-        [ -e %s ] || exit 0
-        systemctl disable --now %s && systemctl stop futago-backup.service && %s end
-        """.formatted(BackupFiles.ALL.getFirst(), BackupFiles.TIMER, BackupProgram.PATH)));
-    actions.add(Run.script("cd \"$1\" && rm -rf --one-file-system conf.d/login.conf identity known_hosts \"$2\"", BackupProgram.SETTINGS, BackupProgram.OWN));
+    actions.add(
+        Run.script(
+            """
+            [ -e %s ] || exit 0
+            systemctl disable --now %s && systemctl stop futago-backup.service && %s end
+            """
+                .formatted(BackupFiles.ALL.getFirst(), BackupFiles.TIMER, BackupProgram.PATH)));
+    actions.add(
+        Run.script(
+            "cd \"$1\" && rm -rf --one-file-system conf.d/login.conf identity known_hosts \"$2\"",
+            BackupProgram.SETTINGS,
+            BackupProgram.OWN));
     BackupFiles.ALL.forEach(file -> actions.add(FileScripts.restore(file)));
     return actions;
   }

@@ -39,60 +39,106 @@ record BackupTools(PlanInput input, BackupInput given) {
   private Optional<Message> objection(Seen seen) {
     String to = backup().to();
     return switch (given.trial()) {
-      case Trial.Failed(var why) -> Optional.ofNullable(why.get(seen.node().name())).map(each -> Message.of("backups.place", to, each));
+      case Trial.Failed(var why) ->
+          Optional.ofNullable(why.get(seen.node().name()))
+              .map(each -> Message.of("backups.place", to, each));
       case Trial.Locked() -> Optional.of(Message.of("backups.locked", to));
-      case Trial.Holds(_, String version) -> Optional.of(Message.of("backups.other-version", to, version)).filter(_ -> !version.equals(input.spec().postgresql().version()));
+      case Trial.Holds(_, String version) ->
+          Optional.of(Message.of("backups.other-version", to, version))
+              .filter(_ -> !version.equals(input.spec().postgresql().version()));
       case Trial.Empty(var free) -> {
-        long needed = 2 * BackupQuestions.database(input.spec(), seen.all()).map(BackupQuestions.Database::bytes).orElse(NEW_BYTES);
-        yield free.filter(bytes -> bytes < needed).map(bytes -> Message.of("backups.small", to, bytes >> 20, needed >> 20));
+        long needed =
+            2
+                * BackupQuestions.database(input.spec(), seen.all())
+                    .map(BackupQuestions.Database::bytes)
+                    .orElse(NEW_BYTES);
+        yield free.filter(bytes -> bytes < needed)
+            .map(bytes -> Message.of("backups.small", to, bytes >> 20, needed >> 20));
       }
     };
   }
 
-  /// From where the nodes have PostgreSQL: an archive added for it would bring another PostgreSQL, too.
+  /// From where the nodes have PostgreSQL: an archive added for it would bring another PostgreSQL,
+  /// too.
   Entry pgbackrest() {
     var actions = new ArrayList<>(input.platform().packages().refresh());
     actions.addAll(input.platform().packages().install(List.of("pgbackrest")));
     return Entry.of("backup.pgbackrest")
         .asks(BackupQuestions.VERSION)
-        .missingIf(seen -> seen.text(BackupQuestions.VERSION).startsWith("absent"), "stage.missing.packages", "pgbackrest")
+        .missingIf(
+            seen -> seen.text(BackupQuestions.VERSION).startsWith("absent"),
+            "stage.missing.packages",
+            "pgbackrest")
         .runs(actions);
   }
 
   /// The program, its configuration and its timer's files.
   Entry program() {
     var actions = new ArrayList<Action>();
-    actions.add(Run.asRoot("install", "-d", "-m", "0755", BackupFiles.PARTS, BackupProgram.SETTINGS, BackupProgram.SETTINGS + "/conf.d"));
-    actions.add(Run.asRoot("install", "-d", "-m", "0700", "-o", "postgres", "-g", "postgres", BackupProgram.OWN));
-    actions.addAll(new BackupFiles(input.spec()).written(input.platform().postgresqlPrograms(input.spec().postgresql().version())));
-    return Entry.of("backup.program").asks(BackupQuestions.VERSION).judged(this::unfitVersion).runs(actions);
+    actions.add(
+        Run.asRoot(
+            "install",
+            "-d",
+            "-m",
+            "0755",
+            BackupFiles.PARTS,
+            BackupProgram.SETTINGS,
+            BackupProgram.SETTINGS + "/conf.d"));
+    actions.add(
+        Run.asRoot(
+            "install", "-d", "-m", "0700", "-o", "postgres", "-g", "postgres", BackupProgram.OWN));
+    actions.addAll(
+        new BackupFiles(input.spec())
+            .written(input.platform().postgresqlPrograms(input.spec().postgresql().version())));
+    return Entry.of("backup.program")
+        .asks(BackupQuestions.VERSION)
+        .judged(this::unfitVersion)
+        .runs(actions);
   }
 
   /// SFTP came with 2.46, and with 2.48 the file of known hosts; 2.45 is the oldest that was tried.
   private Optional<StepState> unfitVersion(Seen seen) {
     String mine = seen.text(BackupQuestions.VERSION);
-    String other = seen.all().get(input.spec().peerOf(seen.node()).name()).text(BackupQuestions.VERSION);
+    String other =
+        seen.all().get(input.spec().peerOf(seen.node()).name()).text(BackupQuestions.VERSION);
     boolean installed = mine.startsWith("pgBackRest");
-    boolean newerComes = !installed && !input.spec().postgresql().version().equals(input.platform().distributionPostgresql());
+    boolean newerComes =
+        !installed
+            && !input
+                .spec()
+                .postgresql()
+                .version()
+                .equals(input.platform().distributionPostgresql());
     boolean sftp = backup().place().kind() == BackupPlace.Kind.SFTP;
     Matcher version = Pattern.compile(" (2\\.(\\d+))").matcher(mine);
     if (!newerComes && version.find() && Integer.parseInt(version.group(2)) < (sftp ? 48 : 45)) {
       return seen.refused(sftp ? "backups.version.sftp" : "backups.version.old", version.group(1));
     }
-    return installed && other.startsWith("pgBackRest") && !mine.equals(other) ? seen.refused("backups.version.differs", mine, other) : Optional.empty();
+    return installed && other.startsWith("pgBackRest") && !mine.equals(other)
+        ? seen.refused("backups.version.differs", mine, other)
+        : Optional.empty();
   }
 
   Entry secrets() {
     return Entry.of("backup.secrets")
-        .doneWhen(seen -> !given.secrets().key().isEmpty() && given.secrets().equals(given.held().get(seen.node().name())))
+        .doneWhen(
+            seen ->
+                !given.secrets().key().isEmpty()
+                    && given.secrets().equals(given.held().get(seen.node().name())))
         .orMissing("backups.missing.secrets")
-        .runs(BackupProgram.call("keep", backup().place().kind().word()).withInput(given.secrets().input()));
+        .runs(
+            BackupProgram.call("keep", backup().place().kind().word())
+                .withInput(given.secrets().input()));
   }
 
   Entry hostKey() {
     BackupPlace place = backup().place();
     String name = place.port() == 22 ? place.host() : "[" + place.host() + "]:" + place.port();
-    Probe known = Probe.yesOrNo("backup-host", "[ -e %1$s/known_hosts ] || exit 1; ssh-keygen -F %2$s -f %1$s/known_hosts >/dev/null".formatted(BackupProgram.SETTINGS, Shell.quote(name)));
+    Probe known =
+        Probe.yesOrNo(
+            "backup-host",
+            "[ -e %1$s/known_hosts ] || exit 1; ssh-keygen -F %2$s -f %1$s/known_hosts >/dev/null"
+                .formatted(BackupProgram.SETTINGS, Shell.quote(name)));
     return Entry.of("backup.host-key")
         .plannedIf(place.kind() == BackupPlace.Kind.SFTP)
         .asks(known)

@@ -12,16 +12,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What is done with a cluster's backups at a moment, as a stage of its own. Where the database moves meanwhile, the nodes' program refuses.
+/// What is done with a cluster's backups at a moment, as a stage of its own. Where the database
+/// moves meanwhile, the nodes' program refuses.
 public record BackupWork(InstallStage stage) {
   /// A backup now.
   public static BackupWork backUp(boolean full) {
-    return of("backup", step("backup.now", full ? BackupProgram.call("backup", "full") : BackupProgram.call("backup")));
+    return of(
+        "backup",
+        step(
+            "backup.now",
+            full ? BackupProgram.call("backup", "full") : BackupProgram.call("backup")));
   }
 
   /// The restore drill.
   public static BackupWork drill() {
-    return of("backup", step("backup.mark", BackupProgram.call("mark")), step("backup.drill", BackupProgram.call("prove")).on(Target.SBY));
+    return of(
+        "backup",
+        step("backup.mark", BackupProgram.call("mark")),
+        step("backup.drill", BackupProgram.call("prove")).on(Target.SBY));
   }
 
   /// A copy beside the database, which stays to be looked at.
@@ -32,15 +40,25 @@ public record BackupWork(InstallStage stage) {
   /// Some tables of a database; without any, all of it.
   public static BackupWork takeOver(RestorePoint point, String database, List<String> tables) {
     String what = tables.isEmpty() ? "database" : "tables";
-    String[] words = Stream.concat(Stream.of(what, point.suffix(), database), tables.stream()).toArray(String[]::new);
-    return of("restore", copied(point), step("restore." + what, BackupProgram.call(words)), discarded());
+    String[] words =
+        Stream.concat(Stream.of(what, point.suffix(), database), tables.stream())
+            .toArray(String[]::new);
+    return of(
+        "restore", copied(point), step("restore." + what, BackupProgram.call(words)), discarded());
   }
 
   /// Everything. Refused without the word {@link BackupSteps#recovery}.
   public static BackupWork everything(ClusterSpec spec, RestorePoint point) {
-    var conflict = new StepState.Conflict(Message.of("backups.everything", spec.name()), BackupSteps.recovery(spec));
-    return of("restore", step("restore.prepare", point.call("prepare")),
-        Entry.of("restore.replace").on(Target.ACT).judged(_ -> Optional.of(conflict)).runs(point.call("replace")),
+    var conflict =
+        new StepState.Conflict(
+            Message.of("backups.everything", spec.name()), BackupSteps.recovery(spec));
+    return of(
+        "restore",
+        step("restore.prepare", point.call("prepare")),
+        Entry.of("restore.replace")
+            .on(Target.ACT)
+            .judged(_ -> Optional.of(conflict))
+            .runs(point.call("replace")),
         step("restore.backup", BackupProgram.call("backup")));
   }
 
@@ -53,7 +71,12 @@ public record BackupWork(InstallStage stage) {
   ///
   /// @param directories those that the person has seen, and given up by a typed word
   public static BackupWork forget(List<String> directories) {
-    return of("restore", step("restore.forget", BackupProgram.call(Stream.concat(Stream.of("forget"), directories.stream()).toArray(String[]::new))));
+    return of(
+        "restore",
+        step(
+            "restore.forget",
+            BackupProgram.call(
+                Stream.concat(Stream.of("forget"), directories.stream()).toArray(String[]::new))));
   }
 
   private static Entry copied(RestorePoint point) {

@@ -15,7 +15,10 @@ public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> momen
 
   /// A call of the nodes' program about this point.
   Run call(String verb) {
-    return BackupProgram.call(verb, label.orElse("last"), moment.map(DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxx")::format).orElse("last"));
+    return BackupProgram.call(
+        verb,
+        label.orElse("last"),
+        moment.map(DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ssxx")::format).orElse("last"));
   }
 
   /// What is appended to a name that is in use.

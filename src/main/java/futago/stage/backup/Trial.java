@@ -15,7 +15,8 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What came of trying the repository from both nodes. That takes secrets, so it is no question of a step, which may be traced: it is done before the plan is made.
+/// What came of trying the repository from both nodes. That takes secrets, so it is no question of
+/// a step, which may be traced: it is done before the plan is made.
 public sealed interface Trial {
   /// No backups can go there.
   ///
@@ -40,8 +41,10 @@ public sealed interface Trial {
   /// @param identity PostgreSQL's system identifier
   record Holds(String identity, String version) implements Trial {}
 
-  /// Writes a small file there, and takes it away again. On a share the second node has to find the first one's.
-  static Trial of(ClusterSpec spec, Map<String, RemoteNode> nodes, BackupSecrets secrets) throws RemoteException, InterruptedException {
+  /// Writes a small file there, and takes it away again. On a share the second node has to find the
+  /// first one's.
+  static Trial of(ClusterSpec spec, Map<String, RemoteNode> nodes, BackupSecrets secrets)
+      throws RemoteException, InterruptedException {
     var files = new BackupFiles(spec);
     String name = "futago-trial-" + UUID.randomUUID();
     var failures = new HashMap<String, Message>();
@@ -60,7 +63,12 @@ public sealed interface Trial {
   }
 
   private static Trial read(String node, CommandResult result) {
-    Matcher said = Pattern.compile("(?:free (\\d{1,18})\\d*\n)?(empty|locked|db-system-id=(\\d+)\ndb-version=([\\d.]+))").matcher(result.output().strip());
+    Matcher said =
+        Pattern.compile(
+                "(?:free (\\d{1,18})\\d*\n"
+                    + ")?(empty|locked|db-system-id=(\\d+)\n"
+                    + "db-version=([\\d.]+))")
+            .matcher(result.output().strip());
     if (!result.succeeded() || !said.matches()) {
       String words = BackupProgram.complaint(result.error()).orElse(result.error().strip());
       return new Failed(Map.of(node, BackupCause.of(words).on(node)));

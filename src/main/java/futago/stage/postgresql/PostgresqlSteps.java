@@ -214,15 +214,26 @@ public final class PostgresqlSteps {
                     """,
                     program,
                     data),
-                input.platform().name().hasCorosync() ? List.of(readyToArchive(), start) : List.of(start))); }
+                input.platform().name().hasCorosync()
+                    ? List.of(readyToArchive(), start)
+                    : List.of(start)));
+  }
 
-/// `archive_mode` takes a restart, its command does not: so backups can come later without an interruption. What kept data say of their log stays.
-private Action readyToArchive() {
-String file = data + "/postgresql.conf";
-return new OnlyIf(Message.of("stage.condition.no-archive"),
-Run.script(Shell.not("grep -Eqs '^ *(archive_|wal_level|include)' \"$1\"/postgresql*.conf"), data),
-List.of(new EditFile(file, List.of(setting("archive_mode", "on"), setting("archive_command", "'/bin/true'")), false, "postgres")));
-}
+  /// `archive_mode` takes a restart, its command does not: so backups can come later without an
+  /// interruption. What kept data say of their log stays.
+  private Action readyToArchive() {
+    String file = data + "/postgresql.conf";
+    return new OnlyIf(
+        Message.of("stage.condition.no-archive"),
+        Run.script(
+            Shell.not("grep -Eqs '^ *(archive_|wal_level|include)' \"$1\"/postgresql*.conf"), data),
+        List.of(
+            new EditFile(
+                file,
+                List.of(setting("archive_mode", "on"), setting("archive_command", "'/bin/true'")),
+                false,
+                "postgres")));
+  }
 
   /// Asks the database from the other node, over the network (slide "ネットワーク越しに接続できることを確認"): a
   /// firewall or a wrong `pg_hba.conf` shows here and not only after the first failover.

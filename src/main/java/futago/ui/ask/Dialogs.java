@@ -45,22 +45,42 @@ public record Dialogs(Overlay overlay, Language language) {
   }
 
   /// Asks for more than a yes: the cluster's name.
-public void confirmByName(String title, String text, String name, Runnable onYes) {
-askTyped(title, Parts.words(text, "dialog-text"), language.say("backups.type-name", name), typed -> Plain.text(typed).equals(name), agreed -> { if (agreed) { onYes.run(); } });
-}
+  public void confirmByName(String title, String text, String name, Runnable onYes) {
+    askTyped(
+        title,
+        Parts.words(text, "dialog-text"),
+        language.say("backups.type-name", name),
+        typed -> Plain.text(typed).equals(name),
+        agreed -> {
+          if (agreed) {
+            onYes.run();
+          }
+        });
+  }
 
-/// Asks for something to be typed, and takes no yes before it is right.
-void askTyped(String title, Node about, String prompt, Predicate<String> right, Consumer<Boolean> answer) {
-TextField field = Parts.called(new TextField(), "#dialog-typed");
-field.setAccessibleText(prompt);
-Button agree = Parts.button(language.saying("ui.ok"), () -> close(answer, true), "#dialog-yes", "primary");
-agree.disableProperty().bind(field.textProperty().map(typed -> !right.test(typed)));
-field.setOnAction(_ -> agree.fire());
-Button refuse = Parts.button(language.saying("ui.cancel"), () -> close(answer, false), "#dialog-no");
-overlay.open(card(Parts.words(language.saying(title), "dialog-title"), new VBox(10, about, Parts.words(prompt), field), refuse, agree), READING, field, () -> answer.accept(false));
-}
+  /// Asks for something to be typed, and takes no yes before it is right.
+  void askTyped(
+      String title, Node about, String prompt, Predicate<String> right, Consumer<Boolean> answer) {
+    TextField field = Parts.called(new TextField(), "#dialog-typed");
+    field.setAccessibleText(prompt);
+    Button agree =
+        Parts.button(language.saying("ui.ok"), () -> close(answer, true), "#dialog-yes", "primary");
+    agree.disableProperty().bind(field.textProperty().map(typed -> !right.test(typed)));
+    field.setOnAction(_ -> agree.fire());
+    Button refuse =
+        Parts.button(language.saying("ui.cancel"), () -> close(answer, false), "#dialog-no");
+    overlay.open(
+        card(
+            Parts.words(language.saying(title), "dialog-title"),
+            new VBox(10, about, Parts.words(prompt), field),
+            refuse,
+            agree),
+        READING,
+        field,
+        () -> answer.accept(false));
+  }
 
-/// Tells something.
+  /// Tells something.
   public void tell(String title, String text) {
     Button ok = Parts.button(language.saying("ui.ok"), overlay::close, "primary");
     ok.setDefaultButton(true);

@@ -89,16 +89,32 @@ public final class LoginDialogs implements Credentials, HostKeyPolicy {
     window.execute(() -> dialogs.tell("ui.login.note", language.say(note)));
   }
 
-  /// Shows the new key of the backups, and waits; whether it was typed back. It is covered at first: this window may be on a projector.
-public boolean showKey(String key, Predicate<String> isIt) {
-return wait(answer -> {
-Label shown = Parts.label(key.replaceAll("[^-]", "•"), "#backup-key", "mono", "dialog-title");
-Button show = Parts.button(language.saying("ui.backup.key.show"), () -> shown.setText(key), "#backup-key-show", "small");
-dialogs.askTyped("ui.backup.key", new VBox(10, Parts.words(language.say("backups.key.new"), "dialog-text"), Parts.row(12, show, shown)), language.say("backups.key.type"), isIt, answer);
-});
-}
+  /// Shows the new key of the backups, and waits; whether it was typed back. It is covered at
+  /// first: this window may be on a projector.
+  public boolean showKey(String key, Predicate<String> isIt) {
+    return wait(
+        answer -> {
+          Label shown =
+              Parts.label(key.replaceAll("[^-]", "•"), "#backup-key", "mono", "dialog-title");
+          Button show =
+              Parts.button(
+                  language.saying("ui.backup.key.show"),
+                  () -> shown.setText(key),
+                  "#backup-key-show",
+                  "small");
+          dialogs.askTyped(
+              "ui.backup.key",
+              new VBox(
+                  10,
+                  Parts.words(language.say("backups.key.new"), "dialog-text"),
+                  Parts.row(12, show, shown)),
+              language.say("backups.key.type"),
+              isIt,
+              answer);
+        });
+  }
 
-private <T> T wait(Consumer<Consumer<T>> question) {
+  private <T> T wait(Consumer<Consumer<T>> question) {
     var answer = new CompletableFuture<T>();
     window.execute(() -> question.accept(answer::complete));
     return answer.join();

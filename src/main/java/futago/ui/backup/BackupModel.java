@@ -22,7 +22,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 
-/// The backups of the cluster that is open, and the one thing that is being done with them. Only to be used on the window's thread.
+/// The backups of the cluster that is open, and the one thing that is being done with them. Only to
+/// be used on the window's thread.
 public final class BackupModel {
   private final ClusterSpec spec;
   private final Function<Plan, Runs> runs;
@@ -50,19 +51,31 @@ public final class BackupModel {
     findings.set(BackupFindings.of(read, taken));
   }
 
-  ClusterSpec spec() { return spec; }
+  ClusterSpec spec() {
+    return spec;
+  }
 
   /// Empty before the first look.
-  public ReadOnlyObjectProperty<Optional<Backups>> backups() { return backups; }
+  public ReadOnlyObjectProperty<Optional<Backups>> backups() {
+    return backups;
+  }
 
-  ReadOnlyObjectProperty<List<Finding>> findings() { return findings; }
+  ReadOnlyObjectProperty<List<Finding>> findings() {
+    return findings;
+  }
 
-  ReadOnlyObjectProperty<Optional<Doing>> doing() { return doing; }
+  ReadOnlyObjectProperty<Optional<Doing>> doing() {
+    return doing;
+  }
 
   /// What has come of the last work.
-  ReadOnlyObjectProperty<List<Message>> results() { return results; }
+  ReadOnlyObjectProperty<List<Message>> results() {
+    return results;
+  }
 
-  public boolean isBusy() { return doing.get().isPresent(); }
+  public boolean isBusy() {
+    return doing.get().isPresent();
+  }
 
   /// @param words what the person has allowed
   void begin(BackupWork work, Set<String> words) {
@@ -70,14 +83,25 @@ public final class BackupModel {
     if (isBusy() || active.isEmpty()) {
       return;
     }
-    var plan = new Plan(spec, active.get().equals(spec.act().name()) ? spec.act() : spec.sby(), List.of(work.stage()));
+    var plan =
+        new Plan(
+            spec,
+            active.get().equals(spec.act().name()) ? spec.act() : spec.sby(),
+            List.of(work.stage()));
     results.set(List.of());
     doing.set(Optional.of(new Doing(plan.steps().getFirst().id(), -1)));
-    run = runs.apply(plan).begin(RunOptions.standard().erasing(words), false, event -> window.execute(() -> follow(event)),
-        trouble -> window.execute(() -> {
-          tell(trouble.stream());
-          doing.set(Optional.empty());
-        }));
+    run =
+        runs.apply(plan)
+            .begin(
+                RunOptions.standard().erasing(words),
+                false,
+                event -> window.execute(() -> follow(event)),
+                trouble ->
+                    window.execute(
+                        () -> {
+                          tell(trouble.stream());
+                          doing.set(Optional.empty());
+                        }));
   }
 
   /// Stops at once. An exchange of databases comes to its end on the node.
@@ -91,14 +115,19 @@ public final class BackupModel {
   private void follow(RunEvent event) {
     switch (event) {
       case RunEvent.Started started -> doing.set(Optional.of(new Doing(started.step(), -1)));
-      case RunEvent.Progressed told -> doing.set(Optional.of(new Doing(told.step(), told.percent() / 100)));
+      case RunEvent.Progressed told ->
+          doing.set(Optional.of(new Doing(told.step(), told.percent() / 100)));
       case RunEvent.Noticed noticed -> tell(Stream.of(noticed.what()));
-      case RunEvent.RunFinished finished -> tell(switch (finished.outcome()) {
-        case RunOutcome.Done _ -> Stream.of(Message.of("ui.backup.done"));
-        case RunOutcome.Failed failed -> failed.failures().stream().flatMap(each -> Stream.of(each.what(), each.cure()));
-        case RunOutcome.Refused refused -> refused.refusals().stream().map(each -> each.conflict().found());
-        case RunOutcome.Cancelled _ -> Stream.of(Message.of("ui.backup.stopped"));
-      });
+      case RunEvent.RunFinished finished ->
+          tell(
+              switch (finished.outcome()) {
+                case RunOutcome.Done _ -> Stream.of(Message.of("ui.backup.done"));
+                case RunOutcome.Failed failed ->
+                    failed.failures().stream().flatMap(each -> Stream.of(each.what(), each.cure()));
+                case RunOutcome.Refused refused ->
+                    refused.refusals().stream().map(each -> each.conflict().found());
+                case RunOutcome.Cancelled _ -> Stream.of(Message.of("ui.backup.stopped"));
+              });
       default -> {}
     }
   }

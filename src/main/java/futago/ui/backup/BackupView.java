@@ -30,39 +30,102 @@ public final class BackupView extends VBox {
     this.model = model;
     this.language = language;
     var findings = new VBox(6);
-    language.follow(() -> {
-      findings.getChildren().setAll(model.findings().get().stream().map(each -> Parts.finding(Parts.words(language.say(each.what()), "finding-what"), language.say(each.cure()))).toList());
-      Parts.show(findings, !findings.getChildren().isEmpty());
-    }, model.findings());
-    var buttons = new FlowPane(8, 6,
-        button("ui.backup.now", "#backup-now", BackupWork.backUp(false)),
-        button("ui.backup.drill", "#backup-drill", BackupWork.drill()),
-        only(button("step.restore.discard.title", "#backup-discard", BackupWork.discard()), Backups::copies),
-        only(Parts.button(language.saying("step.restore.forget.title"), () -> forget(dialogs), "#backup-forget", "small"), Backups::replaced));
+    language.follow(
+        () -> {
+          findings
+              .getChildren()
+              .setAll(
+                  model.findings().get().stream()
+                      .map(
+                          each ->
+                              Parts.finding(
+                                  Parts.words(language.say(each.what()), "finding-what"),
+                                  language.say(each.cure())))
+                      .toList());
+          Parts.show(findings, !findings.getChildren().isEmpty());
+        },
+        model.findings());
+    var buttons =
+        new FlowPane(
+            8,
+            6,
+            button("ui.backup.now", "#backup-now", BackupWork.backUp(false)),
+            button("ui.backup.drill", "#backup-drill", BackupWork.drill()),
+            only(
+                button("step.restore.discard.title", "#backup-discard", BackupWork.discard()),
+                Backups::copies),
+            only(
+                Parts.button(
+                    language.saying("step.restore.forget.title"),
+                    () -> forget(dialogs),
+                    "#backup-forget",
+                    "small"),
+                Backups::replaced));
     var restore = new RestoreView(model, language, dialogs);
-    language.follow(() -> buttons.setDisable(model.isBusy() || model.backups().get().flatMap(Backups::toldBy).isEmpty()), model.doing(), model.backups());
+    language.follow(
+        () ->
+            buttons.setDisable(
+                model.isBusy() || model.backups().get().flatMap(Backups::toldBy).isEmpty()),
+        model.doing(),
+        model.backups());
     restore.disableProperty().bind(buttons.disableProperty());
-    Label results = Parts.words(language.following(() -> lines(model.results().get()), model.results()), "#backup-results", "finding-what");
+    Label results =
+        Parts.words(
+            language.following(() -> lines(model.results().get()), model.results()),
+            "#backup-results",
+            "finding-what");
     ToggleButton all = Parts.fold(language.saying("ui.backup.all"), "#backup-all");
-    Parts.fill(Parts.called(this, "#backups"), said(backups -> List.of(BackupWords.last(Optional.of(backups))), "#backup-last"), findings, buttons, progress(),
-        Parts.only(results, results.textProperty().isNotEmpty()), said(BackupWords::reach, "cure"), restore, new HBox(all),
-        Parts.only(said(backups -> backups.made().reversed().stream().map(each -> BackupWords.row(backups, each)).toList(), "cure", "mono"), all.selectedProperty()));
+    Parts.fill(
+        Parts.called(this, "#backups"),
+        said(backups -> List.of(BackupWords.last(Optional.of(backups))), "#backup-last"),
+        findings,
+        buttons,
+        progress(),
+        Parts.only(results, results.textProperty().isNotEmpty()),
+        said(BackupWords::reach, "cure"),
+        restore,
+        new HBox(all),
+        Parts.only(
+            said(
+                backups ->
+                    backups.made().reversed().stream()
+                        .map(each -> BackupWords.row(backups, each))
+                        .toList(),
+                "cure",
+                "mono"),
+            all.selectedProperty()));
   }
 
   private HBox progress() {
     ProgressBar bar = Parts.called(new ProgressBar(), "#backup-progress", "backup-progress");
     Label step = Parts.label("");
     bar.accessibleTextProperty().bind(step.textProperty());
-    language.follow(() -> {
-      bar.setProgress(model.doing().get().map(BackupModel.Doing::part).orElse(0.0));
-      model.doing().get().ifPresent(doing -> step.setText(language.say("step." + doing.step() + ".title")));
-    }, model.doing());
-    return Parts.only(Parts.row(10, bar, step, Parts.spring(), Parts.button(language.saying("ui.cancel"), model::stop, "#backup-stop", "small")), model.doing().map(Optional::isPresent));
+    language.follow(
+        () -> {
+          bar.setProgress(model.doing().get().map(BackupModel.Doing::part).orElse(0.0));
+          model
+              .doing()
+              .get()
+              .ifPresent(doing -> step.setText(language.say("step." + doing.step() + ".title")));
+        },
+        model.doing());
+    return Parts.only(
+        Parts.row(
+            10,
+            bar,
+            step,
+            Parts.spring(),
+            Parts.button(language.saying("ui.cancel"), model::stop, "#backup-stop", "small")),
+        model.doing().map(Optional::isPresent));
   }
 
   private void forget(Dialogs dialogs) {
     List<String> replaced = model.backups().get().orElseThrow().replaced();
-    dialogs.confirmByName("step.restore.forget.title", language.say("backups.forget", String.join(", ", replaced)), model.spec().name(), () -> model.begin(BackupWork.forget(replaced), Set.of()));
+    dialogs.confirmByName(
+        "step.restore.forget.title",
+        language.say("backups.forget", String.join(", ", replaced)),
+        model.spec().name(),
+        () -> model.begin(BackupWork.forget(replaced), Set.of()));
   }
 
   private Button button(String text, String id, BackupWork work) {
@@ -70,11 +133,15 @@ public final class BackupView extends VBox {
   }
 
   private Button only(Button button, Function<Backups, List<String>> some) {
-    return Parts.only(button, model.backups().map(known -> !known.map(some).orElse(List.of()).isEmpty()));
+    return Parts.only(
+        button, model.backups().map(known -> !known.map(some).orElse(List.of()).isEmpty()));
   }
 
   private Label said(Function<Backups, List<Message>> words, String... names) {
-    return Parts.words(language.following(() -> model.backups().get().map(words).map(this::lines).orElse(""), model.backups()), names);
+    return Parts.words(
+        language.following(
+            () -> model.backups().get().map(words).map(this::lines).orElse(""), model.backups()),
+        names);
   }
 
   private String lines(List<Message> all) {

@@ -45,20 +45,44 @@ final class RestoreView extends VBox {
     database.setText(usualDatabase());
     moment.promptTextProperty().bind(language.saying("ui.backup.moment.prompt"));
     tables.promptTextProperty().bind(language.saying("ui.backup.tables.prompt"));
-    Parts.fill(this, line, Parts.row(0, oldest, Parts.spring(), Parts.label(language.saying("ui.backup.present"), "faint")),
-        new HBox(12, field("ui.backup.moment", moment), field("ui.backup.database", database), field("ui.backup.tables", tables)),
+    Parts.fill(
+        this,
+        line,
+        Parts.row(
+            0, oldest, Parts.spring(), Parts.label(language.saying("ui.backup.present"), "faint")),
+        new HBox(
+            12,
+            field("ui.backup.moment", moment),
+            field("ui.backup.database", database),
+            field("ui.backup.tables", tables)),
         Parts.only(problem, problem.textProperty().isNotEmpty()),
-        new FlowPane(8, 6, Parts.button(language.saying("ui.backup.take"), () -> point().ifPresent(this::takeOver), "#restore-take", "small"),
-            Parts.button(language.saying("ui.backup.everything"), () -> point().ifPresent(this::everything), "#restore-everything", "small")));
+        new FlowPane(
+            8,
+            6,
+            Parts.button(
+                language.saying("ui.backup.take"),
+                () -> point().ifPresent(this::takeOver),
+                "#restore-take",
+                "small"),
+            Parts.button(
+                language.saying("ui.backup.everything"),
+                () -> point().ifPresent(this::everything),
+                "#restore-everything",
+                "small")));
     language.follow(() -> problem.setText(""), moment.textProperty());
-    language.follow(() -> {
-      Optional<Backups> some = model.backups().get().filter(backups -> !backups.made().isEmpty());
-      Parts.show(this, some.isPresent());
-      some.ifPresent(backups -> {
-        line.show(backups, typed().map(ZonedDateTime::toInstant));
-        oldest.setText(BackupWords.time(backups.made().getFirst().ended()));
-      });
-    }, model.backups(), moment.textProperty());
+    language.follow(
+        () -> {
+          Optional<Backups> some =
+              model.backups().get().filter(backups -> !backups.made().isEmpty());
+          Parts.show(this, some.isPresent());
+          some.ifPresent(
+              backups -> {
+                line.show(backups, typed().map(ZonedDateTime::toInstant));
+                oldest.setText(BackupWords.time(backups.made().getFirst().ended()));
+              });
+        },
+        model.backups(),
+        moment.textProperty());
   }
 
   private VBox field(String name, TextField input) {
@@ -71,36 +95,64 @@ final class RestoreView extends VBox {
   }
 
   private Optional<ZonedDateTime> typed() {
-    return model.backups().get().flatMap(Backups::now).flatMap(now -> TypedMoment.read(moment.getText(), now.atZone(ZoneId.systemDefault())));
+    return model
+        .backups()
+        .get()
+        .flatMap(Backups::now)
+        .flatMap(now -> TypedMoment.read(moment.getText(), now.atZone(ZoneId.systemDefault())));
   }
 
   /// Says at the field why there is none.
   private Optional<RestorePoint> point() {
     Optional<ZonedDateTime> time = typed();
-    Optional<String> start = time.flatMap(each -> model.backups().get().orElseThrow().startFor(each.toInstant())).map(Backups.Backup::label);
+    Optional<String> start =
+        time.flatMap(each -> model.backups().get().orElseThrow().startFor(each.toInstant()))
+            .map(Backups.Backup::label);
     if (start.isEmpty()) {
-      problem.setText(language.say(time.isEmpty() ? "backups.moment" : "backups.unreachable", moment.getText()));
+      problem.setText(
+          language.say(
+              time.isEmpty() ? "backups.moment" : "backups.unreachable", moment.getText()));
       moment.requestFocus();
     }
     return start.map(_ -> new RestorePoint(start, time));
   }
 
   private void takeOver(RestorePoint point) {
-    List<String> names = Stream.of(tables.getText().split("[,、，]")).map(String::strip).filter(name -> !name.isEmpty()).toList();
-    BackupWork work = BackupWork.takeOver(point, database.getText().isBlank() ? usualDatabase() : database.getText().strip(), names);
-    String what = language.say(names.isEmpty() ? "step.restore.database.why" : "step.restore.tables.why");
-    dialogs.confirm("stage.restore.title", what + commands(work), "ui.backup.begin", false, () -> model.begin(work, Set.of()));
+    List<String> names =
+        Stream.of(tables.getText().split("[,、，]"))
+            .map(String::strip)
+            .filter(name -> !name.isEmpty())
+            .toList();
+    BackupWork work =
+        BackupWork.takeOver(
+            point,
+            database.getText().isBlank() ? usualDatabase() : database.getText().strip(),
+            names);
+    String what =
+        language.say(names.isEmpty() ? "step.restore.database.why" : "step.restore.tables.why");
+    dialogs.confirm(
+        "stage.restore.title",
+        what + commands(work),
+        "ui.backup.begin",
+        false,
+        () -> model.begin(work, Set.of()));
   }
 
   private void everything(RestorePoint point) {
     ClusterSpec spec = model.spec();
     BackupWork work = BackupWork.everything(spec, point);
-    dialogs.confirmByName("stage.restore.title", language.say("backups.everything", spec.name()) + commands(work), spec.name(),
+    dialogs.confirmByName(
+        "stage.restore.title",
+        language.say("backups.everything", spec.name()) + commands(work),
+        spec.name(),
         () -> model.begin(work, Set.of(BackupSteps.recovery(spec))));
   }
 
   private String commands(BackupWork work) {
-    return work.stage().steps().stream().flatMap(step -> step.actions(model.spec().act()).stream())
-        .map(ShownAction::of).map(new RunWords(language.texts())::action).collect(Collectors.joining("\n", "\n\n", ""));
+    return work.stage().steps().stream()
+        .flatMap(step -> step.actions(model.spec().act()).stream())
+        .map(ShownAction::of)
+        .map(new RunWords(language.texts())::action)
+        .collect(Collectors.joining("\n", "\n\n", ""));
   }
 }

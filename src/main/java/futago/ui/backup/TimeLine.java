@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
-/// From the oldest backup until now: what can be reached is filled, and each backup is a stroke. A click chooses a moment; the field below does the same for the keyboard.
+/// From the oldest backup until now: what can be reached is filled, and each backup is a stroke. A
+/// click chooses a moment; the field below does the same for the keyboard.
 final class TimeLine extends Pane {
   private static final double HEIGHT = 30;
   private final List<Piece> pieces = new ArrayList<>();
@@ -24,7 +25,9 @@ final class TimeLine extends Pane {
     Parts.called(this, "#time-line", "time-line");
     setMinSize(0, HEIGHT);
     setPrefSize(0, HEIGHT);
-    setOnMouseClicked(click -> clicked.accept(begin.plusSeconds(Math.round(seconds * click.getX() / getWidth()))));
+    setOnMouseClicked(
+        click ->
+            clicked.accept(begin.plusSeconds(Math.round(seconds * click.getX() / getWidth()))));
   }
 
   /// @param backups at least one
@@ -33,7 +36,9 @@ final class TimeLine extends Pane {
     seconds = Math.max(1, Duration.between(begin, backups.now().orElseThrow()).toSeconds());
     pieces.clear();
     backups.reach().forEach(span -> add("reach", span.from(), span.to(), 9));
-    backups.made().forEach(backup -> add("made", backup.ended(), backup.ended(), backup.full() ? 3 : 7));
+    backups
+        .made()
+        .forEach(backup -> add("made", backup.ended(), backup.ended(), backup.full() ? 3 : 7));
     chosen.ifPresent(moment -> add("moment", moment, moment, -3));
     getChildren().setAll(pieces.stream().map(Piece::part).toList());
   }
@@ -46,11 +51,15 @@ final class TimeLine extends Pane {
   protected void layoutChildren() {
     for (Piece piece : pieces) {
       double left = place(piece.from());
-      piece.part().resizeRelocate(left, piece.inset(), place(piece.to()) - left + 3, HEIGHT - 2 * piece.inset());
+      piece
+          .part()
+          .resizeRelocate(
+              left, piece.inset(), place(piece.to()) - left + 3, HEIGHT - 2 * piece.inset());
     }
   }
 
   private double place(Instant time) {
-    return (getWidth() - 3) * Math.clamp(Duration.between(begin, time).toSeconds() / (double) seconds, 0, 1);
+    return (getWidth() - 3)
+        * Math.clamp(Duration.between(begin, time).toSeconds() / (double) seconds, 0, 1);
   }
 }

@@ -39,7 +39,7 @@ public final class CareView extends StackPane {
   }
 
   /// @param backups what their card has, where there are to be some
-public CareView(Cared cluster, Optional<? extends Node> backups, Language language) {
+  public CareView(Cared cluster, Optional<? extends Node> backups, Language language) {
     this.language = language;
     ClusterSpec spec = cluster.spec();
     var all =
@@ -67,9 +67,9 @@ public CareView(Cared cluster, Optional<? extends Node> backups, Language langua
                 "ui.care.protection",
                 cluster.advice().survives(),
                 said(
-                        cluster.advice().isSafe()
-                            ? cluster.advice().next()
-                            : Message.of("ui.cluster.fencing.more", cluster.advice().next())),
+                    cluster.advice().isSafe()
+                        ? cluster.advice().next()
+                        : Message.of("ui.cluster.fencing.more", cluster.advice().next())),
                 protect(cluster, language)),
             card(
                 Icon.HOSTS,
@@ -96,7 +96,7 @@ public CareView(Cared cluster, Optional<? extends Node> backups, Language langua
                                 "#care-form",
                                 "small"))));
     all.getChildren().add(backups.isPresent() ? 0 : 1, backups(cluster, backups));
-all.setMaxWidth(1000);
+    all.setMaxWidth(1000);
     Parts.fill(
         this,
         Parts.reading(
@@ -104,13 +104,31 @@ all.setMaxWidth(1000);
   }
 
   private Node backups(Cared cluster, Optional<? extends Node> view) {
-return card(Icon.SAVE, "stage.backup.title",
-cluster.spec().backup().map(backup -> Message.of("ui.backup.state", backup.to(), backup.at(), backup.keepDays())).orElse(Message.of("backups.none")),
-view.isPresent() ? view.get() : said(Message.of("ui.care.no-backup")),
-cluster.file().filter(_ -> view.isEmpty()).map(_ -> Parts.button(Icon.EDIT.of(16), language.saying("ui.care.protect"), () -> cluster.form().accept(List.of(Message.of("ui.care.no-backup"))), "#care-backup", "small")));
-}
+    return card(
+        Icon.SAVE,
+        "stage.backup.title",
+        cluster
+            .spec()
+            .backup()
+            .map(
+                backup ->
+                    Message.of("ui.backup.state", backup.to(), backup.at(), backup.keepDays()))
+            .orElse(Message.of("backups.none")),
+        view.isPresent() ? view.get() : said(Message.of("ui.care.no-backup")),
+        cluster
+            .file()
+            .filter(_ -> view.isEmpty())
+            .map(
+                _ ->
+                    Parts.button(
+                        Icon.EDIT.of(16),
+                        language.saying("ui.care.protect"),
+                        () -> cluster.form().accept(List.of(Message.of("ui.care.no-backup"))),
+                        "#care-backup",
+                        "small")));
+  }
 
-/// Leads to the fields of the protection that helps next, where there is one to be added.
+  /// Leads to the fields of the protection that helps next, where there is one to be added.
   static Optional<Button> protect(Cared cluster, Language language) {
     return cluster
         .file()

@@ -11,11 +11,41 @@ final class BackupCard {
   private BackupCard() {}
 
   static VBox of(Form form) {
-    var kind = form.model().text(FormField.BACKUP).map(to -> BackupPlace.parse(Plain.text(to)).map(BackupPlace::kind).orElse(BackupPlace.Kind.SHARE));
-    var fields = new VBox(10, Parts.words(form.language().saying("ui.backup.form"), "cure"),
-        form.grid(List.of(60, 20, 20), FormField.BACKUP, FormField.BACKUP_DAYS, FormField.BACKUP_AT),
-        Parts.only(form.field(FormField.BACKUP_IDENTITY), kind.flatMap(each -> form.model().text(FormField.BACKUP_IDENTITY).map(typed -> each == BackupPlace.Kind.SFTP || !typed.isEmpty()))),
-        Parts.only(form.field(FormField.BACKUP_REGION), kind.flatMap(each -> form.model().text(FormField.BACKUP_REGION).map(typed -> each == BackupPlace.Kind.S3 || !typed.isEmpty()))));
-    return Form.card(new Fold(form, "#more-backup", "stage.backup.title", path -> path.startsWith("backup"), fields).openWhere(form.model().spec(), spec -> spec.backup().isPresent()));
+    var kind =
+        form.model()
+            .text(FormField.BACKUP)
+            .map(
+                to ->
+                    BackupPlace.parse(Plain.text(to))
+                        .map(BackupPlace::kind)
+                        .orElse(BackupPlace.Kind.SHARE));
+    var fields =
+        new VBox(
+            10,
+            Parts.words(form.language().saying("ui.backup.form"), "cure"),
+            form.grid(
+                List.of(60, 20, 20), FormField.BACKUP, FormField.BACKUP_DAYS, FormField.BACKUP_AT),
+            Parts.only(
+                form.field(FormField.BACKUP_IDENTITY),
+                kind.flatMap(
+                    each ->
+                        form.model()
+                            .text(FormField.BACKUP_IDENTITY)
+                            .map(typed -> each == BackupPlace.Kind.SFTP || !typed.isEmpty()))),
+            Parts.only(
+                form.field(FormField.BACKUP_REGION),
+                kind.flatMap(
+                    each ->
+                        form.model()
+                            .text(FormField.BACKUP_REGION)
+                            .map(typed -> each == BackupPlace.Kind.S3 || !typed.isEmpty()))));
+    return Form.card(
+        new Fold(
+                form,
+                "#more-backup",
+                "stage.backup.title",
+                path -> path.startsWith("backup"),
+                fields)
+            .openWhere(form.model().spec(), spec -> spec.backup().isPresent()));
   }
 }

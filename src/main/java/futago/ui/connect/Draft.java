@@ -57,7 +57,8 @@ final class Draft {
     return new Draft(kept.deepCopy());
   }
 
-  /// What may be written down. An option of a power switch that is refused may be a password, and so may a place for backups.
+  /// What may be written down. An option of a power switch that is refused may be a password, and
+  /// so may a place for backups.
   ObjectNode kept() {
     ObjectNode copy = root.deepCopy();
     List<String> wrong = read().problems().stream().map(Problem::path).toList();
@@ -77,7 +78,10 @@ final class Draft {
                                         && path.substring(place.length()).contains(it.getKey())));
       }
     }
-    if (wrong.contains(FormField.BACKUP.path())) { copy.withObjectProperty("backup").remove("to"); } return copy;
+    if (wrong.contains(FormField.BACKUP.path())) {
+      copy.withObjectProperty("backup").remove("to");
+    }
+    return copy;
   }
 
   /// What stands in a field; empty where it is left out.
@@ -201,7 +205,10 @@ final class Draft {
     dropIfEmpty((ObjectNode) root.path("drbd"), "disk");
     if (root.path("witness").path("address").isMissingNode()) {
       root.remove("witness");
-    } if (root.path("backup").path("to").isMissingNode()) { root.remove("backup"); }
+    }
+    if (root.path("backup").path("to").isMissingNode()) {
+      root.remove("backup");
+    }
   }
 
   private static void dropIfEmpty(ObjectNode owner, String name) {

@@ -51,7 +51,16 @@ public final class FieldsMeant {
               "spec.advice.add-switch",
               "spec.advice.add-switch-or-witness" ->
               FormField.switchAgent(node);
-          case "ui.care.no-backup", "backups.place", "backups.locked", "backups.small", "backups.found", "backups.other-version", "backups.unwanted", "backups.version.sftp" -> FormField.BACKUP; default -> null;
+          case "ui.care.no-backup",
+              "backups.place",
+              "backups.locked",
+              "backups.small",
+              "backups.found",
+              "backups.other-version",
+              "backups.unwanted",
+              "backups.version.sftp" ->
+              FormField.BACKUP;
+          default -> null;
         });
   }
 }

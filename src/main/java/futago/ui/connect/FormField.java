@@ -51,13 +51,16 @@ record FormField(String path, Kind kind, String preset, String name, String prom
   static final FormField WITNESS_LOGIN =
       new FormField("witness.ssh", Kind.GROUP, "true", "ui.connect.witness.login", "");
 
-  static final FormField BACKUP = text("backup.to", "ui.backup.to").prompting("ui.backup.to.prompt");
-static final FormField BACKUP_DAYS = number("backup.keepDays", "", "ui.backup.days").prompting("ui.backup.days.prompt");
-static final FormField BACKUP_AT = text("backup.at", "ui.backup.at").prompting("ui.backup.at.prompt");
-static final FormField BACKUP_IDENTITY = text("backup.identity", "ui.backup.identity");
-static final FormField BACKUP_REGION = text("backup.region", "ui.backup.region");
+  static final FormField BACKUP =
+      text("backup.to", "ui.backup.to").prompting("ui.backup.to.prompt");
+  static final FormField BACKUP_DAYS =
+      number("backup.keepDays", "", "ui.backup.days").prompting("ui.backup.days.prompt");
+  static final FormField BACKUP_AT =
+      text("backup.at", "ui.backup.at").prompting("ui.backup.at.prompt");
+  static final FormField BACKUP_IDENTITY = text("backup.identity", "ui.backup.identity");
+  static final FormField BACKUP_REGION = text("backup.region", "ui.backup.region");
 
-/// Everything but the power switches, in the order in which it is filled in.
+  /// Everything but the power switches, in the order in which it is filled in.
   static final List<FormField> ALL =
       Stream.of(
               Stream.of(NAME),
@@ -67,7 +70,8 @@ static final FormField BACKUP_REGION = text("backup.region", "ui.backup.region")
               ofBoth(node -> Stream.of(linkInterface(node), linkAddress(node))),
               Stream.of(WITNESS),
               Login.at("witness").all(),
-              Stream.of(WITNESS_LOGIN), Stream.of(BACKUP, BACKUP_DAYS, BACKUP_AT, BACKUP_IDENTITY, BACKUP_REGION))
+              Stream.of(WITNESS_LOGIN),
+              Stream.of(BACKUP, BACKUP_DAYS, BACKUP_AT, BACKUP_IDENTITY, BACKUP_REGION))
           .flatMap(fields -> fields)
           .toList();
 

@@ -40,16 +40,24 @@ final class BackupDialogs implements BackupAccess.Person {
     if (access.needsRestart()) {
       dialogs.told(Message.of("backups.restart"));
     }
-    return access.withKey(look, written.computeIfAbsent(List.of(spec.name(), spec.act().address()), _ -> BackupKey.fresh()), this);
+    return access.withKey(
+        look,
+        written.computeIfAbsent(List.of(spec.name(), spec.act().address()), _ -> BackupKey.fresh()),
+        this);
   }
 
   @Override
   public Optional<Secret> secret(Message question) {
-    return dialogs.ask(List.of(SecretsForm.Wanted.of(question, false, _ -> Optional.empty()))).stream().findFirst();
+    return dialogs
+        .ask(List.of(SecretsForm.Wanted.of(question, false, _ -> Optional.empty())))
+        .stream()
+        .findFirst();
   }
 
   @Override
   public boolean keeps(Secret key) {
-    return dialogs.showKey(BackupKey.forPaper(key), typed -> BackupKey.read(Secret.of(typed)).equals(Optional.of(key)));
+    return dialogs.showKey(
+        BackupKey.forPaper(key),
+        typed -> BackupKey.read(Secret.of(typed)).equals(Optional.of(key)));
   }
 }

@@ -51,14 +51,16 @@ final class ClusterPlace {
   private final ProbeTarget target;
   private final ProbeModel probe;
   private final DrillModel drills;
-  private final BackupModel backups; private final ReportSaver report;
+  private final BackupModel backups;
+  private final ReportSaver report;
   private final ClusterView.Ways ways;
   private final Language language;
   private final Clock clock;
   private final double speed;
   private Optional<ClusterView> view = Optional.empty();
   private Optional<DrillView> drillView = Optional.empty();
-  private Optional<BackupView> backupView = Optional.empty(); private Optional<StatusPoller> poller = Optional.empty();
+  private Optional<BackupView> backupView = Optional.empty();
+  private Optional<StatusPoller> poller = Optional.empty();
 
   /// @param ground the cluster; whoever made the connections to its nodes closes them
   /// @param time the nodes' time
@@ -111,8 +113,16 @@ final class ClusterPlace {
                             each.hosts(),
                             model,
                             drills.stand().map(DrillModel.Stand.Running.class::isInstance))));
-    this.backups = new BackupModel(spec, plan -> new ConnectingRuns(spec, nodes, both -> new EngineRuns(plan, both, time.state(), time.clock(), speed)), window);
-this.report = new ReportSaver(spec, nodes, time, context.files(), language, window);
+    this.backups =
+        new BackupModel(
+            spec,
+            plan ->
+                new ConnectingRuns(
+                    spec,
+                    nodes,
+                    both -> new EngineRuns(plan, both, time.state(), time.clock(), speed)),
+            window);
+    this.report = new ReportSaver(spec, nodes, time, context.files(), language, window);
   }
 
   private static Duration pace(double speed) {
@@ -147,19 +157,31 @@ this.report = new ReportSaver(spec, nodes, time, context.files(), language, wind
   }
 
   /// Its backups, to put into the window, where it is to have some.
-Optional<BackupView> backupView(Dialogs dialogs) {
-if (backupView.isEmpty() && spec.backup().isPresent()) { poll(); backupView = Optional.of(new BackupView(backups, language, dialogs)); }
-return backupView;
-}
+  Optional<BackupView> backupView(Dialogs dialogs) {
+    if (backupView.isEmpty() && spec.backup().isPresent()) {
+      poll();
+      backupView = Optional.of(new BackupView(backups, language, dialogs));
+    }
+    return backupView;
+  }
 
-/// The switches of simulated nodes.
+  /// The switches of simulated nodes.
   Optional<SwitchModel> switches() {
     return ways.switches();
   }
 
   /// How it fares, for Home and the bell.
   ObservableValue<Glimpse> glimpse() {
-    return backups.backups().flatMap(_ -> model.now().map(now -> now.map(said -> Glimpse.of(said, model.status())).orElse(Glimpse.plain("ui.home.building"))));
+    return backups
+        .backups()
+        .flatMap(
+            _ ->
+                model
+                    .now()
+                    .map(
+                        now ->
+                            now.map(said -> Glimpse.of(said, model.status()))
+                                .orElse(Glimpse.plain("ui.home.building"))));
   }
 
   /// Asks where to, and writes a report.
@@ -202,7 +224,8 @@ return backupView;
 
   private void take(ClusterStatus status) {
     model.take(status);
-    drills.take(status); status.backups().ifPresent(read -> backups.take(read, status.taken()));
+    drills.take(status);
+    status.backups().ifPresent(read -> backups.take(read, status.taken()));
   }
 
   /// Takes back what was asked or told on that side, or stops what goes on there.
@@ -221,7 +244,8 @@ return backupView;
     poller.ifPresent(StatusPoller::close);
     actions.stop();
     probe.close();
-    drills.stop(); backups.stop();
+    drills.stop();
+    backups.stop();
     // Whoever uses it may be waiting for an answer of the person at this window.
     Thread.startVirtualThread(target::close);
   }

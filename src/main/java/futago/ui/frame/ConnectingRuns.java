@@ -16,26 +16,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Runs a plan on the nodes of a cluster that is watched, which may have to be connected to first: that must not hold the window up.
+/// Runs a plan on the nodes of a cluster that is watched, which may have to be connected to first:
+/// that must not hold the window up.
 ///
 /// @param connected runs it, given the connections by name
-record ConnectingRuns(ClusterSpec spec, ClusterNodes nodes, Function<Map<String, RemoteNode>, Runs> connected) implements Runs {
+record ConnectingRuns(
+    ClusterSpec spec, ClusterNodes nodes, Function<Map<String, RemoteNode>, Runs> connected)
+    implements Runs {
   @Override
-  public Runs.Run begin(RunOptions options, boolean onlyLook, EventListener listener, Consumer<Optional<Message>> ended) {
+  public Runs.Run begin(
+      RunOptions options,
+      boolean onlyLook,
+      EventListener listener,
+      Consumer<Optional<Message>> ended) {
     var begun = new CompletableFuture<Runs.Run>();
-    Thread.startVirtualThread(() -> {
-      try {
-        var both = new HashMap<String, RemoteNode>();
-        for (NodeSpec node : spec.nodes()) {
-          both.put(node.name(), nodes.get(node.name()));
-        }
-        begun.complete(connected.apply(both).begin(options, onlyLook, listener, ended));
-      } catch (RemoteException e) {
-        ended.accept(Optional.of(e.what()));
-      } catch (InterruptedException e) {
-        ended.accept(Optional.empty());
-      }
-    });
-    return () -> { var _ = begun.thenAccept(Runs.Run::stop); };
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            var both = new HashMap<String, RemoteNode>();
+            for (NodeSpec node : spec.nodes()) {
+              both.put(node.name(), nodes.get(node.name()));
+            }
+            begun.complete(connected.apply(both).begin(options, onlyLook, listener, ended));
+          } catch (RemoteException e) {
+            ended.accept(Optional.of(e.what()));
+          } catch (InterruptedException e) {
+            ended.accept(Optional.empty());
+          }
+        });
+    return () -> {
+      var _ = begun.thenAccept(Runs.Run::stop);
+    };
   }
 }

@@ -174,7 +174,9 @@ final class OpenCluster {
         show.accept(place.view());
         place.enter(page == ClusterPage.DRILLS);
       }
-      case CARE -> show.accept(new CareView(cared(), place.backupView(around.frame().dialogs()), language.branch()));
+      case CARE ->
+          show.accept(
+              new CareView(cared(), place.backupView(around.frame().dialogs()), language.branch()));
     }
   }
 

@@ -29,7 +29,8 @@ record Opener(Logins logins, PlanSecrets secrets, BackupDialogs backups) {
   Opener(WindowContext context, LoginDialogs dialogs) {
     this(
         new Logins(context.connector(), context.environment(), dialogs),
-        new PlanSecrets(context.environment(), dialogs), new BackupDialogs(context, dialogs));
+        new PlanSecrets(context.environment(), dialogs),
+        new BackupDialogs(context, dialogs));
   }
 
   /// Why a cluster could not be opened.
@@ -90,7 +91,11 @@ record Opener(Logins logins, PlanSecrets secrets, BackupDialogs backups) {
             file,
             site::close,
             Optional.empty());
-      } catch (NotOpenedException | RemoteException | InterruptedException | NoSuchStepException | RuntimeException e) {
+      } catch (NotOpenedException
+          | RemoteException
+          | InterruptedException
+          | NoSuchStepException
+          | RuntimeException e) {
         site.close();
         throw e;
       }

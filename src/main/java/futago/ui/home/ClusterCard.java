@@ -37,7 +37,8 @@ public final class ClusterCard extends HBox {
     cluster.state().addListener(new WeakChangeListener<>(following));
     Label said = Parts.words("", "cluster-state");
     Label cure = Parts.words("", "cure");
-    Label backup = Parts.words("", "cure", "card-backup"); Label where = Parts.label("", "faint");
+    Label backup = Parts.words("", "cure", "card-backup");
+    Label where = Parts.label("", "faint");
     where.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
     HBox title =
         Parts.row(
@@ -61,7 +62,9 @@ public final class ClusterCard extends HBox {
                           language.say(each.what().equals(now.said()) ? each.cure() : each.what()))
                   .collect(Collectors.joining("\n")));
           Parts.show(cure, !now.attention().isEmpty());
-          backup.setText(now.backup().map(language::say).orElse("")); Parts.show(backup, now.backup().isPresent()); where.setText(
+          backup.setText(now.backup().map(language::say).orElse(""));
+          Parts.show(backup, now.backup().isPresent());
+          where.setText(
               cluster
                   .last()
                   .get()

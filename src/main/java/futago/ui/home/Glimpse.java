@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /// @param attention what a person has to see to
 /// @param runs whether there is a cluster to be looked at
 /// @param backup its last one, where it runs
-public record Glimpse(Tone tone, Message said, List<Finding> attention, boolean runs, Optional<Message> backup) {
+public record Glimpse(
+    Tone tone, Message said, List<Finding> attention, boolean runs, Optional<Message> backup) {
 
   /// What is said where there is nothing to judge.
   public static Glimpse plain(String key) {
@@ -39,5 +40,9 @@ public record Glimpse(Tone tone, Message said, List<Finding> attention, boolean 
         status
             .flatMap(ClusterStatus::known)
             .filter(view -> view.primitives().findAny().isPresent())
-            .isPresent(), status.filter(each -> runs && each.service().builtByFutago()).map(each -> BackupWords.last(each.backups()))); }
+            .isPresent(),
+        status
+            .filter(each -> runs && each.service().builtByFutago())
+            .map(each -> BackupWords.last(each.backups())));
+  }
 }

@@ -42,7 +42,10 @@ class JudgementTest {
             false,
             false,
             Optional.empty(),
-            List.of(), Optional.empty(), Optional.empty()); String after = drill.expectation().place() == Expectation.Place.MOVES ? "bob" : "alice";
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
+    String after = drill.expectation().place() == Expectation.Place.MOVES ? "bob" : "alice";
     var unmet = new ArrayList<Message>();
     new Judgement(
             new DrillPlan.Ready(drill, "alice", "bob", List.of(), List.of(), before),

@@ -16,27 +16,44 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What the nodes' notes of their backups come to.
 class BackupFindingsTest {
   @ParameterizedTest
-  @CsvSource({"1797818460,", "1797818461, 20261221-020012F", "1797980000, 20261221-020012F_20261222-020140D", "1797980001,", "1798077815,", "1798164619, 20261221-020012F_20261225-020009D", "1798164620,"})
+  @CsvSource({
+    "1797818460,",
+    "1797818461, 20261221-020012F",
+    "1797980000, 20261221-020012F_20261222-020140D",
+    "1797980001,",
+    "1798077815,",
+    "1798164619, 20261221-020012F_20261225-020009D",
+    "1798164620,"
+  })
   void aMomentIsReachedFromTheLastBackupWithoutAGapBetween(long moment, String label) {
-    assertThat(state("").startFor(Instant.ofEpochSecond(moment)).map(Backups.Backup::label)).isEqualTo(Optional.ofNullable(label));
+    assertThat(state("").startFor(Instant.ofEpochSecond(moment)).map(Backups.Backup::label))
+        .isEqualTo(Optional.ofNullable(label));
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
-      trouble archive 1798164600 [28] No space left on device | can be restored: the repository is full.
-      trouble list 1798164600 no answer in time               | cannot read the backups: the repository does not answer in time.
-      waiting 9 1798164000                                    | The repository is slow
-      gap 1798164588 1798164600 dropped                       | until the next backup: log was dropped
-      unproven 1798164600 F F cannot be read back: zst error  | the backup is damaged (zst error).
-      """)
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          trouble archive 1798164600 [28] No space left on device | can be restored: the repository is full.
+          trouble list 1798164600 no answer in time               | cannot read the backups: the repository does not answer in time.
+          waiting 9 1798164000                                    | The repository is slow
+          gap 1798164588 1798164600 dropped                       | until the next backup: log was dropped
+          unproven 1798164600 F F cannot be read back: zst error  | the backup is damaged (zst error).
+          """)
   void eachIsSaidInOneSentence(String line, String said) {
-    assertThat(BackupFindings.of(state(line), NOW)).singleElement().satisfies(finding -> assertThat(Texts.in(Locale.ENGLISH).say(finding.what())).contains(said));
+    assertThat(BackupFindings.of(state(line), NOW))
+        .singleElement()
+        .satisfies(
+            finding -> assertThat(Texts.in(Locale.ENGLISH).say(finding.what())).contains(said));
   }
 
   @Test
   void aClosedGapNeedsNobodyAndAWrongClockDoes() {
     assertThat(BackupFindings.of(state(""), NOW)).isEmpty();
-    assertThat(BackupFindings.of(state(""), NOW.plusSeconds(3600))).extracting(each -> each.what().key()).containsOnly("backups.clock");
+    assertThat(BackupFindings.of(state(""), NOW.plusSeconds(3600)))
+        .extracting(each -> each.what().key())
+        .containsOnly("backups.clock");
   }
 
   @Test

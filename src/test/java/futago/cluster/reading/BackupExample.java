@@ -11,10 +11,12 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/// A cluster with backups, and what `futago-backup state` prints there: the lines as the lab's nodes have them, with times of several days.
+/// A cluster with backups, and what `futago-backup state` prints there: the lines as the lab's
+/// nodes have them, with times of several days.
 public final class BackupExample {
   public static final Instant NOW = Instant.ofEpochSecond(1_798_164_619);
-  private static final String ACTIVE = """
+  private static final String ACTIVE =
+      """
       now 1798164619
       waiting 0\s
       made 20261221-020012F_20261225-020009D
@@ -37,6 +39,12 @@ public final class BackupExample {
 
   /// @param more lines that the active node prints besides
   public static Backups state(String more) {
-    return BackupQuestion.read("/mnt/nas", Map.of("alice", ACTIVE + more + "\nend", "bob", "now 1798164619\nproven 1797818700 20261221-020012F\nend"));
+    return BackupQuestion.read(
+        "/mnt/nas",
+        Map.of(
+            "alice",
+            ACTIVE + more + "\nend",
+            "bob",
+            "now 1798164619\nproven 1797818700 20261221-020012F\nend"));
   }
 }

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What backups cost, by pgbench(1): the figures of docs/figures.md. All files are in memory, so it is the processors' share alone.
+/// What backups cost, by pgbench(1): the figures of docs/figures.md. All files are in memory, so it
+/// is the processors' share alone.
 @Tag("benchmark")
 class BackupBenchmark {
   private static final String CLIENT = "pgbench -n -T 8 | sed -n 's/^tps = \\([0-9]*\\).*/\\1/p'";
@@ -27,7 +28,10 @@ class BackupBenchmark {
       for (int round = 0; round < 6; round++) {
         // PostgreSQL's command does nothing where the program cannot be run.
         String mode = round % 2 == 0 ? "a-x" : "a+x";
-        System.out.println(mode + ": transactions a second " + here.must("psql -qc CHECKPOINT; chmod " + mode + " usr/local/sbin/*; " + CLIENT));
+        System.out.println(
+            mode
+                + ": transactions a second "
+                + here.must("psql -qc CHECKPOINT; chmod " + mode + " usr/local/sbin/*; " + CLIENT));
       }
     } finally {
       here.end();

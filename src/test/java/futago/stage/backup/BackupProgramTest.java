@@ -21,7 +21,9 @@ class BackupProgramTest {
   @BeforeEach
   void aDatabaseWithABackup(@TempDir Path home) throws Exception {
     here = new LocalDatabase(home, "700m");
-    sql("CREATE TABLE orders (n serial PRIMARY KEY); INSERT INTO orders SELECT FROM generate_series(1, 1000)");
+    sql(
+        "CREATE TABLE orders (n serial PRIMARY KEY); INSERT INTO orders SELECT FROM"
+            + " generate_series(1, 1000)");
     assertThat(here.must("futago-backup make ''")).contains("progress:100").endsWith("F");
   }
 
@@ -37,10 +39,13 @@ class BackupProgramTest {
   @Test
   void whatIsGoneComesBackAndWhatIsThereStays() throws Exception {
     String odd = "受注 o'; *.$(x) \\:y";
-    sql("""
+    sql(
+        """
         CREATE TABLE "%s" AS SELECT 7 AS n; CREATE SCHEMA other; CREATE TABLE other.orders ();
         CREATE TABLE parts (n int REFERENCES orders) PARTITION BY LIST (n);
-        CREATE TABLE part PARTITION OF parts DEFAULT; INSERT INTO parts VALUES (1)""".formatted(odd));
+        CREATE TABLE part PARTITION OF parts DEFAULT; INSERT INTO parts VALUES (1)\
+        """
+            .formatted(odd));
     sql("CREATE DATABASE \"a=b's\"");
     here.sql("a=b's", "CREATE TABLE t AS SELECT 5 AS n");
     String before = here.moment();
@@ -55,7 +60,11 @@ class BackupProgramTest {
     assertThat(here.cause("tables _x postgres public.orders parts")).isEqualTo("not-taken");
     sql("INSERT INTO orders VALUES (1)");
     here.must("futago-backup tables _x postgres Public.Orders parts " + Shell.quote(odd));
-    assertThat(sql("SELECT (TABLE orders), (SELECT count(*) FROM orders_x), (TABLE parts), (TABLE \"%s\")".formatted(odd))).isEqualTo("1|1000|1|7");
+    assertThat(
+            sql(
+                "SELECT (TABLE orders), (SELECT count(*) FROM orders_x), (TABLE parts), (TABLE \"%s\")"
+                    .formatted(odd)))
+        .isEqualTo("1|1000|1|7");
     assertThat(here.cause("tables _x postgres public.orders")).isEqualTo("in-use");
 
     here.must("futago-backup database _x \"a=b's\"; futago-backup database _x postgres");
@@ -69,7 +78,9 @@ class BackupProgramTest {
     here.must("futago-backup " + drill);
     assertThat(here.state().proven()).isPresent();
     for (String files : List.of("archive/pgha/*/*/*.zst", "backup/pgha/*F/bundle/1")) {
-      here.must("printf damaged | dd bs=1 seek=300 conv=notrunc of=$(ls nas/%s | tail -n 1)".formatted(files));
+      here.must(
+          "printf damaged | dd bs=1 seek=300 conv=notrunc of=$(ls nas/%s | tail -n 1)"
+              .formatted(files));
       assertThat(here.cause(drill)).isEqualTo("damaged");
     }
     assertThat(here.state().trouble("drill")).isPresent();
@@ -78,16 +89,22 @@ class BackupProgramTest {
 
   @Test
   void aFullRepositoryCostsTheArchiveAlone() throws Exception {
-    here.must("mount -o remount,size=300m disk; mount -o remount,size=20m nas; ! cat /dev/zero >nas/filler");
+    here.must(
+        "mount -o remount,size=300m disk; mount -o remount,size=20m nas; ! cat /dev/zero"
+            + " >nas/filler");
     assertThat(here.cause("flush")).isEqualTo("full");
     // More than the disk has, but no quicker than a busy machine drops it.
-    here.must("""
+    here.must(
+        """
         for piece in $(seq 20); do
           psql -c 'INSERT INTO orders DEFAULT VALUES' -c 'SELECT pg_switch_wal()' -c CHECKPOINT
           timeout 200 sh -c 'while [ $(ls $PGDATA/pg_wal/archive_status | grep -c ready) -gt 9 ]; do sleep 0.1; done'
-        done""");
+        done\
+        """);
     Instant lost = Instant.now().minusSeconds(1);
-    here.must("rm nas/filler; futago-backup due Connected; futago-backup make ''; ! futago-backup due Connected");
+    here.must(
+        "rm nas/filler; futago-backup due Connected; futago-backup make ''; ! futago-backup due"
+            + " Connected");
     assertThat(here.state().gaps()).extracting(Backups.Gap::cause).containsOnly("dropped");
     assertThat(here.state().startFor(lost)).isEmpty();
     here.must("futago-backup drill $(futago-backup row)");
@@ -118,21 +135,25 @@ class BackupProgramTest {
     assertThat(here.state().made()).hasSize(3);
     here.must("echo 'now() { echo 1000000000; }' >usr/local/lib/futago-backup/z.sh");
     assertThat(here.cause("make ''")).isEqualTo("clock");
-    here.must("echo 'now() { echo 9000000000; }' >usr/local/lib/futago-backup/z.sh; futago-backup make ''");
+    here.must(
+        "echo 'now() { echo 9000000000; }' >usr/local/lib/futago-backup/z.sh; futago-backup make"
+            + " ''");
     assertThat(here.state().made()).hasSize(2);
   }
 
   @Test
-void theEndOfTheArchiveIsToldFromAHoleInIt() throws Exception {
-here.must("futago-backup flush; futago-backup flush");
-assertThat(here.must("futago-backup copy last last")).contains("last completed").doesNotContain("breaks off");
-String piece = here.must("ls nas/archive/pgha/*/*/*.zst | tail -n 1");
-here.must("chmod 0 " + piece);
-assertThat(here.cause("copy last last")).isEqualTo("damaged");
-assertThat(here.must("rm " + piece + "; futago-backup copy last last")).contains("breaks off");
-}
+  void theEndOfTheArchiveIsToldFromAHoleInIt() throws Exception {
+    here.must("futago-backup flush; futago-backup flush");
+    assertThat(here.must("futago-backup copy last last"))
+        .contains("last completed")
+        .doesNotContain("breaks off");
+    String piece = here.must("ls nas/archive/pgha/*/*/*.zst | tail -n 1");
+    here.must("chmod 0 " + piece);
+    assertThat(here.cause("copy last last")).isEqualTo("damaged");
+    assertThat(here.must("rm " + piece + "; futago-backup copy last last")).contains("breaks off");
+  }
 
-@Test
+  @Test
   void aKeyIsNeverReplaced() throws Exception {
     here.must("printf 'ANOTHER\\n\\n.\\n' >whole; printf 'HALF\\n' >half");
     assertThat(here.cause("keep share <whole")).contains("another key");

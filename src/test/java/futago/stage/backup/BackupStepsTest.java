@@ -12,7 +12,6 @@ import futago.platform.Platforms;
 import futago.spec.BackupPlace;
 import futago.spec.BadSpecException;
 import futago.spec.ClusterSpec;
-import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
 import futago.spec.SpecReader;
 import futago.spec.SpecWriter;
@@ -30,43 +29,64 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BackupStepsTest {
   private static final String SFTP = "{\"to\": \"sftp://backup@nas/srv/pg\"}";
 
-
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
-      sftp://backup@nas/srv/pg/              | SFTP backup nas 22 /srv/pg
-      backup@nas.local:/volume1/共有 フォルダ | SFTP backup nas.local 22 /volume1/共有 フォルダ
-      ＳＦＴＰ：//u@[fd00::9]:2222/pg         | SFTP u fd00::9 2222 /pg
-      s3://AKIA1@store.example:9000/bucket   | S3 AKIA1 store.example 9000 /bucket
-      file:///mnt/nas                        | 'SHARE   0 /mnt/nas'
-      """)
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          sftp://backup@nas/srv/pg/              | SFTP backup nas 22 /srv/pg
+          backup@nas.local:/volume1/共有 フォルダ | SFTP backup nas.local 22 /volume1/共有 フォルダ
+          ＳＦＴＰ：//u@[fd00::9]:2222/pg         | SFTP u fd00::9 2222 /pg
+          s3://AKIA1@store.example:9000/bucket   | S3 AKIA1 store.example 9000 /bucket
+          file:///mnt/nas                        | 'SHARE   0 /mnt/nas'
+          """)
   void placesAsPeopleWriteThem(String to, String parts) throws Exception {
     ClusterSpec spec = spec("{\"to\": \"%s\", \"at\": \"2:30\"}".formatted(to));
     BackupPlace place = spec.backup().orElseThrow().place();
-    assertThat("%s %s %s %d %s".formatted(place.kind(), place.user(), place.host(), place.port(), place.path())).isEqualTo(parts);
+    assertThat(
+            "%s %s %s %d %s"
+                .formatted(place.kind(), place.user(), place.host(), place.port(), place.path()))
+        .isEqualTo(parts);
     assertThat(SpecReader.parse(SpecWriter.write(spec))).isEqualTo(spec);
   }
 
   @ParameterizedTest
-  @CsvSource({"sftp://u:hunter2@nas/pg, password", "s3://id:a/hunter2@host/b, password", "smb://nas/pg, mount", "s3://bucket, to", "/mnt/../etc, to", "/mnt/$(x), to", "sftp://-oX@nas/pg, to", "u@nas:99999/pg, to"})
+  @CsvSource({
+    "sftp://u:hunter2@nas/pg, password",
+    "s3://id:a/hunter2@host/b, password",
+    "smb://nas/pg, mount",
+    "s3://bucket, to",
+    "/mnt/../etc, to",
+    "/mnt/$(x), to",
+    "sftp://-oX@nas/pg, to",
+    "u@nas:99999/pg, to"
+  })
   void whatIsNoPlace(String to, String why) {
-    assertThatThrownBy(() -> spec("{\"to\": \"%s\"}".formatted(to))).isInstanceOfSatisfying(BadSpecException.class,
-        e -> assertThat(e.problems().toString()).contains("spec.backup." + why).doesNotContain("hunter2"));
+    assertThatThrownBy(() -> spec("{\"to\": \"%s\"}".formatted(to)))
+        .isInstanceOfSatisfying(
+            BadSpecException.class,
+            e ->
+                assertThat(e.problems().toString())
+                    .contains("spec.backup." + why)
+                    .doesNotContain("hunter2"));
   }
 
   @ParameterizedTest
-  @CsvSource(textBlock = """
-      place,   untried, none,               backups.untried
-      place,   empty,   7|400|on|,          Satisfied
-      place,   empty,   7|600|on|,          backups.small
-      program, empty,   none,               backups.version.sftp
-      recover, holds,   7|1|on|,            Satisfied
-      recover, holds,   8|1|on|,            subject=pgha:database
-      recover, holds,   none,               subject=pgha:database
-      archive, empty,   7|1|on|/bin/true,   Missing
-      archive, empty,   7|1|on|cp %p /mine, subject=alice:archive_command
-      restart, empty,   7|1|on|,            Satisfied
-      restart, empty,   7|1|off|,           backups.restart
-      """)
+  @CsvSource(
+      textBlock =
+          """
+          place,   untried, none,               backups.untried
+          place,   empty,   7|400|on|,          Satisfied
+          place,   empty,   7|600|on|,          backups.small
+          program, empty,   none,               backups.version.sftp
+          recover, holds,   7|1|on|,            Satisfied
+          recover, holds,   8|1|on|,            subject=pgha:database
+          recover, holds,   none,               subject=pgha:database
+          archive, empty,   7|1|on|/bin/true,   Missing
+          archive, empty,   7|1|on|cp %p /mine, subject=alice:archive_command
+          restart, empty,   7|1|on|,            Satisfied
+          restart, empty,   7|1|off|,           backups.restart
+          """)
   void states(String step, String repository, String database, String state) throws Exception {
     assertThat(state(step, repository, database).toString()).contains(state);
   }
@@ -80,22 +100,48 @@ class BackupStepsTest {
   @Test
   void theKeyComesBackFromPaper() {
     Secret key = BackupKey.fresh();
-    String copied = BackupKey.forPaper(key).toLowerCase(Locale.ROOT).replace('0', 'o').replace('1', 'l').replace('-', '　');
+    String copied =
+        BackupKey.forPaper(key)
+            .toLowerCase(Locale.ROOT)
+            .replace('0', 'o')
+            .replace('1', 'l')
+            .replace('-', '　');
     assertThat(BackupKey.read(Secret.of(copied))).contains(key);
     assertThat(BackupKey.read(Secret.of("short"))).isEmpty();
   }
 
   private static StepState state(String id, String repository, String database) throws Exception {
     ClusterSpec spec = spec(SFTP);
-    Trial trial = switch (repository) {
-      case "empty" -> new Trial.Empty(Optional.of(1000L));
-      case "holds" -> new Trial.Holds("7", "15");
-      default -> BackupInput.untried(spec).trial();
-    };
-    var input = new PlanInput(spec, spec.act(), Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec), PlanInput.Secrets.fresh(Secret.password()));
-    Function<String, Facts> facts = said -> new Facts("node", Map.of("archiving", new Facts.Answer(0, said), "pgbackrest-version", new Facts.Answer(0, "absent 2.45")));
-    return new BackupSteps(input, new BackupInput(BackupSecrets.NONE, Map.of(), trial, RestorePoint.LAST)).inOrder().stream()
-        .filter(step -> step.id().value().equals("backup." + id)).findFirst().orElseThrow()
-        .check(spec.act(), facts.apply(database), Map.of("alice", facts.apply(database), "bob", facts.apply("none")));
+    Trial trial =
+        switch (repository) {
+          case "empty" -> new Trial.Empty(Optional.of(1000L));
+          case "holds" -> new Trial.Holds("7", "15");
+          default -> BackupInput.untried(spec).trial();
+        };
+    var input =
+        new PlanInput(
+            spec,
+            spec.act(),
+            Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
+            PlanInput.Secrets.fresh(Secret.password()));
+    Function<String, Facts> facts =
+        said ->
+            new Facts(
+                "node",
+                Map.of(
+                    "archiving",
+                    new Facts.Answer(0, said),
+                    "pgbackrest-version",
+                    new Facts.Answer(0, "absent 2.45")));
+    return new BackupSteps(
+            input, new BackupInput(BackupSecrets.NONE, Map.of(), trial, RestorePoint.LAST))
+        .inOrder().stream()
+            .filter(step -> step.id().value().equals("backup." + id))
+            .findFirst()
+            .orElseThrow()
+            .check(
+                spec.act(),
+                facts.apply(database),
+                Map.of("alice", facts.apply(database), "bob", facts.apply("none")));
   }
 }

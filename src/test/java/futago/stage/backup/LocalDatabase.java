@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The nodes' program for backups with a real PostgreSQL and pgBackRest of this machine: all in one directory, without a network, the data and the repository on file systems of their own.
+/// The nodes' program for backups with a real PostgreSQL and pgBackRest of this machine: all in one
+/// directory, without a network, the data and the repository on file systems of their own.
 final class LocalDatabase {
   private static final String PROGRAMS = "/usr/lib/postgresql/15/bin";
   private final Path home;
@@ -29,11 +30,16 @@ final class LocalDatabase {
     for (WriteFile file : new BackupFiles(spec).written(PROGRAMS)) {
       Path path = Path.of(home + file.path());
       Files.createDirectories(path.getParent());
-      Files.writeString(path, file.content().shown()
-          .replaceAll("/(usr/local/\\w+|etc|var/lib)/futago-backup", home + "$0")
-          .replace(spec.drbd().mount(), home + "/disk").replace("/var/run/postgresql", home + "/socket"));
+      Files.writeString(
+          path,
+          file.content()
+              .shown()
+              .replaceAll("/(usr/local/\\w+|etc|var/lib)/futago-backup", home + "$0")
+              .replace(spec.drbd().mount(), home + "/disk")
+              .replace("/var/run/postgresql", home + "/socket"));
     }
-    must("""
+    must(
+        """
         mkdir -p disk nas socket etc/futago-backup/conf.d var/lib/futago-backup; chmod -R a+rx .
         for each in disk nas; do mount -t tmpfs -o size=%s tmpfs $each; done
         chown postgres disk nas socket var/lib/futago-backup
@@ -42,7 +48,8 @@ final class LocalDatabase {
         $as pg_ctl start -l socket/log
         printf '0123456789ABCDEFGHJKMNPQRSTV\\n\\n.\\n' | futago-backup keep share
         futago-backup notes; futago-backup begin
-        """.formatted(size));
+        """
+            .formatted(size));
   }
 
   record Said(int status, String words) {}
@@ -50,17 +57,42 @@ final class LocalDatabase {
   /// Runs shell as root in its directory; `$as` goes before what postgres is to run.
   Said run(String script, String... arguments) throws Exception {
     Path log = Files.createTempFile(home, "said", "");
-    var builder = new ProcessBuilder(Stream.concat(Stream.of("sh", "-ec", script, "-"), Stream.of(arguments)).toList());
-    builder.environment().putAll(Map.of("PATH", home + "/usr/local/sbin:" + PROGRAMS + ":/usr/sbin:/usr/bin:/bin", "LC_ALL", "C",
-        "PGHOST", home + "/socket", "PGUSER", "postgres", "PGDATA", home + "/disk/data", "as", "setpriv --reuid postgres --regid postgres --init-groups"));
-    Process process = builder.directory(home.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    var builder =
+        new ProcessBuilder(
+            Stream.concat(Stream.of("sh", "-ec", script, "-"), Stream.of(arguments)).toList());
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "PATH",
+                home + "/usr/local/sbin:" + PROGRAMS + ":/usr/sbin:/usr/bin:/bin",
+                "LC_ALL",
+                "C",
+                "PGHOST",
+                home + "/socket",
+                "PGUSER",
+                "postgres",
+                "PGDATA",
+                home + "/disk/data",
+                "as",
+                "setpriv --reuid postgres --regid postgres --init-groups"));
+    Process process =
+        builder
+            .directory(home.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
     assertThat(process.waitFor(10, TimeUnit.MINUTES)).as(script).isTrue();
-    return new Said(process.exitValue(), new String(Files.readAllBytes(log), StandardCharsets.UTF_8).strip());
+    return new Said(
+        process.exitValue(), new String(Files.readAllBytes(log), StandardCharsets.UTF_8).strip());
   }
 
   /// By way of a file: Java hands on other letters than ASCII only in some locales.
   String must(String script) throws Exception {
-    Said said = run(". \"$1\"", Files.writeString(Files.createTempFile(home, "script", ""), script).toString());
+    Said said =
+        run(
+            ". \"$1\"",
+            Files.writeString(Files.createTempFile(home, "script", ""), script).toString());
     assertThat(said.status()).as(script + "\n" + said.words()).isZero();
     return said.words();
   }
@@ -74,7 +106,8 @@ final class LocalDatabase {
   }
 
   String sql(String database, String sql) throws Exception {
-    return must("PGDATABASE=%s psql -XAtq -c %s".formatted(Shell.quote(database), Shell.quote(sql)));
+    return must(
+        "PGDATABASE=%s psql -XAtq -c %s".formatted(Shell.quote(database), Shell.quote(sql)));
   }
 
   /// A whole second after all that was written, as the program takes it.

@@ -23,22 +23,47 @@ import org.junit.jupiter.api.Test;
 class BackupScreenshots {
   @Test
   void wellAndInTrouble() throws Exception {
-    Picturing.of(Map.of("backups", () -> care(""), "backups-full", () -> care("trouble archive 1798164600 No space left on device\ncopy /var/lib/futago-backup/copy")));
+    Picturing.of(
+        Map.of(
+            "backups",
+            () -> care(""),
+            "backups-full",
+            () ->
+                care(
+                    "trouble archive 1798164600 No space left on device\n"
+                        + "copy /var/lib/futago-backup/copy")));
   }
 
   private static Picturing.Shown care(String trouble) throws Exception {
     ClusterSpec spec = BackupExample.spec("{\"to\": \"sftp://backup@nas/srv/pg\"}");
     var language = new Language(Locale.ENGLISH);
-    var model = new BackupModel(spec, _ -> (_, _, listener, _) -> {
-      listener.happened(new RunEvent.Progressed(BackupExample.NOW, StepId.of("backup.now"), "alice", 40, Optional.empty()));
-      return () -> {};
-    }, Runnable::run);
+    var model =
+        new BackupModel(
+            spec,
+            _ ->
+                (_, _, listener, _) -> {
+                  listener.happened(
+                      new RunEvent.Progressed(
+                          BackupExample.NOW,
+                          StepId.of("backup.now"),
+                          "alice",
+                          40,
+                          Optional.empty()));
+                  return () -> {};
+                },
+            Runnable::run);
     var view = new BackupView(model, language, new Dialogs(new Overlay(new StackPane()), language));
     model.take(BackupExample.state(trouble), BackupExample.NOW);
     ((TextField) view.lookup("#restore-moment")).setText("2026-12-24 10:15");
     if (!trouble.isEmpty()) {
       model.begin(BackupWork.backUp(false), Set.of());
     }
-    return new Picturing.Shown(new CareView(new CareView.Cared(spec, Optional.of(Path.of("cluster.json")), false, () -> {}, _ -> {}), Optional.of(view), language), language);
+    return new Picturing.Shown(
+        new CareView(
+            new CareView.Cared(
+                spec, Optional.of(Path.of("cluster.json")), false, () -> {}, _ -> {}),
+            Optional.of(view),
+            language),
+        language);
   }
 }

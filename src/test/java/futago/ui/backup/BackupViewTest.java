@@ -36,16 +36,22 @@ class BackupViewTest {
   @BeforeEach
   void theCard(@TempDir Path state) throws Exception {
     FxToolkit.registerPrimaryStage();
-    Map<String, RemoteNode> nodes = Map.of("alice", alice, "bob", new ScriptedNode("bob").answersOthers(0, ""));
-    model = new BackupModel(BackupExample.spec("{\"to\": \"/mnt/nas\"}"), plan -> new EngineRuns(plan, nodes, state, Clock.systemUTC(), 1), Platform::runLater);
-    on(() -> {
-      var language = new Language(Locale.ENGLISH);
-      var below = new StackPane();
-      var overlay = new Overlay(below);
-      below.getChildren().add(new BackupView(model, language, new Dialogs(overlay, language)));
-      root = (StackPane) new Scene(new StackPane(below, overlay)).getRoot();
-      model.take(BackupExample.state(""), BackupExample.NOW);
-    });
+    Map<String, RemoteNode> nodes =
+        Map.of("alice", alice, "bob", new ScriptedNode("bob").answersOthers(0, ""));
+    model =
+        new BackupModel(
+            BackupExample.spec("{\"to\": \"/mnt/nas\"}"),
+            plan -> new EngineRuns(plan, nodes, state, Clock.systemUTC(), 1),
+            Platform::runLater);
+    on(
+        () -> {
+          var language = new Language(Locale.ENGLISH);
+          var below = new StackPane();
+          var overlay = new Overlay(below);
+          below.getChildren().add(new BackupView(model, language, new Dialogs(overlay, language)));
+          root = (StackPane) new Scene(new StackPane(below, overlay)).getRoot();
+          model.take(BackupExample.state(""), BackupExample.NOW);
+        });
   }
 
   @Test
@@ -58,7 +64,8 @@ class BackupViewTest {
     type("#restore-tables", "orders、 order lines");
     press("#restore-take");
     press("#dialog-yes");
-    assertThat(alice.commands().toString()).contains("copy 20261221-020012F", "tables _20261221_120000", "order lines");
+    assertThat(alice.commands().toString())
+        .contains("copy 20261221-020012F", "tables _20261221_120000", "order lines");
     assertThat(said("#backup-results")).contains("Restored as public.orders.");
   }
 
@@ -71,7 +78,8 @@ class BackupViewTest {
     assertThat(alice.commands()).isEmpty();
     type("#dialog-typed", model.spec().name());
     press("#dialog-yes");
-    assertThat(alice.commands().toString()).contains("prepare 20261221-020012F", "replace 20261221-020012F");
+    assertThat(alice.commands().toString())
+        .contains("prepare 20261221-020012F", "replace 20261221-020012F");
   }
 
   @Test
@@ -87,7 +95,8 @@ class BackupViewTest {
 
   private void press(String button) throws Exception {
     on(() -> ((Button) root.lookup(button)).fire());
-    WaitForAsyncUtils.waitFor(1, TimeUnit.MINUTES, () -> !WaitForAsyncUtils.waitForAsyncFx(60_000, model::isBusy));
+    WaitForAsyncUtils.waitFor(
+        1, TimeUnit.MINUTES, () -> !WaitForAsyncUtils.waitForAsyncFx(60_000, model::isBusy));
   }
 
   private String said(String label) {
