@@ -2,7 +2,6 @@ package futago.cluster.health;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
-import futago.cluster.model.NodeCondition;
 import futago.cluster.model.PacemakerView;
 import futago.text.Message;
 import java.util.List;
@@ -122,11 +121,6 @@ public record ClusterHealth(
             : "cluster.text.database-without",
         status.groupOn().get(),
         status.virtualIp());
-  }
-
-  /// Whether a node takes no part.
-  public boolean lacksANode() {
-    return nodes.stream().anyMatch(node -> node.condition() != NodeCondition.ONLINE);
   }
 
   /// The node of that name.

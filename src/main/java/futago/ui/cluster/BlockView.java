@@ -15,6 +15,7 @@ final class BlockView {
   static HBox of(Block block, Language language, String style) {
     Label title = Parts.line(block.title(), "block-title");
     Label detail = Parts.line(language.say(block.detail()), "block-detail");
+    detail.setWrapText(block.kind() != Block.Kind.ADDRESS);
     VBox words = Parts.wide(new VBox(title, detail));
     words.setAlignment(Pos.CENTER_LEFT);
     HBox view =

@@ -23,7 +23,7 @@ final class NowView extends HBox {
     words.setAlignment(Pos.CENTER_LEFT);
     // Room for the sentences of a failover, so that the picture stands still meanwhile.
     var room = new Region();
-    room.setMinHeight(66);
+    room.setMinHeight(69);
     Parts.fill(this, Parts.dot(), words, room);
     Parts.called(this, "#now").setAlignment(Pos.CENTER_LEFT);
     setMinHeight(USE_PREF_SIZE);

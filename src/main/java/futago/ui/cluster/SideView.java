@@ -68,7 +68,7 @@ final class SideView extends VBox {
         Parts.only(Parts.tall(textPane), fold.selectedProperty()));
     Advice advice = Advice.of(model.spec());
     if (!advice.isSafe()) {
-      // While a node is away, none may fail.
+      // While something is amiss, none may fail.
       getChildren()
           .add(
               Parts.only(
@@ -79,7 +79,7 @@ final class SideView extends VBox {
                               && model
                                   .picture()
                                   .get()
-                                  .filter(each -> !each.health().lacksANode())
+                                  .filter(each -> each.health().whole())
                                   .isPresent(),
                       crowded,
                       model.picture())));

@@ -50,6 +50,9 @@ public final class OutageBar extends HBox {
   }
 
   private String seen(Strip strip) {
+    if (!strip.out() && watched.isUnknown()) {
+      return language.say("ui.outages.unknown");
+    }
     if (strip.outages() == 0) {
       return language.say(strip.stretches().isEmpty() ? "ui.outages.unseen" : "ui.outages.none");
     }

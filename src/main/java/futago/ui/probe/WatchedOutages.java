@@ -35,6 +35,11 @@ public final class WatchedOutages {
     return shown;
   }
 
+  /// Whether nobody could tell at the last look.
+  boolean isUnknown() {
+    return gap && first.isPresent();
+  }
+
   /// That node says that it runs the database.
   public void runs(String on, Instant when) {
     if (first.isEmpty()) {
