@@ -3,11 +3,13 @@ package futago.cluster.drill;
 import futago.cluster.drill.DrillEvent.Phase;
 import futago.cluster.health.Findings;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterWatch;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -33,9 +35,18 @@ final class Observer implements AutoCloseable {
   /// The cluster now.
   ClusterStatus look() throws InterruptedException {
     ClusterStatus status = watch.read();
-    Findings.of(status).forEach(finding -> findings.add(finding.what()));
+    Findings.of(status).forEach(finding -> findings.add(said(finding, status)));
     tell(new DrillEvent.Seen(status));
     return status;
+  }
+
+  /// Of a node that is gone it matters that it is silent, not how connecting to it failed.
+  private static Message said(Finding finding, ClusterStatus status) {
+    return status.nodes().stream()
+        .filter(report -> report.gone() && report.trouble().equals(Optional.of(finding)))
+        .map(report -> Message.of("drill.seen.silent", report.node()))
+        .findFirst()
+        .orElse(finding.what());
   }
 
   /// The cluster after some time in which it was looked at.

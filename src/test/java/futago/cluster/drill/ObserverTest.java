@@ -1,0 +1,25 @@
+package futago.cluster.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.cluster.reading.CapturedCluster;
+import futago.text.Message;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// What a drill remembers of what it saw meanwhile.
+class ObserverTest {
+  @Test
+  void aNodeThatIsOffIsSilentOnceAndNothingIsSaidOfPorts() throws Exception {
+    var cluster = new CapturedCluster("healthy").dies("bob");
+    var ground =
+        DrillGround.real(CapturedCluster.spec(), cluster.connections(), null, Optional.empty());
+    try (var observer = new Observer(ground, _ -> {})) {
+      observer.look();
+      observer.look();
+      assertThat(observer.findings())
+          .containsOnlyOnce(Message.of("drill.seen.silent", "bob"))
+          .noneMatch(each -> each.key().startsWith("remote."));
+    }
+  }
+}
