@@ -1,0 +1,91 @@
+package futago.slide;
+
+import futago.engine.StepId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The rows of `ui/gist.txt` that are about one step.
+record GistRules(List<Row> rows) {
+  static final List<Row> ALL = read();
+
+  /// What a row says; explained in the file.
+  enum Kind {
+    SHOWS,
+    SAMPLES,
+    QUOTES,
+    DROPS,
+    WARNS
+  }
+
+  record Row(Pattern steps, Kind kind, Pattern pattern) {}
+
+  static GistRules of(StepId step) {
+    return new GistRules(
+        ALL.stream().filter(row -> row.steps().matcher(step.value()).matches()).toList());
+  }
+
+  /// For a step of which these rows choose nothing.
+  GistRules choosingAll() {
+    return new GistRules(rows.stream().filter(row -> row.kind() == Kind.WARNS).toList());
+  }
+
+  boolean has(Kind... kinds) {
+    return patterns(kinds).findAny().isPresent();
+  }
+
+  /// What stands large of a line of a command, or of a file's path.
+  Optional<String> shown(String line) {
+    String plain = line;
+    for (Pattern dropped : patterns(Kind.DROPS).toList()) {
+      plain = dropped.matcher(plain).replaceAll("");
+    }
+    return part(plain, Kind.SHOWS, Kind.SAMPLES);
+  }
+
+  /// What stands large of a line of a file; never a comment.
+  Optional<String> quoted(String line) {
+    return line.matches("\\s*(#|//).*") ? Optional.empty() : part(line, Kind.QUOTES);
+  }
+
+  boolean destroys(String command) {
+    return patterns(Kind.WARNS).anyMatch(pattern -> pattern.matcher(command).find());
+  }
+
+  private Optional<String> part(String line, Kind... kinds) {
+    Stream<String> found =
+        has(kinds)
+            ? patterns(kinds).flatMap(each -> each.matcher(line).results()).map(MatchResult::group)
+            : Stream.of(line);
+    return found.map(String::stripTrailing).filter(each -> !each.isEmpty()).findFirst();
+  }
+
+  private Stream<Pattern> patterns(Kind... kinds) {
+    return rows.stream().filter(row -> List.of(kinds).contains(row.kind())).map(Row::pattern);
+  }
+
+  private static List<Row> read() {
+    try (InputStream in = GistRules.class.getResourceAsStream("/ui/gist.txt")) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> !line.isBlank() && !line.startsWith("#"))
+          .map(line -> line.split(" +", 3))
+          .map(
+              row ->
+                  new Row(
+                      Pattern.compile(row[0]),
+                      Kind.valueOf(row[1].toUpperCase(Locale.ROOT)),
+                      Pattern.compile(row[2])))
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

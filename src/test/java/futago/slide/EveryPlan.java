@@ -1,0 +1,74 @@
+package futago.slide;
+
+import futago.command.Secret;
+import futago.engine.Plan;
+import futago.spec.BadSpecException;
+import futago.spec.ClusterSpec;
+import futago.spec.ExampleSpec;
+import futago.spec.PlatformName;
+import futago.spec.SpecReader;
+import futago.stage.PlanInput;
+import futago.stage.Plans;
+import futago.stage.TalkFixture;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Installations that have every step between them.
+public final class EveryPlan {
+  private static final String WITNESS =
+      "\"witness\": {\"address\": \"192.168.137.9\", \"ssh\": {\"user\": \"root\"}},";
+
+  private EveryPlan() {}
+
+  /// The installation of a platform's example.
+  public static Plan example(PlatformName platform) {
+    return Plans.installation(TalkFixture.input(ExampleSpec.of(Optional.of(platform)), platform));
+  }
+
+  /// On each platform the example, a cluster with all that can be asked for, and one that loses its
+  /// protection again.
+  public static List<Plan> all() throws IOException, BadSpecException {
+    var plans = new ArrayList<Plan>();
+    for (PlatformName platform : PlatformName.values()) {
+      ClusterSpec example = ExampleSpec.of(Optional.of(platform));
+      for (PlanInput input :
+          List.of(
+              TalkFixture.input(example, platform),
+              protectedBefore(withEverything(platform), platform),
+              protectedBefore(example, platform))) {
+        plans.add(Plans.installation(input));
+      }
+    }
+    return plans;
+  }
+
+  private static PlanInput protectedBefore(ClusterSpec spec, PlatformName platform) {
+    PlanInput fresh = TalkFixture.input(spec, platform);
+    var secrets = fresh.secrets().withSwitches(Map.of("alice", Secret.of("canary-switch")));
+    boolean can = platform.hasCorosync();
+    return new PlanInput(spec, spec.act(), fresh.platform(), secrets, can, can);
+  }
+
+  private static ClusterSpec withEverything(PlatformName platform)
+      throws IOException, BadSpecException {
+    String json =
+        platform.hasCorosync()
+            ? read("protected")
+                .replace("\"virtualIp\"", WITNESS + "\"virtualIp\"")
+                .replace("192.168.137.201", "10.1.0.201")
+                .replace("\"9.3\"", "\"14\", \"database\": \"shop\", \"owner\": \"keeper\"")
+            : read("every-field").replace("\"upload\"", "\"path\"").replace("~/", "/srv/");
+    return SpecReader.parse(
+        json.replace(
+            "\"device\": \"/dev/sdb1\"", "\"image\": \"/srv/images/pg.img\", \"sizeMiB\": 1024"));
+  }
+
+  private static String read(String spec) throws IOException {
+    return Files.readString(Path.of("src/test/resources/spec", spec + ".json"));
+  }
+}
