@@ -11,7 +11,7 @@ import javafx.scene.Parent;
 /// The stylesheets, by subject; a later one may say more about what an earlier one has.
 public final class Sheets {
   private static final List<String> SUBJECTS =
-      List.of("palette", "controls", "frame", "work", "cluster", "drill", "connect");
+      List.of("palette", "controls", "frame", "work", "slide", "cluster", "drill", "connect");
 
   /// Of a list of fonts JavaFX takes the first or, where that is missing, one whose letters are not
   /// equally wide.

@@ -1,12 +1,14 @@
 package futago.ui.step;
 
+import futago.slide.Badge;
 import futago.slide.NodeBlock;
 import futago.ui.look.Icon;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
+import java.util.List;
+import java.util.function.Supplier;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -15,19 +17,22 @@ final class BlockCard {
   private BlockCard() {}
 
   static Region of(NodeBlock block, SlideModel model, Language language) {
+    var code = new CodeBlock(block.lines(), model.spans(), language.texts(), true);
+    return of(block.badges(), code, code::code, language);
+  }
+
+  static Region of(List<Badge> nodes, Region code, Supplier<String> copied, Language language) {
     VBox badges = Parts.whole(Parts.called(new VBox(4), "block-badges"));
-    block.badges().forEach(badge -> badges.getChildren().add(Parts.badge(badge.role())));
-    var code = new CodeBlock(block.lines(), model.spans(), language.texts());
-    HBox.setHgrow(code, Priority.ALWAYS);
-    return Parts.called(new HBox(12, badges, code, copy(code, language)), "block");
+    nodes.forEach(badge -> badges.getChildren().add(Parts.badge(badge.role())));
+    return Parts.called(new HBox(12, badges, Parts.wide(code), copy(copied, language)), "block");
   }
 
   /// Says for a moment that it has copied.
-  private static Button copy(CodeBlock code, Language language) {
-    Button button = Parts.whole(Parts.called(new Button(), "link"));
+  private static Button copy(Supplier<String> copied, Language language) {
+    Button button = Parts.whole(Parts.called(new Button(), "link", "block-copy"));
     button.setOnAction(
         _ -> {
-          Parts.copy(code.code());
+          Parts.copy(copied.get());
           say(button, Icon.CHECK, language.say("ui.copied"));
         });
     button

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 record BlockText(Texts texts, boolean whole) {
   /// A caption or a piece of code.
   ///
-  /// @param caption words of ours, not to be copied; otherwise what a person would type
+  /// @param caption words of ours, copied as a comment; otherwise what a person would type
   /// @param text the words or the code
   /// @param depth how deep under conditions it stands
   record Piece(boolean caption, String text, int depth) {}
@@ -27,11 +27,15 @@ record BlockText(Texts texts, boolean whole) {
     return pieces;
   }
 
-  /// The code alone.
+  /// The code, with the captions as comments: without them what is guarded would look
+  /// unconditional. What hangs on a condition is a comment too, for a shell would run it anyway.
   static String code(List<Piece> pieces) {
     return pieces.stream()
-        .filter(piece -> !piece.caption())
-        .map(Piece::text)
+        .map(
+            piece ->
+                piece.caption() || piece.depth() > 0
+                    ? piece.text().replaceAll("(?m)^", "# " + "  ".repeat(piece.depth()))
+                    : piece.text())
         .collect(Collectors.joining("\n"));
   }
 

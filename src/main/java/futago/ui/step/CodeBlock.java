@@ -16,23 +16,26 @@ import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 
 /// What is done on a node, captions and code in colours one below the other. Long pieces of shell
-/// are in brief until somebody wants to see the whole.
+/// are whole on an unfolded slide, elsewhere in brief until somebody wants to see the whole.
 public final class CodeBlock extends VBox {
   private static final double DEEPER = 16;
 
   private final List<SlideLine> lines;
   private final CodeSpans spans;
   private final Texts texts;
+  private final boolean alwaysWhole;
   private final Button other = Parts.called(new Button(), "link", "show-whole");
   private List<BlockText.Piece> shown;
   private boolean whole;
 
-  CodeBlock(List<SlideLine> lines, CodeSpans spans, Texts texts) {
+  CodeBlock(List<SlideLine> lines, CodeSpans spans, Texts texts, boolean alwaysWhole) {
     super(4);
     this.lines = lines;
     this.spans = spans;
     this.texts = texts;
-    this.shown = pieces(false);
+    this.alwaysWhole = alwaysWhole;
+    this.whole = alwaysWhole;
+    this.shown = pieces(whole);
     setMinWidth(0);
     other.setOnAction(
         _ -> {
@@ -48,7 +51,8 @@ public final class CodeBlock extends VBox {
     return new CodeBlock(
         actions.stream().map(new SlideLines(texts)::of).toList(),
         new CodeSpans(SpecValues.of(spec)),
-        texts);
+        texts,
+        false);
   }
 
   /// The code that is shown, as a person would type it.
@@ -62,7 +66,7 @@ public final class CodeBlock extends VBox {
 
   private void draw() {
     getChildren().setAll(shown.stream().map(this::piece).toList());
-    if (!pieces(true).equals(pieces(false))) {
+    if (!alwaysWhole && !pieces(true).equals(pieces(false))) {
       other.setText(texts.say(Message.of(whole ? "ui.slide.brief" : "ui.slide.whole")));
       getChildren().add(other);
     }
@@ -76,7 +80,7 @@ public final class CodeBlock extends VBox {
   }
 
   /// Wraps where the room ends, so that a long command never widens the window.
-  private static TextFlow code(List<CodeSpan> spans) {
+  static TextFlow code(List<CodeSpan> spans) {
     TextFlow flow = Parts.called(new TextFlow(), "code");
     for (CodeSpan span : spans) {
       flow.getChildren().add(Parts.called(new Text(span.text()), "code-text", span.kind().style()));

@@ -1,5 +1,6 @@
 package futago.ui.step;
 
+import futago.slide.Gist;
 import futago.slide.NodeBlock;
 import futago.slide.Slide;
 import futago.ui.look.Icon;
@@ -18,8 +19,8 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/// The slide that is looked at: where it stands, its title, why, and then exactly what is done on
-/// which node.
+/// The slide that is looked at: where it stands, its title, large what it is about, and why.
+/// Unfolded, exactly what is done on which node.
 public final class SlideView extends VBox {
   private final SlideModel model;
   private final Language language;
@@ -28,6 +29,7 @@ public final class SlideView extends VBox {
   private final Label why = Parts.words("", "slide-why");
   private final VBox blocks = Parts.called(new VBox(8), "blocks");
   private final ScrollPane scroll = Parts.tall(Parts.scroll(blocks, "slide-scroll"));
+  private final Fold fold;
   private final Consumer<Boolean> turning;
   private final ReadOnlyBooleanWrapper hasNotice = new ReadOnlyBooleanWrapper(this, "hasNotice");
   private Optional<Node> notice = Optional.empty();
@@ -38,14 +40,15 @@ public final class SlideView extends VBox {
   /// @param explain says more about the stage
   public SlideView(
       SlideModel model, Language language, Consumer<Boolean> turning, Runnable explain) {
-    super(8);
+    super(6);
     this.model = model;
     this.language = language;
     this.turning = turning;
+    this.fold = new Fold(language, () -> show(model.current().get()));
     scroll.setMinHeight(64);
     scroll.setFocusTraversable(true);
     scroll.accessibleTextProperty().bind(language.saying("ui.slide.work"));
-    getChildren().addAll(head(explain), title, why, scroll);
+    getChildren().addAll(head(explain), title, scroll, fold);
     Parts.called(this, "slide").setMinSize(0, 0);
     model.current().addListener((_, _, slide) -> show(slide));
     show(model.current().get());
@@ -95,23 +98,41 @@ public final class SlideView extends VBox {
         language.say("ui.slide.place", slide.stageTitle(), slide.number(), slide.count()));
     title.setText(slide.title());
     why.setText(slide.why());
-    keepFocus();
+    Gist gist = Gist.of(slide, language.texts());
+    keepFocus(blocks);
+    if (gist.hidden() == 0) {
+      keepFocus(fold);
+    }
+    fold.hides(gist.hidden());
     blocks.getChildren().clear();
     notice.ifPresent(blocks.getChildren()::add);
+    if (fold.isOpen()) {
+      addEverything(slide);
+    } else {
+      blocks.getChildren().addAll(new GistCards(model.spans(), language).of(gist));
+      blocks.getChildren().add(why);
+      gist.points()
+          .flatMap(point -> point.note().stream())
+          .distinct()
+          .forEach(note -> blocks.getChildren().add(Parts.words(note, "block-caption")));
+    }
+    scroll.setVvalue(0);
+  }
+
+  private void addEverything(Slide slide) {
     add(slide.work());
     if (!slide.proof().isEmpty()) {
       blocks.getChildren().add(Parts.words(language.say("slide.proof"), "slide-proof"));
       add(slide.proof());
     }
-    scroll.setVvalue(0);
   }
 
   /// What has the focus is about to go; left alone, the focus would jump to the top bar.
   @SuppressWarnings("ReferenceEquality") // a node of the scene is only ever itself
-  private void keepFocus() {
+  private void keepFocus(Node going) {
     Node owner = getScene() == null ? null : getScene().getFocusOwner();
     for (Node node = owner; node != null; node = node.getParent()) {
-      if (node == blocks) {
+      if (node == going) {
         scroll.requestFocus();
         return;
       }

@@ -1,0 +1,35 @@
+package futago.ui.step;
+
+import futago.ui.look.Icon;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import javafx.scene.control.Button;
+
+/// The button below a slide that shows everything of it, and says how much that is. It stays open
+/// from slide to slide, for whoever reads a whole plan.
+final class Fold extends Button {
+  private final Language language;
+  private boolean open;
+
+  /// @param changed draws the slide anew
+  Fold(Language language, Runnable changed) {
+    this.language = language;
+    Parts.called(this, "#slide-fold", "link", "slide-fold").setMinHeight(USE_PREF_SIZE);
+    setOnAction(
+        _ -> {
+          open = !open;
+          changed.run();
+        });
+  }
+
+  /// Says how many lines are behind it; with none it cannot be pressed.
+  void hides(int lines) {
+    setDisable(lines == 0);
+    setGraphic(lines == 0 ? null : (open ? Icon.DOWN : Icon.NEXT).of(16));
+    setText(isOpen() ? language.say("slide.fold.close") : language.say("slide.fold.open", lines));
+  }
+
+  boolean isOpen() {
+    return open && !isDisable();
+  }
+}

@@ -1,0 +1,55 @@
+package futago.ui.step;
+
+import futago.slide.EveryPlan;
+import futago.spec.PlatformName;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import futago.ui.look.Sheets;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import javafx.scene.Scene;
+import javafx.scene.layout.StackPane;
+import javafx.stage.Stage;
+import org.testfx.api.FxToolkit;
+import org.testfx.util.WaitForAsyncUtils;
+
+/// The slides of a platform's example in the room that the smallest window or a projector gives
+/// them.
+record ShownSlides(SlideModel model, StackPane root) {
+  /// @param looks style classes of the root, separated by spaces
+  static ShownSlides of(PlatformName platform, Locale locale, String looks) throws Exception {
+    FxToolkit.registerPrimaryStage();
+    return ask(
+        () -> {
+          var language = new Language(locale);
+          var model = new SlideModel(EveryPlan.example(platform), language);
+          var root = new StackPane(new SlideView(model, language, model::turn, () -> {}));
+          Sheets.dress(Parts.called(root, looks.split(" ")));
+          boolean present = looks.contains("present");
+          var stage = new Stage();
+          stage.setScene(new Scene(root, present ? 1090 : 730, present ? 360 : 330));
+          stage.show();
+          return new ShownSlides(model, root);
+        });
+  }
+
+  /// Does something on the window's thread, and lays out what comes of it.
+  void on(Runnable action) {
+    ask(
+        () -> {
+          action.run();
+          root.applyCss();
+          root.layout();
+          return true;
+        });
+    WaitForAsyncUtils.waitForFxEvents();
+  }
+
+  void close() {
+    on(() -> root.getScene().getWindow().hide());
+  }
+
+  static <T> T ask(Callable<T> question) {
+    return WaitForAsyncUtils.waitForAsyncFx(60_000, question);
+  }
+}
