@@ -1,0 +1,126 @@
+package futago.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.text.TextCalls.Site;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Every text is given what it asks for: enough values, a number where it formats one, and nothing
+/// that would read as `Optional[bob]` or `PT5S`.
+class TextValuesTest {
+  private static final Pattern PLACEHOLDER = Pattern.compile("(?<!')\\{(\\d+)(,?)");
+  private static final Set<String> NUMBERS = Set.of("int", "long", "Integer", "Long");
+  private static final Set<String> READABLE =
+      Set.of("String", "Message", "Path", "StepId", "StepNames.Name", "Keys");
+
+  /// All wordings of each key that has placeholders, one after the other.
+  private static final Map<String, String> TEXTS = new TreeMap<>();
+
+  private static List<Site> product;
+
+  @BeforeAll
+  static void read() throws IOException {
+    try (var files = Files.list(Path.of("installer-resources/text"))) {
+      for (Path file : files.toList()) {
+        var texts = new Properties();
+        try (Reader reader = Files.newBufferedReader(file)) {
+          texts.load(reader);
+        }
+        texts.forEach(
+            (key, text) ->
+                TEXTS.merge(
+                    key.toString().replaceFirst("\\.window$", ""),
+                    text.toString(),
+                    String::concat));
+      }
+    }
+    TEXTS.values().removeIf(text -> !PLACEHOLDER.matcher(text).find());
+    product = TextCalls.in(Path.of("src/main/java"));
+  }
+
+  @Test
+  void everyTextIsGivenWhatItAsksFor() {
+    assertThat(faults(product)).isEmpty();
+  }
+
+  @Test
+  void noTextWithPlaceholdersEscapes() {
+    var left = new TreeSet<>(TEXTS.keySet());
+    product.stream().flatMap(TextValuesTest::keys).forEach(left::remove);
+    // SpecFile gathers the values of these in a list.
+    assertThat(left).containsExactly("cli.spec.bad", "cli.spec.unfit");
+  }
+
+  @Test
+  void eachKindOfFaultIsFound(@TempDir Path sources) throws IOException {
+    Files.writeString(
+        sources.resolve("Bad.java"),
+        """
+        import futago.text.Message;
+        class Bad {
+          void say(boolean brief) {
+            String key = brief ? "slide.seconds" : "report.drills.millis";
+            Message.of(key, "39,002");
+            Message.of("slide.stage", 1);
+            Message.of("slide.hours", java.time.Duration.ZERO);
+          }
+        }
+        """);
+    assertThat(faults(TextCalls.in(sources)))
+        .containsExactlyInAnyOrder(
+            "Bad.java: report.drills.millis needs a number for {0}",
+            "Bad.java: slide.stage gets nothing for {1}",
+            "Bad.java: [slide.hours] cannot say Duration");
+  }
+
+  private static Set<String> faults(List<Site> sites) {
+    var faults = new TreeSet<String>();
+    for (Site site : sites) {
+      site.values().stream()
+          .flatMap(Set::stream)
+          .filter(type -> !NUMBERS.contains(type) && !READABLE.contains(type))
+          .forEach(type -> faults.add(site.file() + ": " + site.keys() + " cannot say " + type));
+      for (String key : keys(site).toList()) {
+        for (MatchResult place : PLACEHOLDER.matcher(TEXTS.get(key)).results().toList()) {
+          int index = Integer.parseInt(place.group(1));
+          if (index >= site.values().size()) {
+            faults.add("%s: %s gets nothing for {%d}".formatted(site.file(), key, index));
+          } else if (!place.group(2).isEmpty() && !NUMBERS.containsAll(site.values().get(index))) {
+            faults.add("%s: %s needs a number for {%d}".formatted(site.file(), key, index));
+          }
+        }
+      }
+    }
+    return faults;
+  }
+
+  private static Stream<String> keys(Site site) {
+    return site.keys().stream().filter(key -> !key.startsWith("*")).flatMap(TextValuesTest::like);
+  }
+
+  /// A key that is put together stands for all like it that no call names outright.
+  private static Stream<String> like(String key) {
+    if (!key.contains("*")) {
+      return Stream.of(key).filter(TEXTS::containsKey);
+    }
+    var pattern = Pattern.compile(Pattern.quote(key).replace("*", "\\E.*\\Q"));
+    return TEXTS.keySet().stream()
+        .filter(pattern.asMatchPredicate())
+        .filter(each -> product.stream().noneMatch(site -> site.keys().contains(each)));
+  }
+}
