@@ -32,6 +32,7 @@ do_state() {
     echo "waiting ${#waiting[@]} ${waiting:+$(stat -c %Y "$waiting" 2>/dev/null)}"
     files+=("$notes"/{list,archived,gap-*,trouble-*})
     [ ! -s "$notes/made" ] || echo "made $(<"$notes/made")"
+    [ ! -d "$notes/next" ] || echo "copy $notes/next"
     for file in "$notes"/replaced-*; do echo "replaced $file"; done
   fi
   [ ! -d "$own/copy" ] || echo "copy $own/copy"

@@ -34,20 +34,25 @@ do_prepared() {
     fail "no whole copy is in $notes/next"
 }
 
-# exchange LABEL MOMENT: nothing is deleted.
-do_exchange() {
-  local kept
+# offer LABEL MOMENT: looks once more, and puts the copy where root finds it without following a link of postgres's.
+do_offer() {
   alone restore
   do_prepared "$@"
   pg_ctl status -D "$data" >/dev/null
   [ $? = 3 ] || fail "Pacemaker does not stop the database"
-  kept=$notes/replaced-$(date -u +%Y%m%dT%H%M%SZ)
-  gap restored && rm -f "$notes/made" "$notes/taken" && mv -T "$data" "$kept" && mv -T "$notes/next/data" "$data" &&
-    sync -f "$data" && take_away "$notes/next" && echo "what was replaced is in $kept"
+  gap restored && rm -f "$notes/made" "$notes/taken" && take_away "$notes/offered" &&
+    mv -T "$notes/next/data" "$notes/offered" && take_away "$notes/next"
 }
 
-# After a power cut between the two moves.
-do_complete() { [ -e "$data" ] || { [ -e "$notes/next/ready" ] && mv -T "$notes/next/data" "$data"; }; }
+# exchange LABEL MOMENT: the database is moved, not deleted.
+root_exchange() {
+  local kept
+  kept=$notes/replaced-$(date -u +%Y%m%dT%H%M%SZ) && "$self" offer "$@" && mv -T "$data" "$kept" && root_complete &&
+    echo "what was replaced is in $kept"
+}
+
+# Also after a power cut between the two moves.
+root_complete() { [ -e "$data" ] || { mv -T "$notes/offered" "$data" && sync -f "$mount"; }; }
 
 # forget DIRECTORY...: deletes what was replaced, as long as another database serves.
 do_forget() {

@@ -42,7 +42,7 @@ final class LocalDatabase {
         """
         mkdir -p disk nas socket etc/futago-backup/conf.d var/lib/futago-backup; chmod -R a+rx .
         for each in disk nas; do mount -t tmpfs -o size=%s tmpfs $each; done
-        chown postgres disk nas socket var/lib/futago-backup
+        chmod 755 disk; mkdir disk/data; chown postgres disk/data nas socket var/lib/futago-backup
         $as initdb -E UTF8 --locale=C
         printf "listen_addresses=''\\nunix_socket_directories='$PGHOST'\\narchive_mode=on\\n" >>$PGDATA/postgresql.conf
         $as pg_ctl start -l socket/log
