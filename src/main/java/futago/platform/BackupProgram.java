@@ -20,17 +20,17 @@ public final class BackupProgram {
   private static final Map<String, String> RESULTS =
       Map.of(
           "the archive breaks off before ",
-          "backups.said.short",
+          "short",
           "made ",
-          "backups.said.made",
+          "made",
           "restored as ",
-          "backups.said.restored",
+          "restored",
           "what was replaced is in ",
-          "backups.said.replaced",
+          "replaced",
           "the newest row is the cluster's: ",
-          "backups.said.proven",
+          "proven",
           "last completed transaction was at log time ",
-          "backups.said.until");
+          "until");
 
   private BackupProgram() {}
 
@@ -54,6 +54,9 @@ public final class BackupProgram {
     return RESULTS.entrySet().stream()
         .filter(each -> line.startsWith(each.getKey()))
         .findAny()
-        .map(each -> Message.of(each.getValue(), line.substring(each.getKey().length())));
+        .map(
+            each ->
+                Message.of(
+                    "backups.said." + each.getValue(), line.substring(each.getKey().length())));
   }
 }

@@ -23,6 +23,8 @@ public final class EveryPlan {
   private static final String WITNESS =
       "\"witness\": {\"address\": \"192.168.137.9\", \"ssh\": {\"user\": \"root\"}},";
 
+  private static final String BACKUP = "\"backup\": {\"to\": \"sftp://backup@nas/srv/pg\"},";
+
   private EveryPlan() {}
 
   /// The installation of a platform's example.
@@ -51,7 +53,7 @@ public final class EveryPlan {
     PlanInput fresh = TalkFixture.input(spec, platform);
     var secrets = fresh.secrets().withSwitches(Map.of("alice", Secret.of("canary-switch")));
     boolean can = platform.hasCorosync();
-    return new PlanInput(spec, spec.act(), fresh.platform(), secrets, can, can);
+    return new PlanInput(spec, spec.act(), fresh.platform(), secrets, can, can, can);
   }
 
   private static ClusterSpec withEverything(PlatformName platform)
@@ -59,7 +61,7 @@ public final class EveryPlan {
     String json =
         platform.hasCorosync()
             ? read("protected")
-                .replace("\"virtualIp\"", WITNESS + "\"virtualIp\"")
+                .replace("\"virtualIp\"", WITNESS + BACKUP + "\"virtualIp\"")
                 .replace("192.168.137.201", "10.1.0.201")
                 .replace("\"9.3\"", "\"14\", \"database\": \"shop\", \"owner\": \"keeper\"")
             : read("every-field").replace("\"upload\"", "\"path\"").replace("~/", "/srv/");

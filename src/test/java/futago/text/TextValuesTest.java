@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// that would read as `Optional[bob]` or `PT5S`.
 class TextValuesTest {
   private static final Pattern PLACEHOLDER = Pattern.compile("(?<!')\\{(\\d+)(,?)");
-  private static final Set<String> NUMBERS = Set.of("int", "long", "Integer", "Long");
+  private static final Set<String> NUMBERS = Set.of("int", "long", "double", "Integer", "Long");
   private static final Set<String> READABLE =
       Set.of("String", "Message", "Path", "StepId", "StepNames.Name", "Keys");
 

@@ -37,6 +37,7 @@ class TextsTest {
           "diagnosis.",
           "backups.cause.",
           "backups.gap.",
+          "backups.said.",
           "ui.switch.",
           "cli.help.",
           "drill.title.",

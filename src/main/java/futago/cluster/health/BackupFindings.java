@@ -20,6 +20,8 @@ public final class BackupFindings {
 
   private BackupFindings() {}
 
+  /// All that needs a person.
+  ///
   /// @param taken when the nodes were asked, by this computer's clock
   public static List<Finding> of(Backups backups, Instant taken) {
     var findings = new ArrayList<Finding>();

@@ -29,9 +29,9 @@ public final class BackupQuestion {
   private static final Pattern LINE =
       Pattern.compile(
           ("(?s)now #|waiting \\d+( #)?|archived # \\S+|gap # #"
-               + " (dropped|missed|parted|restored)|backup [0-9A-Z_-]+ # # \\d{1,18}"
-               + " \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+"
-               + " .+|(replaced|copy|newest|made) \\S+|end|")
+                  + " (dropped|missed|parted|restored)|backup [0-9A-Z_-]+ # # \\d{1,18}"
+                  + " \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+"
+                  + " .+|(replaced|copy|newest|made) \\S+|end|")
               .replace("#", "\\d{1,11}"));
 
   private BackupQuestion() {}
@@ -104,7 +104,7 @@ public final class BackupQuestion {
             .toList(),
         proven,
         kind(its, "replaced").map(line -> line.words().get(1)).toList(),
-        kind(all, "copy").map(Line::node).toList());
+        kind(all, "copy").map(Line::node).distinct().toList());
   }
 
   private static Stream<Line> lines(String node, String said) {

@@ -10,6 +10,7 @@ import futago.platform.BackupProgram;
 import futago.spec.BackupPlace;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
+import futago.text.Message;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,17 @@ record BackupFiles(ClusterSpec spec) {
             Shell.quote(place.user() + "@" + place.bracketed()),
             "endpoint",
             Shell.quote("https://" + place.bracketed() + ":" + place.port())));
-    return Run.script(Template.fill("backup/try.sh", values), how, name).withInput(secrets.input());
+    return Run.script(Template.fill("backup/try.sh", values), how, name)
+        .withInput(secrets.input())
+        .inBrief(
+            Message.of("stage.brief.trial"),
+            switch (place.kind()) {
+              case SHARE -> "stat -f " + values.get("path");
+              case SFTP -> "sftp -P " + place.port() + " " + values.get("login");
+              case S3 ->
+                  "curl --aws-sigv4 aws:amz:%s:s3 -K user %s%s"
+                      .formatted(region(), values.get("endpoint"), values.get("path"));
+            });
   }
 
   private Map<String, Object> common() {

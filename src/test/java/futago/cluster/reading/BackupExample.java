@@ -31,13 +31,13 @@ public final class BackupExample {
 
   private BackupExample() {}
 
-  /// @param backup that field, as JSON
+  /// The example with that `backup`, as JSON.
   public static ClusterSpec spec(String backup) throws BadSpecException {
     String example = SpecWriter.write(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
     return SpecReader.parse("{\"backup\": " + backup + "," + example.substring(1));
   }
 
-  /// @param more lines that the active node prints besides
+  /// The state, where the active node prints these lines besides.
   public static Backups state(String more) {
     return BackupQuestion.read(
         "/mnt/nas",
