@@ -42,6 +42,10 @@ record LabNas(LabCluster cluster) {
 
   /// All machines are new; the NAS has its files again.
   void outliveTheNodes() throws Exception {
+    cluster.lab().powerOff("alice");
+    cluster.lab().powerOff("bob");
+    // tar cannot open what NFS has delegated to a client.
+    run(bySftp() ? "true" : "systemctl stop nfs-server");
     var kept = Path.of("target/lab/nas.tar").toFile();
     assertThat(tar("-c pg").redirectOutput(kept).start().waitFor()).isZero();
     cluster.lab().down(false);
