@@ -3,7 +3,6 @@ package futago.remote.ssh;
 import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.Channels;
@@ -106,7 +105,7 @@ record SshAgent(Path socket) {
 
   private ByteChannel connect() throws IOException {
     return socket.toString().startsWith(PIPES)
-        ? new RandomAccessFile(socket.toString(), "rw").getChannel()
+        ? NamedPipe.open(socket)
         : SocketChannel.open(UnixDomainSocketAddress.of(socket));
   }
 }
