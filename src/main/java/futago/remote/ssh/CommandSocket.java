@@ -27,10 +27,12 @@ final class CommandSocket extends Socket {
 
   @Override
   public void connect(SocketAddress there, int timeout) throws IOException {
+    // cmd takes the outermost quotes away (/s), so it gets a pair to take. What its AutoRun prints
+    // would count as the host's words (/d).
     process =
         new ProcessBuilder(
                 Computer.HERE == Computer.WINDOWS
-                    ? List.of("cmd", "/c", command)
+                    ? List.of("cmd", "/d", "/s", "/c", "\"" + command + "\"")
                     : List.of("sh", "-c", "exec " + command))
             .start();
     InputStream errors = process.getErrorStream();
