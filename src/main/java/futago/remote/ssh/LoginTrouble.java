@@ -1,5 +1,6 @@
 package futago.remote.ssh;
 
+import futago.computer.Computer;
 import futago.remote.RemoteException;
 import futago.remote.RemoteException.Kind;
 import futago.text.Message;
@@ -70,7 +71,9 @@ final class LoginTrouble {
             () ->
                 refused(
                     Message.of("remote.password-missing", node, target.login(), list(tried)),
-                    Message.of("remote.password-missing.cure", node, target.login()),
+                    Computer.HERE == Computer.WINDOWS
+                        ? Message.of("remote.password-missing.windows-cure", node, target.login())
+                        : Message.of("remote.password-missing.cure", node, target.login()),
                     null));
   }
 
