@@ -18,7 +18,9 @@ final class IncludedFiles {
   /// Those that are there, in the order of their names.
   ///
   /// @param directory where a path begins that does not say
-  static List<Path> of(Path directory, String pattern) throws IOException {
+  static List<Path> of(Path directory, String written) throws IOException {
+    // Where a backslash parts folders, it escapes nothing.
+    String pattern = written.replace(directory.getFileSystem().getSeparator(), "/");
     int wild = pattern.length();
     for (int i = 0; i < pattern.length() && wild == pattern.length(); i++) {
       wild = WILD.indexOf(pattern.charAt(i)) >= 0 ? i : wild;

@@ -1,5 +1,6 @@
 package futago.remote.ssh;
 
+import futago.computer.Computer;
 import futago.computer.Folders;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,12 +75,16 @@ public record SshFiles(
 
   /// A path as people write it, with `~` for the home directory.
   Path expand(String path) {
-    return path.startsWith("~/") ? home.resolve(path.substring(2)) : Path.of(path);
+    return beginsAtHome(path) ? home.resolve(path.substring(2)) : Path.of(path);
   }
 
   /// The same for what need not be a path, such as a pattern.
   String expanded(String path) {
     String text = variables(path);
-    return text.startsWith("~/") ? home + text.substring(1) : text;
+    return beginsAtHome(text) ? home + text.substring(1) : text;
+  }
+
+  private static boolean beginsAtHome(String path) {
+    return path.startsWith("~/") || (Computer.HERE == Computer.WINDOWS && path.startsWith("~\\"));
   }
 }
