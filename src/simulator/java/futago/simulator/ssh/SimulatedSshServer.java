@@ -17,6 +17,7 @@ import org.apache.sshd.common.config.keys.AuthorizedKeyEntry;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntryResolver;
 import org.apache.sshd.common.digest.BuiltinDigests;
+import org.apache.sshd.common.io.nio2.Nio2ServiceFactoryFactory;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.SshServer;
@@ -95,6 +96,7 @@ public final class SimulatedSshServer implements AutoCloseable {
 
   private synchronized void listen() {
     server = SshServer.setUpDefaultServer();
+    server.setIoServiceFactoryFactory(new Nio2ServiceFactoryFactory(ServerThreads::new));
     server.setHost(HOST);
     server.setPort(port);
     server.setKeyPairProvider(KeyPairProvider.wrap(hostKey));
