@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// `dd`, for two things: a disk image is made out of zeros, and a disk's first bytes are copied.
+/// `dd`, for two things: a disk image is made out of zeros, and the first bytes of a disk, or of a
+/// file that is no link, are copied.
 final class DiskCopy {
   private static final Set<String> KNOWN = Set.of("if", "of", "bs", "count", "conv", "iflag");
   private static final long BYTES_PER_SECOND = 202_000_000;
@@ -37,6 +39,15 @@ final class DiskCopy {
     long length = block * Long.parseLong(words.get("count"));
     if (words.get("if").equals("/dev/zero")) {
       makeImage(request, request.call().path(words.get("of")), length);
+    } else if (words.getOrDefault("iflag", "").contains("nofollow")) {
+      Optional<FileEntry> file = request.files().findLink(request.call().path(words.get("if")));
+      if (file.isEmpty() || file.get().kind() != FileEntry.Kind.FILE) {
+        return request.fail(1, "failed to open '%s'", words.get("if"));
+      }
+      byte[] all = file.get().content();
+      request.write(
+          words.getOrDefault("of", "/dev/stdout"),
+          Arrays.copyOf(all, (int) Math.min(length, all.length)));
     } else {
       Optional<BlockDevice> device = DeviceProbes.find(request, words.get("if"));
       String trouble = DeviceProbes.trouble(device);
