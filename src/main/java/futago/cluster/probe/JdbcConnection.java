@@ -16,6 +16,14 @@ final class JdbcConnection implements ProbeConnection {
           + RoleTarget.TABLE
           + " (run bigint, n bigint, written timestamptz DEFAULT now(), PRIMARY KEY (run, n))";
 
+  /// Who writes holds an advisory lock as a sign, for which nobody waits. Its first key is this,
+  /// "futa", and its second one tells the run.
+  private static final int SIGN = 0x66757461;
+
+  /// Has a row for each login that writes.
+  static final String WRITERS =
+      "SELECT 1 FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 2 AND classid = " + SIGN;
+
   private final Connection connection;
 
   JdbcConnection(Connection connection) {
@@ -51,9 +59,13 @@ final class JdbcConnection implements ProbeConnection {
   public void write(long run, long number) throws ProbeException {
     try (var insert =
         connection.prepareStatement(
-            "INSERT INTO " + RoleTarget.TABLE + " (run, n) VALUES (?, ?)")) {
+            "INSERT INTO "
+                + RoleTarget.TABLE
+                + " (run, n) SELECT ?, ? FROM pg_try_advisory_lock_shared(?, ?)")) {
       insert.setLong(1, run);
       insert.setLong(2, number);
+      insert.setInt(3, SIGN);
+      insert.setInt(4, key(run));
       insert.executeUpdate();
     } catch (SQLException e) {
       throw new ProbeException(e.getMessage(), e);
@@ -84,6 +96,26 @@ final class JdbcConnection implements ProbeConnection {
     } catch (SQLException e) {
       throw new ProbeException(e.getMessage(), e);
     }
+  }
+
+  /// Its sign goes first, so that of two that end at once one sees no other. Logins of its own that
+  /// were given up may still hold one.
+  @Override
+  public void leave(long run) throws ProbeException {
+    try (var statement = connection.createStatement()) {
+      statement.execute("SELECT pg_advisory_unlock_all()");
+      try (var others = statement.executeQuery(WRITERS + " AND objid <> " + key(run))) {
+        if (!others.next()) {
+          dropTable();
+        }
+      }
+    } catch (SQLException e) {
+      throw new ProbeException(e.getMessage(), e);
+    }
+  }
+
+  private static int key(long run) {
+    return (int) (run & Integer.MAX_VALUE);
   }
 
   private void execute(String sql) throws SQLException {

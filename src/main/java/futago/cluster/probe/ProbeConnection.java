@@ -17,6 +17,11 @@ public interface ProbeConnection extends AutoCloseable {
   /// Takes the probe's table away, with the rows of all runs.
   void dropTable() throws ProbeException;
 
+  /// Ends a run: the table goes, unless another run is known to write to it.
+  default void leave(long run) throws ProbeException {
+    dropTable();
+  }
+
   /// Lets go of it, without waiting for a server that does not answer.
   @Override
   void close();

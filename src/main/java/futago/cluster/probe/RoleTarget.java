@@ -25,9 +25,16 @@ public final class RoleTarget implements ProbeTarget {
 
   private static final String ROLE = "futago_probe";
 
-  /// A table that is to be kept stays, and belongs to the superuser.
+  /// A table that is to be kept stays, and belongs to the superuser. While another probe writes to
+  /// it, the role stays too.
   private static final String FORGET =
-      "ALTER TABLE IF EXISTS %s OWNER TO postgres; DROP ROLE IF EXISTS %s;".formatted(TABLE, ROLE);
+      """
+      DO $$BEGIN
+      IF EXISTS (%3$s) AND EXISTS (SELECT 1 FROM pg_tables WHERE tableowner = '%2$s') THEN RETURN; END IF;
+      ALTER TABLE IF EXISTS %1$s OWNER TO postgres; DROP ROLE IF EXISTS %2$s;
+      END$$;
+      """
+          .formatted(TABLE, ROLE, JdbcConnection.WRITERS);
 
   private static final Duration DEADLINE = Duration.ofSeconds(20);
 

@@ -107,9 +107,9 @@ public final class RowWriter implements AutoCloseable {
     }
   }
 
-  /// Takes the table away, with the rows of all runs.
+  /// Takes the table away, with the rows of all runs; while another run writes, that one will.
   public void dropTable() throws ProbeException {
-    connected().dropTable();
+    connected().leave(run);
   }
 
   private ProbeConnection connected() throws ProbeException {
