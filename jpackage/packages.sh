@@ -3,7 +3,7 @@
 # Java 25, and a .deb and an .rpm that bring their own; and SHA256SUMS, for "sha256sum -c". Needs a JDK 25,
 # Maven, and on Debian:
 #   apt install binutils rpm unzip xauth xvfb zip libgtk-3-0
-# "jpackage/packages.sh deb" makes only that one.
+# "jpackage/packages.sh deb" makes only that one; so do rpm, archives, and win for the archive for Windows.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 wanted=${*:-archives rpm deb}
@@ -28,7 +28,7 @@ archive() {
   case $platform in
     win)
       rm -r "$out/$name/bin"
-      sed 's/$/\r/' jpackage/futago.cmd > "$out/$name/futago.cmd"
+      sed 's/$/\r/' jpackage/futago.cmd | iconv -f UTF-8 -t CP932 > "$out/$name/futago.cmd"
       (cd "$out" && zip -qr "$name.zip" "$name")
       return
       ;;
@@ -75,6 +75,8 @@ tree() {
 tree=$out/tree
 if [[ $wanted == *archives* ]]; then
   for platform in linux win mac mac-aarch64; do archive $platform; done
+elif [[ $wanted == *win* ]]; then
+  archive win
 fi
 if [[ $wanted == *deb* || $wanted == *rpm* ]]; then
   tree
