@@ -92,10 +92,9 @@ class TwoProbesTest {
 
   private static String postgres(String command, byte... input) {
     String script =
-        "cd %s && export PGDATA=. PGHOST=$PWD PGPORT=%d PATH=/usr/lib/postgresql/15/bin:$PATH &&"
-            + " %s";
-    var result =
-        SHELL.run(Run.asRoot("su", "postgres", "-c", script.formatted(data, port, command)), input);
+        "cd %s && export PGDATA=. PGHOST=$PWD PGPORT=%d PATH=/usr/lib/postgresql/15/bin:$PATH && %s"
+            .formatted(data, port, command);
+    var result = SHELL.run(Run.asRoot("su", "postgres", "-c", script), input);
     assertThat(result.status()).as(result.error()).isZero();
     return result.output();
   }
