@@ -11,10 +11,13 @@ trap 'exit 1' HUP INT TERM
 cd "$work" && read -r key && sed '$d' >login && echo futago >trial || exit
 path={{path}} info=archive/{{stanza}}/archive.info
 {{#share}}
-said=$(timeout -s KILL 30 stat -L -c '%u %g %m' "$path/." 2>&1) || fail "${said:-no answer in time}"
+owned=$path/archive
+timeout -s KILL 10 test -d "$owned" || owned=$path
+# A share need not let root into either.
+said=$(timeout -s KILL 30 stat -L -c '%u %g' "$owned" 2>&1 && findmnt -n -o TARGET -T "$path") || fail "${said:-no answer in time}"
 set -- "$1" "$2" $said
 case $5 in / | {{mount}}) fail "nothing is mounted at $path" ;; esac
-# Before PostgreSQL is installed, the directory's owner stands in for its user.
+# Before PostgreSQL is installed, the owner of the backups, or of the directory, stands in for its user.
 as="timeout -s KILL 30 setpriv --reuid $3 --regid $4 --clear-groups"
 ! id postgres >/dev/null 2>&1 || as="timeout -s KILL 30 setpriv --reuid postgres --regid postgres --init-groups"
 [ "$1" != find ] || $as test -e "$path/$2" || fail "not the same directory on both nodes: $path"

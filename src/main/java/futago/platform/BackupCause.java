@@ -22,7 +22,7 @@ public record BackupCause(String name, String words) {
       in-use: ^that name is in use: (.*)
       not-taken: ^not taken over: (.*)
       no-room: ^no room for the copy in (.*)|cannot be read back: .*No space left
-      not-here: ^the database (?:is not on this node|does not answer)|terminated on signal|server closed the connection|terminating connection
+      not-here: ^the database (?:is not on this node|does not answer)|terminated on signal|server closed the connection|terminating connection|NULL result required
       pacemaker: ^Pacemaker does not
       tablespaces: ^the database has tablespaces
       program: ^a program is missing: (.*)
