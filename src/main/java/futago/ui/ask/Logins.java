@@ -121,8 +121,9 @@ public final class Logins {
     private Optional<Secret> once(SecretRequest request) {
       Object key = key(node, request);
       var own = new CompletableFuture<Optional<Secret>>();
-      var answer = typed.computeIfAbsent(key, _ -> own);
-      if (answer.equals(own)) {
+      var earlier = Optional.ofNullable(typed.putIfAbsent(key, own));
+      var answer = earlier.orElse(own);
+      if (earlier.isEmpty()) {
         own.complete(
             likely(request).or(() -> dialogs.supply(request, refused.map(RemoteException::what))));
         refused = refused.filter(_ -> own.join().isEmpty());
