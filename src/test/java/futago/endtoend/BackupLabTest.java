@@ -167,8 +167,9 @@ class BackupLabTest {
   void aSwitchoverAndAFailoverInTheMidstOfABackup() throws Exception {
     ClientRun writer = writing();
     long gaps = gaps(nas.futago(0, "backups"));
-    inTheMidstOfABackup();
+    String first = inTheMidstOfABackup();
     cluster.succeeds("switchover", "--wait", "5m");
+    cluster.on(first, "pkill -CONT -x pgbackrest");
     String active = inTheMidstOfABackup();
     cluster.lab().powerOff(active);
     Instant cut = Instant.now().plusSeconds(1);

@@ -30,6 +30,7 @@ class StageExplanationTest {
   private static final Set<String> STAGES =
       new TreeSet<>(
           List.of(
+              "backup",
               "install",
               "ossettings",
               "messaging",
@@ -45,7 +46,7 @@ class StageExplanationTest {
         PLAN.stages().stream()
             .map(InstallStage::name)
             .collect(Collectors.toCollection(TreeSet::new));
-    planned.add("heartbeat");
+    planned.addAll(List.of("heartbeat", "backup"));
     assertThat(planned).isEqualTo(STAGES);
   }
 
@@ -135,6 +136,7 @@ class StageExplanationTest {
     try (Stream<Path> files = Files.list(DIRECTORY.resolve(language))) {
       return files
           .map(path -> path.getFileName().toString().replace(".md", ""))
+          .filter(name -> !name.equals("words"))
           .collect(Collectors.toCollection(TreeSet::new));
     }
   }

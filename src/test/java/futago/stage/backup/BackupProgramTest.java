@@ -154,6 +154,19 @@ class BackupProgramTest {
   }
 
   @Test
+  void aRepositoryThatHangsKeepsNoServerFromStopping() throws Exception {
+    here.must(
+        """
+        info=nas/archive/pgha/archive.info; mv $info kept; mkfifo -m 666 $info
+        psql -c 'INSERT INTO orders DEFAULT VALUES' -c 'SELECT pg_switch_wal()'
+        timeout 100 sh -c 'until pgrep -f "$PWD.*[a]rchive-push"; do sleep 0.1; done'
+        $as pg_ctl stop -m fast -t 60
+        mv kept $info; $as pg_ctl start -l socket/log; futago-backup flush\
+        """);
+    assertThat(here.state().gaps()).isEmpty();
+  }
+
+  @Test
   void aKeyIsNeverReplaced() throws Exception {
     here.must("printf 'ANOTHER\\n\\n.\\n' >whole; printf 'HALF\\n' >half");
     assertThat(here.cause("keep share <whole")).contains("another key");
