@@ -17,11 +17,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every text is given what it asks for: enough values, a number where it formats one, and nothing
 /// that would read as `Optional[bob]` or `PT5S`.
+@Tag("slow")
 class TextValuesTest {
   private static final Pattern PLACEHOLDER = Pattern.compile("(?<!')\\{(\\d+)(,?)");
   private static final Set<String> NUMBERS = Set.of("int", "long", "Integer", "Long");

@@ -10,8 +10,6 @@ import futago.ui.look.Parts;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -31,7 +29,7 @@ public final class SlideView extends VBox {
   private final ScrollPane scroll = Parts.tall(Parts.scroll(blocks, "slide-scroll"));
   private final Fold fold;
   private final Consumer<Boolean> turning;
-  private final ReadOnlyBooleanWrapper hasNotice = new ReadOnlyBooleanWrapper(this, "hasNotice");
+
   private Optional<Node> notice = Optional.empty();
 
   /// A view that follows the model.
@@ -62,13 +60,8 @@ public final class SlideView extends VBox {
   /// Shows something above the commands that has to be seen first, or takes it away.
   public void notice(Optional<Node> wanted) {
     notice = wanted;
-    hasNotice.set(wanted.isPresent());
-    show(model.current().get());
-  }
 
-  /// Whether something is shown above the commands.
-  public ReadOnlyBooleanProperty hasNotice() {
-    return hasNotice.getReadOnlyProperty();
+    show(model.current().get());
   }
 
   private HBox head(Runnable explain) {

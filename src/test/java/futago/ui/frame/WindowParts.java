@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -51,7 +53,8 @@ class WindowParts {
     return ask(
         () -> {
           Node node = root().lookup(selector);
-          return node != null && node.isVisible();
+          return node != null
+              && Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible);
         });
   }
 
