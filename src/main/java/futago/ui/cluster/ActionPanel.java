@@ -30,7 +30,7 @@ final class ActionPanel extends VBox {
   private final InstantSource clock;
   private final ClusterSpec spec;
   private final Label elapsed = Parts.whole(Parts.label("", "faint"));
-  private final Label output = Parts.label("", "action-lines");
+  private final Label output = Parts.words("", "action-lines");
 
   ActionPanel(ActionModel model, ClusterSpec spec, Language language, InstantSource clock) {
     super(10);
@@ -191,14 +191,12 @@ final class ActionPanel extends VBox {
   }
 
   /// @param name what a screen reader calls it, a text key
-  /// @param wraps whether its lines are broken; those that are not are read from their end
-  private void pane(Region lines, String name, String style, boolean wraps) {
+  /// @param whole whether it is read from its beginning; what still grows is read at its end
+  private void pane(Region lines, String name, String style, boolean whole) {
     ScrollPane pane = Parts.called(Parts.reading(lines, language.saying(name)), style);
     pane.setMinHeight(56);
     pane.setPrefHeight(LINES);
-    if (!wraps) {
-      pane.setFitToWidth(false);
-      pane.setHbarPolicy(ScrollPane.ScrollBarPolicy.AS_NEEDED);
+    if (!whole) {
       lines.heightProperty().addListener((_, _, _) -> pane.setVvalue(1));
     }
     getChildren().add(Parts.tall(pane));

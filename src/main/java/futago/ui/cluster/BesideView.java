@@ -44,7 +44,7 @@ final class BesideView extends VBox {
     cards.prefHeightProperty().bind(all.heightProperty());
     guest.setMinSize(0, 0);
     Parts.show(notice, false);
-    Parts.fill(this, Parts.tall(panel), cards, Parts.tall(events), guest);
+    Parts.fill(this, cards, Parts.tall(panel), Parts.tall(events), guest);
     language.follow(this::update, model.now(), probe.visibleProperty());
   }
 

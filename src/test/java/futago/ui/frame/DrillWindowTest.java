@@ -54,7 +54,7 @@ class DrillWindowTest {
     window.click("#action-yes");
     window.await(LONG, () -> window.has("#action-close"));
     awaitText("#probe-outage", "Last outage.*");
-    assertThat(window.has("#probe-year")).isTrue();
+    window.await(LONG, () -> window.has("#probe-year"));
 
     window.click("#probe-stop");
     awaitText("#probe-lost", "Lost rows: 0");

@@ -2,6 +2,7 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.engine.StepId;
 import futago.simulator.machine.Faults;
 import futago.spec.PlatformName;
 import futago.ui.PngFile;
@@ -36,9 +37,13 @@ class SimulatedScreenshots extends WindowFixture {
   void fromTheWelcomeToTheCluster() throws Exception {
     picture("real-welcome", Locale.JAPANESE, Theme.LIGHT);
     SimulatedPair.open(window, PlatformName.EL6_HEARTBEAT, SPEED);
-    window.click("#run-all");
-    window.await(LONG, () -> window.percentShown() && window.has("#stop"));
+    window.select("drbd.initial-sync");
+    window.click("#run-step");
+    window.await(LONG, () -> window.work().run().status(StepId.of("drbd.start")).get().isPast());
+    window.await(LONG, window::isReady);
+    window.select("drbd.initial-sync");
     picture("real-running", Locale.ENGLISH, Theme.LIGHT);
+    window.click("#run-all");
     window.await(LONG, () -> window.has("#node-alice") || window.has("#failure-card"));
     assertThat(window.has("#failure-card")).isFalse();
     window.await(LONG, () -> window.says("#now", "All is well"));
@@ -64,7 +69,7 @@ class SimulatedScreenshots extends WindowFixture {
 
   @Test
   void aMeasuringAndADrill() throws Exception {
-    SimulatedPair.open(window, PlatformName.DEBIAN_COROSYNC, SPEED * 2);
+    SimulatedPair.open(window, PlatformName.DEBIAN_COROSYNC, SPEED / 2);
     SimulatedPair.build(window);
     window.click("#probe-begin");
     window.await(LONG, () -> window.words("#probe").stream().anyMatch(words -> !words.isEmpty()));

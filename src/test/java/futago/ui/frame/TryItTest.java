@@ -41,6 +41,7 @@ class TryItTest extends WindowFixture {
     assertThat(window.has("#failure-card")).isFalse();
     assertThat(window.says("#notice-good", "The cluster is built")).isTrue();
 
+    awaitSaid("#now", "All is well");
     window.await(LONG, () -> !virtualIpOn().isEmpty());
     String before = virtualIpOn();
     window.fire("#power-" + before);
@@ -74,7 +75,8 @@ class TryItTest extends WindowFixture {
     awaitSaid("#now", "The database may run on both nodes");
     awaitSaid("#node-bob", "the database may run here, too");
     window.fire("#power-line");
-    window.await(() -> window.has("#action-repair") && !window.says(".cluster-view", "OFFLINE"));
+    window.await(
+        LONG, () -> window.has("#action-repair") && !window.says(".cluster-view", "OFFLINE"));
     window.clickPossible("#action-repair");
     window.write("#repair-name", "bob");
     window.click("#action-yes");
@@ -82,10 +84,6 @@ class TryItTest extends WindowFixture {
   }
 
   private void awaitSaid(String part, String words) {
-    try {
-      window.await(Duration.ofMinutes(2), () -> window.says(part, words));
-    } catch (AssertionError e) {
-      throw new AssertionError(window.words(".cluster-view").toString(), e);
-    }
+    window.await(LONG, () -> window.says(part, words));
   }
 }
