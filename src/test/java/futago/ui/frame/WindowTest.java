@@ -79,11 +79,11 @@ class WindowTest extends WindowFixture {
   void remembersThemeLanguageAndPlace() throws Exception {
     window.speak(Locale.JAPANESE);
     window.on(() -> window.frame().theme().set(Theme.DARK));
-    resize(1100, 720);
+    resize(1000, 720);
     window.requestClose();
     window.await(() -> !window.isShown());
     window = TestWindow.open(context(), 0, 0);
-    window.await(() -> window.sceneIs(1100, 720));
+    window.await(() -> window.sceneIs(1000, 720));
 
     assertThat(window.frame().theme().get()).isEqualTo(Theme.DARK);
     assertThat(window.frame().language().locale().get()).isEqualTo(Locale.JAPANESE);
