@@ -7,6 +7,7 @@ import futago.ui.look.Mark;
 import futago.ui.look.Parts;
 import futago.ui.look.Segments;
 import futago.ui.look.Theme;
+import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
@@ -37,11 +39,9 @@ final class TopBar extends HBox {
             each -> language.saying(each.orElseThrow().title()),
             page,
             each -> frame.turnTo(each.orElseThrow()));
-    for (int i = 0; i < pages.getButtons().size(); i++) {
-      pages
-          .getButtons()
-          .get(i)
-          .setId("page-" + ClusterPage.values()[i].name().toLowerCase(Locale.ROOT));
+    Iterator<ToggleButton> buttons = pages.getButtons().iterator();
+    for (ClusterPage each : ClusterPage.values()) {
+      buttons.next().setId("page-" + each.name().toLowerCase(Locale.ROOT));
     }
     pages.visibleProperty().bind(open);
     Region languages =
