@@ -30,6 +30,7 @@ class SshForwardTest {
 
   @TempDir private Path home;
   private ServerSocket behind;
+  private Thread echoing;
   private TestClient client;
 
   @BeforeEach
@@ -37,7 +38,7 @@ class SshForwardTest {
     client = new TestClient(home);
     TestKeys.save(USER_KEY, client.usualKey(), null);
     behind = new ServerSocket(0, 5, LOOPBACK);
-    Thread.startVirtualThread(this::echo);
+    echoing = Thread.startVirtualThread(this::echo);
   }
 
   @AfterEach
@@ -81,6 +82,8 @@ class SshForwardTest {
         Forward forward = node.forward("127.0.0.1", port)) {
       // Only now: the others could have been given its port.
       behind.close();
+      // The port is let go only when who waits there has been woken.
+      echoing.join();
       assertThat(said("anybody?", forward.port())).isEmpty();
       assertThat(forward.trouble()).isPresent();
       behind = new ServerSocket(port, 5, LOOPBACK);

@@ -67,7 +67,7 @@ class PasswordsTest extends WindowFixture {
             window.frame().node().lookupAll(".password-field").stream()
                 .map(PasswordField.class::cast)
                 .sorted(
-                    Comparator.comparing(
+                    Comparator.comparingInt(
                         field ->
                             field
                                 .getParent()
