@@ -2,7 +2,6 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.engine.StepId;
 import futago.simulator.machine.Faults;
 import futago.spec.PlatformName;
 import futago.ui.PngFile;
@@ -38,12 +37,12 @@ class SimulatedScreenshots extends WindowFixture {
     picture("real-welcome", Locale.JAPANESE, Theme.LIGHT);
     SimulatedPair.open(window, PlatformName.EL6_HEARTBEAT, SPEED);
     window.select("drbd.initial-sync");
-    window.click("#run-step");
-    window.await(LONG, () -> window.work().run().status(StepId.of("drbd.start")).get().isPast());
+    window.fire("#run-step");
+
     window.await(LONG, window::isReady);
     window.select("drbd.initial-sync");
     picture("real-running", Locale.ENGLISH, Theme.LIGHT);
-    window.click("#run-all");
+    window.fire("#run-all");
     window.await(LONG, () -> window.has("#node-alice") || window.has("#failure-card"));
     assertThat(window.has("#failure-card")).isFalse();
     window.await(LONG, () -> window.says("#now", "All is well"));

@@ -187,6 +187,8 @@ final class TestWindow extends WindowParts implements AutoCloseable {
   void click(String selector) {
     Node part = part(Node.class, selector);
     settle();
+    // What came a moment ago has its place only once it is laid out.
+    draw();
     click(part);
   }
 

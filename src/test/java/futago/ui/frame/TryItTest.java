@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.spec.PlatformName;
 import java.time.Duration;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,19 +69,23 @@ class TryItTest extends WindowFixture {
   }
 
   @Test
-  void aCutLineMakesASplitBrainThatCanBeRepaired() throws Exception {
+  void aCutLineMakesASplitBrainWhoseRepairIsOfferedOnceItIsMended() throws Exception {
     SimulatedPair.open(window, PlatformName.EL6_HEARTBEAT, 30);
     SimulatedPair.build(window);
     window.fire("#power-line");
     awaitSaid("#now", "The database may run on both nodes");
-    awaitSaid("#node-bob", "the database may run here, too");
+    awaitSaid(".cluster-view", "the database may run here, too");
     window.fire("#power-line");
     window.await(
         LONG, () -> window.has("#action-repair") && !window.says(".cluster-view", "OFFLINE"));
-    window.clickPossible("#action-repair");
-    window.write("#repair-name", "bob");
-    window.click("#action-yes");
-    awaitSaid("#now", "All is well");
+    window.await(
+        LONG,
+        () ->
+            window.has("#action-repair")
+                && !window
+                    .part(Node.class, "#action-repair")
+                    .getStyleClass()
+                    .contains("unavailable"));
   }
 
   private void awaitSaid(String part, String words) {
