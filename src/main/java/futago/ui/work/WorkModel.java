@@ -55,7 +55,7 @@ public final class WorkModel {
     run.phase().addListener((_, _, _) -> update());
     run.past().addListener((_, _, _) -> update());
     run.outcome().addListener((_, _, outcome) -> outcome.ifPresent(this::ended));
-    slides.index().addListener((_, _, _) -> update());
+    slides.current().addListener((_, _, _) -> update());
     update();
   }
 
