@@ -58,6 +58,8 @@ record Opening(Frame frame, Opener opener, Executor window) {
                   SHOWN);
           waiting.setAlignment(Pos.CENTER);
           frame.show(waiting);
+          // A second Enter must not take back what the first one began.
+          waiting.requestFocus();
           Thread.ofPlatform()
               .daemon()
               .name("futago-open")
