@@ -9,6 +9,7 @@ import futago.cli.build.PlanCommand;
 import futago.cli.build.RemoveCommand;
 import futago.cli.build.RestoreCommand;
 import futago.cli.cluster.ActionCommands;
+import futago.cli.cluster.AlertsCommand;
 import futago.cli.cluster.BackupsCommand;
 import futago.cli.cluster.ProbeCommand;
 import futago.cli.cluster.ReportCommand;
@@ -118,6 +119,7 @@ public final class FutagoCommand implements Callable<Integer> {
     all.put("backup", BackupCommand::new);
     all.put("backups", BackupsCommand::new);
     all.put("restore", RestoreCommand::new);
+    all.put("alerts", AlertsCommand::new);
     all.put("report", ReportCommand::new);
     all.put("remove", RemoveCommand::new);
     all.put("demo", DemoCommand::new);

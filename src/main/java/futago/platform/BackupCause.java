@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 /// @param name of its texts
 /// @param words what the sign has picked out of them; else all of them
 public record BackupCause(String name, String words) {
+  /// The text of a cause that no sign tells.
+  public static final String OTHER = "backups.cause.other";
+
   private static final int LONGEST = 300;
   private static final List<Map.Entry<String, Pattern>> SIGNS =
       """
@@ -61,6 +64,15 @@ public record BackupCause(String name, String words) {
       }
     }
     return new BackupCause("other", brief);
+  }
+
+  /// For the nodes' alerts: what may fail while nobody restores, each as its text's key and its
+  /// sign.
+  public static Stream<String> ofRepository() {
+    return SIGNS.stream()
+        .dropWhile(sign -> !sign.getKey().equals("no-room"))
+        .filter(sign -> !sign.getKey().matches("pacemaker|tablespaces|program|identity|not-shared"))
+        .map(sign -> "backups.cause." + sign.getKey() + " " + sign.getValue());
   }
 
   /// The names of all causes, for the test of the texts.

@@ -16,6 +16,12 @@ public final class BackupProgram {
   /// On a node's own disk: copies, and what came of the last drill.
   public static final String OWN = "/var/lib/futago-backup";
 
+  /// When the last backup is overdue: after a day, and time to make one.
+  public static final Duration OLD = Duration.ofHours(36);
+
+  /// When log has waited too long: longer than the nodes wait for one piece, twice.
+  public static final Duration SLOW = Duration.ofMinutes(5);
+
   private static final String COMPLAINT = "futago-backup: ";
   private static final Map<String, String> RESULTS =
       Map.of(

@@ -1,6 +1,7 @@
 package futago.report;
 
 import futago.spec.Advice;
+import futago.spec.AlertWay;
 import futago.spec.ClusterSpec;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
@@ -33,6 +34,9 @@ final class Risks {
         spec.backup().isPresent()
             ? Risk.warning("report.risk.key", "report.risk.key.cure")
             : Risk.danger("report.risk.backup", "report.risk.backup.cure"));
+    if (platform.hasCorosync() && spec.alerts().ways().stream().noneMatch(AlertWay::tells)) {
+      risks.add(Risk.warning("report.risk.untold", "report.risk.untold.cure"));
+    }
     risks.add(Risk.warning("report.risk.two-nodes", "report.risk.two-nodes.cure", act, sby));
     String clients = spec.postgresql().clientsInOneLine();
     if (spec.postgresql().clients().stream().anyMatch(Risks::isWide)) {

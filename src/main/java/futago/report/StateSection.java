@@ -1,5 +1,6 @@
 package futago.report;
 
+import futago.cluster.health.AlertWords;
 import futago.cluster.health.BackupWords;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.NodeHealth;
@@ -53,6 +54,18 @@ final class StateSection {
                         say.of(BackupWords.last(status.backups())),
                         BackupWords.reach(backups).stream()
                             .map(say::of)
+                            .collect(Collectors.joining(" ")))));
+    status
+        .alerts()
+        .ifPresent(
+            alerts ->
+                blocks.add(
+                    new Callout(
+                        Emphasis.PLAIN,
+                        say.of(AlertWords.places(source.spec())),
+                        alerts.ways().stream()
+                            .filter(way -> way.failure().isEmpty())
+                            .map(way -> say.of(AlertWords.of(way)))
                             .collect(Collectors.joining(" ")))));
     status
         .pacemaker()

@@ -13,6 +13,7 @@ import futago.spec.PlatformRules;
 import futago.stage.PlanInput;
 import futago.stage.Plans;
 import futago.stage.Survey;
+import futago.stage.alert.AlertInput;
 import futago.stage.backup.BackupInput;
 import java.util.Map;
 
@@ -21,8 +22,19 @@ import java.util.Map;
 /// @param connections to both hosts
 /// @param survey what the first look found
 /// @param platform what both run
-public record Site(Connections connections, Survey survey, Platform platform)
+/// @param alerts what {@link AlertSecrets} has found for them
+public record Site(
+    Connections connections, Survey survey, Platform platform, Map<String, Secret> alerts)
     implements AutoCloseable {
+  Site(Connections connections, Survey survey, Platform platform) {
+    this(connections, survey, platform, Map.of());
+  }
+
+  /// The same, whose plans give the nodes these secrets for their alerts.
+  public Site withAlerts(Map<String, Secret> secrets) {
+    return new Site(connections, survey, platform, secrets);
+  }
+
   /// Connects to both hosts and looks at them.
   ///
   /// @param credentials is asked for passwords, by both nodes' threads
@@ -96,7 +108,8 @@ public record Site(Connections connections, Survey survey, Platform platform)
         secrets,
         survey.fenced(),
         survey.witnessed(),
-        survey.backedUp());
+        survey.backedUp(),
+        new AlertInput(alerts, survey.alerting(), survey.exporting()));
   }
 
   @Override

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What the user asks for: `cluster.json`. Never holds a secret.
+/// What the user asks for: `cluster.json`. Its only secrets are whole addresses of `alerts`, which
+/// are never written again.
 ///
 /// @param name the cluster's name, also Corosync's `cluster_name`
 /// @param nodes exactly two; the first is planned as ACT, the second as SBY
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 /// @param el6 what only the platform el6-heartbeat needs; the talk's where nothing is said
 /// @param witness a third machine with a vote, where there is one
 /// @param backup where its backups go, if it has any
+/// @param alerts who learns that it needs a person
 public record ClusterSpec(
     String name,
     List<NodeSpec> nodes,
@@ -26,7 +28,8 @@ public record ClusterSpec(
     Optional<PlatformName> platform,
     El6Spec el6,
     Optional<WitnessSpec> witness,
-    Optional<BackupSpec> backup) {
+    Optional<BackupSpec> backup,
+    AlertsSpec alerts) {
   public ClusterSpec {
     nodes = List.copyOf(nodes);
   }
@@ -63,7 +66,8 @@ public record ClusterSpec(
         platform,
         el6,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        AlertsSpec.NONE);
   }
 
   /// The same cluster with two votes.
@@ -78,7 +82,8 @@ public record ClusterSpec(
         platform,
         el6,
         Optional.empty(),
-        backup);
+        backup,
+        alerts);
   }
 
   /// All machines that Futago works on: both nodes, and the witness where it is to be set up.

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -74,6 +75,11 @@ final class Fields {
     problems.add(pathOf(name), why);
   }
 
+  /// Notes that the object as a whole cannot.
+  void refuse(Message why) {
+    problems.add(path, why);
+  }
+
   private String pathOf(String name) {
     return JsonPath.member(path, name);
   }
@@ -109,6 +115,20 @@ final class Fields {
     Optional<Message> objection = whole.objectionTo(value);
     objection.ifPresent(message -> problems.add(at, message));
     return objection.isEmpty() ? Optional.of(value) : Optional.empty();
+  }
+
+  /// What a text means that may be a secret, and so is not repeated.
+  ///
+  /// @param key the message where it means nothing
+  <T> Optional<T> unshown(String name, Function<String, Optional<T>> meaning, String key) {
+    Optional<T> meant =
+        members.get(name) instanceof Json.Text(String typed)
+            ? meaning.apply(typed)
+            : Optional.empty();
+    if (meant.isEmpty()) {
+      refuse(name, Message.of(key));
+    }
+    return meant;
   }
 
   /// Texts in a list, or in one text with commas between them; none for those that are refused.
@@ -238,19 +258,41 @@ final class Fields {
         if (values.size() != 2) {
           refuse(name, Message.of("spec.nodes.count", values.size()));
         }
-        yield IntStream.range(0, Math.min(2, values.size()))
-            .mapToObj(
-                i ->
-                    of(
-                        JsonPath.item(pathOf(name), i),
-                        values.get(i),
-                        problems,
-                        List.of(known.split(" "))))
-            .toList();
+        yield items(name, values, 2, known);
       }
       case Json other ->
           this.<List<Fields>>mistyped(name, "spec.type.list", other).orElse(List.of());
     };
+  }
+
+  /// Objects in a list that may be left out; a single one needs no brackets.
+  List<Fields> list(String name, int most, String known) {
+    return switch (members.get(name)) {
+      case null -> List.of();
+      case Json.Members one -> items(name, List.of(one), most, known);
+      case Json.Items(List<Json> values) -> {
+        if (values.size() > most) {
+          refuse(name, Message.of("spec.list.long", values.size(), most));
+        }
+        yield items(name, values, most, known);
+      }
+      case Json _ -> {
+        refuse(name, Message.of("spec.list.objects"));
+        yield List.of();
+      }
+    };
+  }
+
+  private List<Fields> items(String name, List<Json> values, int most, String known) {
+    return IntStream.range(0, Math.min(most, values.size()))
+        .mapToObj(
+            i ->
+                of(
+                    JsonPath.item(pathOf(name), i),
+                    values.get(i),
+                    problems,
+                    List.of(known.split(" "))))
+        .toList();
   }
 
   /// Whether a field is missing for no reason that is noted already.

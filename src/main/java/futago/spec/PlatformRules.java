@@ -25,6 +25,11 @@ public final class PlatformRules {
           Message.of(
               "spec.postgresql.platform", version, platform.id(), String.join(", ", versions)));
     }
+    if (platform == PlatformName.EL6_HEARTBEAT || platform == PlatformName.EL_COROSYNC) {
+      if (!spec.alerts().prometheus().isEmpty()) {
+        problems.add("prometheus", Message.of("spec.alert.no-exporters", platform.id()));
+      }
+    }
     if (platform == PlatformName.EL6_HEARTBEAT) {
       for (int i = 0; i < spec.nodes().size(); i++) {
         NodeSpec node = spec.nodes().get(i);
@@ -35,6 +40,7 @@ public final class PlatformRules {
       }
       fourAlone("virtualIp.address", spec.virtualIp().address(), platform, problems);
       notThere("backup", spec.backup().isPresent(), platform, problems);
+      notThere("alerts", !spec.alerts().ways().isEmpty(), platform, problems);
       notThere("witness", spec.witness().isPresent(), platform, problems);
     } else {
       El6Spec el6 = spec.el6();

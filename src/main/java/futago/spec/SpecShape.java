@@ -25,7 +25,7 @@ final class SpecShape {
             document,
             problems,
             "name nodes virtualIp drbd postgresql pacemaker platform sources heartbeat selinux"
-                + " witness backup");
+                + " witness backup alerts language prometheus");
     String name = fields.required("name", "pgha", NameRules.CLUSTER);
     List<NodeSpec> nodes =
         fields
@@ -47,7 +47,8 @@ final class SpecShape {
         fields.text("platform", NameRules.PLATFORM).flatMap(PlatformName::of),
         El6Shape.read(fields),
         witness(fields),
-        BackupShape.read(fields));
+        BackupShape.read(fields),
+        AlertShape.read(fields));
   }
 
   private static NodeSpec node(Fields fields) {

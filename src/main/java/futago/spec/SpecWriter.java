@@ -8,7 +8,8 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Writes a spec as `cluster.json`. What {@link SpecReader} makes of it equals the spec.
+/// Writes a spec as `cluster.json`. What {@link SpecReader} makes of it equals the spec, but for
+/// the secret part of an alert's address.
 public final class SpecWriter {
   private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -31,6 +32,7 @@ public final class SpecWriter {
     }
     spec.witness().ifPresent(witness -> write(witness, root.putObject("witness")));
     spec.backup().ifPresent(backup -> BackupShape.write(backup, root.putObject("backup")));
+    AlertShape.write(spec.alerts(), root);
     El6Writer.write(spec.el6(), root);
     return writer().writeValueAsString(root) + "\n";
   }

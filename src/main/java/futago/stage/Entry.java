@@ -8,6 +8,7 @@ import futago.engine.Step;
 import futago.engine.StepId;
 import futago.engine.StepState;
 import futago.engine.Target;
+import futago.platform.Firewall.Opening;
 import futago.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,19 @@ public final class Entry implements Step {
         .asks(isThere)
         .missingIf(seen -> seen.yes(isThere), "stage.missing.still-there")
         .orDone();
+  }
+
+  /// One that opens ports where a firewall is active.
+  ///
+  /// @param question what it asks by, which no other one on that host may
+  public static Entry opening(PlanInput input, String id, String question, Opening ports) {
+    Probe asked = input.platform().firewall().isOpen(ports);
+    var isOpen = new Probe(question, asked.script(), asked.form());
+    return of(id)
+        .asks(isOpen)
+        .doneWhen(seen -> seen.yes(isOpen))
+        .orMissing("stage.missing.ports", isOpen)
+        .runs(input.platform().firewall().open(ports));
   }
 
   /// Leaves it out of the plan unless this holds.

@@ -6,6 +6,7 @@ import futago.platform.Platform;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
+import futago.stage.alert.AlertInput;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
 /// @param fenced whether the cluster that is there already has power switches from Futago
 /// @param witnessed whether the cluster that is there already counts on a witness
 /// @param backedUp whether it makes backups
+/// @param alerts what it has of them, and what they are to be given
 public record PlanInput(
     ClusterSpec spec,
     NodeSpec act,
@@ -26,10 +28,11 @@ public record PlanInput(
     Secrets secrets,
     boolean fenced,
     boolean witnessed,
-    boolean backedUp) {
+    boolean backedUp,
+    AlertInput alerts) {
   /// For a cluster that is not there yet.
   public PlanInput(ClusterSpec spec, NodeSpec act, Platform platform, Secrets secrets) {
-    this(spec, act, platform, secrets, false, false, false);
+    this(spec, act, platform, secrets, false, false, false, AlertInput.madeUp(spec));
   }
 
   /// What no slide shows.

@@ -3,6 +3,8 @@ package futago.stage;
 import futago.engine.InstallStage;
 import futago.engine.Plan;
 import futago.engine.Step;
+import futago.stage.alert.AlertSteps;
+import futago.stage.alert.Exporters;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupSteps;
 import futago.stage.drbd.DrbdSteps;
@@ -32,13 +34,17 @@ public final class Plans {
     return installation(input, BackupInput.untried(input.spec()));
   }
 
-  /// The same, with an eighth stage where there are to be backups, or no more.
+  /// The same, with a stage for backups and one for alerts where there are to be some, or no more.
   public static Plan installation(PlanInput input, BackupInput backups) {
     var stages = new ArrayList<>(ofTalk(input));
     if (input.spec().backup().isPresent()) {
       stages.add(new InstallStage("backup", new BackupSteps(input, backups).inOrder()));
     } else if (input.backedUp()) {
       stages.add(new InstallStage("backup", List.of(BackupSteps.off(input.spec()))));
+    }
+    List<Step> alerts = new AlertSteps(input).inOrder();
+    if (!alerts.isEmpty()) {
+      stages.add(new InstallStage("alert", alerts));
     }
     return new Plan(input.spec(), input.act(), stages);
   }
@@ -68,6 +74,8 @@ public final class Plans {
     var settings = new SettingsSteps(input);
     List<Step> steps =
         Entry.inOrder(
+            new AlertSteps(input).removal(),
+            new Exporters(input).removal("remove.exporters"),
             BackupSteps.removal().plannedIf(input.backedUp()),
             pacemaker.disarm(),
             pacemaker.stopStandby(),

@@ -4,6 +4,7 @@ import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Shell;
 import futago.command.UntoldException;
+import futago.platform.AlertProgram;
 import futago.platform.Detection;
 import futago.platform.DrbdSeries;
 import futago.platform.DrbdTools;
@@ -16,6 +17,7 @@ import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
+import futago.stage.alert.Exporters;
 import futago.stage.backup.BackupQuestions;
 import futago.stage.postgresql.Access;
 import futago.text.Message;
@@ -128,6 +130,7 @@ public record Survey(ClusterSpec spec, Map<String, Facts> facts) {
   private static List<Probe> questions(ClusterSpec spec, NodeSpec node) {
     return Stream.of(
             Stream.of(ROOT, FENCED, WITNESSED, DRBD, BUSY, BackupQuestions.SET_UP),
+            Stream.of(AlertProgram.SET_UP, Exporters.SET_UP),
             Stream.of(mounted(spec), Questions.resources(), database(spec)),
             secrets(spec, node),
             spec.postgresql().access().owner().map(_ -> Access.question(spec)).stream(),
@@ -169,6 +172,16 @@ public record Survey(ClusterSpec spec, Map<String, Facts> facts) {
   /// Whether the cluster that is there makes backups.
   public boolean backedUp() {
     return Questions.anyYes(facts, BackupQuestions.SET_UP);
+  }
+
+  /// Whether it has alerts.
+  public boolean alerting() {
+    return Questions.anyYes(facts, AlertProgram.SET_UP);
+  }
+
+  /// Whether it has exporters from Futago.
+  public boolean exporting() {
+    return Questions.anyYes(facts, Exporters.SET_UP);
   }
 
   /// The nodes whose power switches ask for a secret that the other node does not have yet.

@@ -180,7 +180,8 @@ public final class Simulation implements SimulatedHosts {
                 witness ->
                     new WitnessSpec(
                         witness.address(), witness.host().map(host -> loginTo(host.name())))),
-        wanted.backup());
+        wanted.backup(),
+        wanted.alerts());
   }
 
   @Override

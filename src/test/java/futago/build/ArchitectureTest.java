@@ -94,7 +94,8 @@ class ArchitectureTest {
             "postgresql",
             "pacemaker",
             "verify",
-            "backup")) {
+            "backup",
+            "alert")) {
       classes()
           .that(resideInAPackage("futago.stage." + stage))
           .should()

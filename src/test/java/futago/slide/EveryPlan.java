@@ -10,6 +10,7 @@ import futago.spec.SpecReader;
 import futago.stage.PlanInput;
 import futago.stage.Plans;
 import futago.stage.TalkFixture;
+import futago.stage.alert.AlertInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,11 @@ public final class EveryPlan {
       "\"witness\": {\"address\": \"192.168.137.9\", \"ssh\": {\"user\": \"root\"}},";
 
   private static final String BACKUP = "\"backup\": {\"to\": \"sftp://backup@nas/srv/pg\"},";
+
+  private static final String ALERTS =
+      """
+      "alerts": [{"mail": "it@example.com", "by": "smtp://mail.example.com:587", "user": "it"}, {"webhook": "https://hooks.slack.com/..."}],
+      """;
 
   private EveryPlan() {}
 
@@ -53,15 +59,25 @@ public final class EveryPlan {
     PlanInput fresh = TalkFixture.input(spec, platform);
     var secrets = fresh.secrets().withSwitches(Map.of("alice", Secret.of("canary-switch")));
     boolean can = platform.hasCorosync();
-    return new PlanInput(spec, spec.act(), fresh.platform(), secrets, can, can, can);
+    return new PlanInput(
+        spec,
+        spec.act(),
+        fresh.platform(),
+        secrets,
+        can,
+        can,
+        can,
+        new AlertInput(fresh.alerts().secrets(), can, can));
   }
 
   private static ClusterSpec withEverything(PlatformName platform)
       throws IOException, BadSpecException {
+    String exporters =
+        platform == PlatformName.EL_COROSYNC ? "" : "\"prometheus\": \"192.168.137.5\",";
     String json =
         platform.hasCorosync()
             ? read("protected")
-                .replace("\"virtualIp\"", WITNESS + BACKUP + "\"virtualIp\"")
+                .replace("\"virtualIp\"", WITNESS + BACKUP + ALERTS + exporters + "\"virtualIp\"")
                 .replace("192.168.137.201", "10.1.0.201")
                 .replace("\"9.3\"", "\"14\", \"database\": \"shop\", \"owner\": \"keeper\"")
             : read("every-field").replace("\"upload\"", "\"path\"").replace("~/", "/srv/");

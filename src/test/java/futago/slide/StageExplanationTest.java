@@ -30,6 +30,7 @@ class StageExplanationTest {
   private static final Set<String> STAGES =
       new TreeSet<>(
           List.of(
+              "alert",
               "backup",
               "install",
               "ossettings",
@@ -46,7 +47,7 @@ class StageExplanationTest {
         PLAN.stages().stream()
             .map(InstallStage::name)
             .collect(Collectors.toCollection(TreeSet::new));
-    planned.addAll(List.of("heartbeat", "backup"));
+    planned.addAll(List.of("heartbeat", "backup", "alert"));
     assertThat(planned).isEqualTo(STAGES);
   }
 

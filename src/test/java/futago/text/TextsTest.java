@@ -54,7 +54,7 @@ class TextsTest {
           "\\b(?:Message\\.of|StepState\\.missing|texts\\.say)\\(\\s*" + LITERAL.pattern());
 
   /// What to do about a finding, or about trouble with a node, has its key with `.cure` appended.
-  private static final String CURE = "((?:backups|cluster|remote)\\..*)\\.cure";
+  private static final String CURE = "((?:alerts|backups|cluster|remote)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
       Pattern.compile(
@@ -222,9 +222,12 @@ class TextsTest {
   }
 
   private static List<String> sources() {
-    try (var files = Files.walk(Path.of("src/main/java"))) {
+    try (var files =
+        Stream.concat(
+            Files.walk(Path.of("src/main/java")),
+            Files.list(Path.of("installer-resources/alert")))) {
       List<String> sources = new ArrayList<>();
-      for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+      for (Path file : files.filter(path -> path.toString().matches(".*\\.(java|sh)")).toList()) {
         sources.add(Files.readString(file));
       }
       return sources;

@@ -1,5 +1,6 @@
 package futago.cli.build;
 
+import futago.cli.ask.AlertQuestions;
 import futago.cli.ask.BackupPerson;
 import futago.cli.ask.Confirmation;
 import futago.cli.ask.HostKeyOption;
@@ -75,27 +76,25 @@ public final class ApplyCommand implements Callable<Integer> {
       }
       var person = new BackupPerson(cli);
       BackupAccess access = person.access(site);
-      boolean backsUp =
-          spec.backup().isPresent()
-              && options
-                  .stepsOf(site.installation(PostgresPassword.UNKNOWN))
-                  .getLast()
-                  .id()
-                  .stage()
-                  .equals("backup");
+      List<String> stages =
+          options.stepsOf(site.installation(PostgresPassword.UNKNOWN)).stream()
+              .map(step -> step.id().stage())
+              .toList();
+      boolean backsUp = spec.backup().isPresent() && stages.contains("backup");
+      Site told = stages.contains("alert") ? AlertQuestions.obtain(cli, site) : site;
       BackupInput backups = backsUp ? access.look(person) : BackupInput.untried(spec);
       if (backsUp && access.needsRestart()) {
         cli.tell("backups.restart");
       }
       if (!yes && cli.context().prompter().isPresent()) {
-        confirm(site, options, backups);
+        confirm(told, options, backups);
       }
       Secret postgres = PasswordQuestion.obtain(cli, site, options);
       return new PlanRun(
               cli,
               settings,
               site,
-              site.installation(
+              told.installation(
                   postgres,
                   SwitchQuestion.obtain(cli, site, options),
                   access.withKey(backups, BackupKey.fresh(), person)),

@@ -20,6 +20,7 @@ import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.StepId;
 import futago.engine.StepState;
+import futago.site.AlertSecrets;
 import futago.site.PostgresPassword;
 import futago.site.Site;
 import futago.slide.RunWords;
@@ -57,7 +58,8 @@ public final class CheckCommand implements Callable<Integer> {
       CliSite.describe(cli, site);
       var person = new BackupPerson(cli);
       Plan plan =
-          site.installation(PostgresPassword.UNKNOWN, Map.of(), person.access(site).look(person));
+          site.withAlerts(new AlertSecrets(site, cli.context().environment()).fresh())
+              .installation(PostgresPassword.UNKNOWN, Map.of(), person.access(site).look(person));
       Preflight look = Preflight.at(cli, plan, site.nodes(), RunOptions.standard());
       print(look, new StepNames(plan, cli.texts()));
       attention(spec, site);

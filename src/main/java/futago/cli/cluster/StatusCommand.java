@@ -3,6 +3,7 @@ package futago.cli.cluster;
 import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
+import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.model.ClusterStatus;
@@ -12,8 +13,10 @@ import futago.cluster.reading.ClusterWatch;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 import futago.text.TerminalText;
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +39,9 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(names = "--watch", descriptionKey = "watch")
   private boolean watch;
 
+  @Option(names = "--check", descriptionKey = "status-check")
+  private boolean check;
+
   @Mixin private final HostKeyOption hostKeys = new HostKeyOption();
 
   public StatusCommand(Cli cli) {
@@ -44,10 +50,37 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (check) {
+      CheckLine line = check();
+      cli.out(line.line());
+      return line.level().status;
+    }
     ClusterSpec spec = file.read(cli);
     var screens = new StatusScreens(cli);
     try (ClusterNodes nodes = new ClusterWork(cli, spec).nodes(hostKeys.accept())) {
       return watch ? watch(spec, nodes, screens) : once(spec, nodes, screens);
+    }
+  }
+
+  /// The usual status for a bad file would mean CRITICAL there.
+  private CheckLine check() throws InterruptedException {
+    try {
+      if (json || watch) {
+        throw new CliFailure(ExitStatus.BAD_INPUT, "cli.status.check-alone");
+      }
+      ClusterSpec spec = file.read(cli);
+      try (ClusterNodes nodes = new ClusterWork(cli, spec).nodes(hostKeys.accept())) {
+        return CheckLine.of(new ClusterReader(spec, nodes).read(), cli.texts());
+      }
+    } catch (IOException e) {
+      return new CheckLine(CheckLine.Level.UNKNOWN, cli.text("cli.failure.io", e.toString()), "");
+    } catch (CliFailure e) {
+      return new CheckLine(
+          CheckLine.Level.UNKNOWN,
+          e.troubles().stream()
+              .map(each -> cli.texts().say(each.what()))
+              .collect(Collectors.joining(" ")),
+          "");
     }
   }
 

@@ -3,6 +3,7 @@ package futago.cluster.health;
 import futago.cluster.model.Backups;
 import futago.cluster.model.Finding;
 import futago.platform.BackupCause;
+import futago.platform.BackupProgram;
 import futago.text.Message;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,9 +13,6 @@ import java.util.Optional;
 
 /// What is wrong with a cluster's backups, the gravest first, a sentence each.
 public final class BackupFindings {
-  /// A day, and time to make one.
-  private static final Duration OLD = Duration.ofHours(36);
-
   private static final Duration UNPROVEN = Duration.ofDays(35);
   private static final Duration SKEW = Duration.ofMinutes(10);
 
@@ -76,8 +74,9 @@ public final class BackupFindings {
   }
 
   private static Optional<Finding> overdue(Backups backups, Instant now) {
-    if (backups.made().isEmpty() || backups.made().getLast().ended().plus(OLD).isBefore(now)) {
-      return Optional.of(Finding.of("backups.overdue", OLD.toHours()));
+    if (backups.made().isEmpty()
+        || backups.made().getLast().ended().plus(BackupProgram.OLD).isBefore(now)) {
+      return Optional.of(Finding.of("backups.overdue", BackupProgram.OLD.toHours()));
     }
     // The node that does not answer may be the one that has the proof.
     return backups.clocks().size() == 2

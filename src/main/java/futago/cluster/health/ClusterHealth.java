@@ -5,6 +5,7 @@ import futago.cluster.model.Finding;
 import futago.cluster.model.PacemakerView;
 import futago.text.Message;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The one judgement of a cluster: whoever says how it fares, says this.
@@ -50,10 +51,12 @@ public record ClusterHealth(
       findings = List.of(Finding.of("cluster.finding.settling"));
     }
     findings =
-        Stream.concat(
-                findings.stream(),
-                status.backups().stream()
-                    .flatMap(backups -> BackupFindings.of(backups, status.taken()).stream()))
+        Stream.of(
+                Optional.of(findings),
+                status.backups().map(backups -> BackupFindings.of(backups, status.taken())),
+                status.alerts().map(AlertWords::findings))
+            .flatMap(Optional::stream)
+            .flatMap(List::stream)
             .toList();
     OverallHealth overall = overall(status, nodes, findings.isEmpty(), past.doing().isPresent());
     return new ClusterHealth(

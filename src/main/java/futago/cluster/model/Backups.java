@@ -1,6 +1,6 @@
 package futago.cluster.model;
 
-import java.time.Duration;
+import futago.platform.BackupProgram;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,9 +36,6 @@ public record Backups(
     Optional<Instant> proven,
     List<String> replaced,
     List<String> copies) {
-  /// Longer than the nodes wait for one piece, twice.
-  private static final Duration SLOW = Duration.ofMinutes(5);
-
   /// One backup.
   ///
   /// @param bytes of the database
@@ -80,7 +77,8 @@ public record Backups(
 
   /// Since when the log waits, if that is long.
   public Optional<Instant> lagging() {
-    return waitingSince.filter(since -> now().filter(since.plus(SLOW)::isBefore).isPresent());
+    return waitingSince.filter(
+        since -> now().filter(since.plus(BackupProgram.SLOW)::isBefore).isPresent());
   }
 
   /// What can be reached from a backup: up to the next gap. While the archive works that is up to

@@ -29,6 +29,7 @@ import java.util.Optional;
 ///   release built them
 /// @param witness the third machine with a vote, where there is one
 /// @param backups where the spec wants some
+/// @param alerts likewise
 public record ClusterStatus(
     String cluster,
     String virtualIp,
@@ -45,7 +46,8 @@ public record ClusterStatus(
     Optional<OldData> oldData,
     List<String> unfenced,
     Optional<WitnessVote> witness,
-    Optional<Backups> backups) {
+    Optional<Backups> backups,
+    Optional<Alerts> alerts) {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     unfenced = List.copyOf(unfenced);

@@ -19,6 +19,7 @@ import java.util.Optional;
 /// @param platform what it runs, where that can be told
 /// @param witness whether it has the witness's vote; empty where it does not count on one
 /// @param backups what it has noted of them
+/// @param alerts what their program says
 record NodeAnswer(
     NodeReport report,
     Optional<PacemakerView> view,
@@ -29,7 +30,8 @@ record NodeAnswer(
     boolean locked,
     Optional<PlatformName> platform,
     Optional<Boolean> witness,
-    String backups) {
+    String backups,
+    String alerts) {
   static NodeAnswer none(NodeReport report) {
     return new NodeAnswer(
         report,
@@ -41,6 +43,7 @@ record NodeAnswer(
         false,
         Optional.empty(),
         Optional.empty(),
+        "",
         "");
   }
 }

@@ -7,7 +7,9 @@ import futago.spec.ClusterSpec;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Makes one status of what the nodes answered.
@@ -58,14 +60,15 @@ final class StatusAssembly {
             .toList(),
         WitnessQuestion.vote(spec, answers),
         spec.backup()
-            .map(
-                backup ->
-                    BackupQuestion.read(
-                        backup.to(),
-                        answers.stream()
-                            .collect(
-                                Collectors.toMap(
-                                    answer -> answer.report().node(), NodeAnswer::backups)))));
+            .map(backup -> BackupQuestion.read(backup.to(), byNode(answers, NodeAnswer::backups))),
+        spec.alerts().ways().isEmpty()
+            ? Optional.empty()
+            : Optional.of(AlertQuestion.read(spec, byNode(answers, NodeAnswer::alerts))));
+  }
+
+  private static Map<String, String> byNode(
+      List<NodeAnswer> answers, Function<NodeAnswer, String> said) {
+    return answers.stream().collect(Collectors.toMap(answer -> answer.report().node(), said));
   }
 
   /// While somebody is at work, the constraints of a move are his, and not left behind.

@@ -55,7 +55,9 @@ final class StatusQuestions {
   private final String address;
   private final DrbdQuestions drbd;
   private final List<Probe> witness;
-  private final List<Probe> backups;
+
+  /// Backups and alerts, where there are to be some.
+  private final List<Probe> care;
 
   /// Asked only where there are two networks.
   private final List<Probe> links;
@@ -71,7 +73,8 @@ final class StatusQuestions {
     this.drbd = new DrbdQuestions(spec.drbd());
     this.links = spec.hasSecondNetwork() ? List.of(LinkStatus.PROBE) : List.of();
     this.witness = WitnessQuestion.of(spec);
-    this.backups = BackupQuestion.of(spec);
+    this.care =
+        Stream.concat(BackupQuestion.of(spec).stream(), AlertQuestion.of(spec).stream()).toList();
   }
 
   /// Everything, for a node of which nothing is known.
@@ -82,7 +85,7 @@ final class StatusQuestions {
             drbd.everything().stream(),
             links.stream(),
             witness.stream(),
-            backups.stream(),
+            care.stream(),
             Detection.questions().stream())
         .flatMap(each -> each)
         .toList();
@@ -108,7 +111,7 @@ final class StatusQuestions {
   /// The same, and what is not worth a program more while a node has its hands full with a change.
   List<Probe> allDetails(Manner known) {
     return known.xml()
-        ? Stream.of(details(known), List.of(ConfiguredResources.PROBE), backups)
+        ? Stream.of(details(known), List.of(ConfiguredResources.PROBE), care)
             .flatMap(List::stream)
             .toList()
         : details(known);
@@ -192,7 +195,8 @@ final class StatusQuestions {
         facts.of(NodeLock.HELD).yes(),
         known.map(Manner::platform).or(() -> platform(facts)).or(() -> byManner(facts)),
         WitnessQuestion.hasVote(facts),
-        BackupQuestion.said(facts));
+        BackupQuestion.said(facts),
+        AlertQuestion.said(facts));
   }
 
   private static Optional<PlatformName> platform(Facts facts) {

@@ -120,7 +120,8 @@ record ProtectionSteps(PlanInput input) {
 
   /// Opens the witness's only port.
   Entry witnessPort() {
-    return SettingsSteps.opening(input, "ossettings.witness-port", Witness.opening(input.spec()))
+    return Entry.opening(
+            input, "ossettings.witness-port", "firewall", Witness.opening(input.spec()))
         .plannedIf(input.setsUpWitness())
         .on(Target.WITNESS)
         .asks(host -> input.spec().nodes().contains(host) ? List.of() : List.of(isOpenOnWitness()));

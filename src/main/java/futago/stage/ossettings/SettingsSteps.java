@@ -106,16 +106,7 @@ public record SettingsSteps(PlanInput input) {
   /// Opens the ports of PostgreSQL, the membership layer and DRBD where a firewall is active (slide
   /// "PostgreSQL、Heartbeat、DRBDで使うポートを開く").
   private Entry firewall(String id) {
-    return opening(input, id, ports(input));
-  }
-
-  static Entry opening(PlanInput input, String id, Opening ports) {
-    Probe isOpen = input.platform().firewall().isOpen(ports);
-    return Entry.of(id)
-        .asks(isOpen)
-        .doneWhen(seen -> seen.yes(isOpen))
-        .orMissing("stage.missing.ports", isOpen)
-        .runs(input.platform().firewall().open(ports));
+    return Entry.opening(input, id, "firewall", ports(input));
   }
 
   /// The ports that the cluster needs. Both nodes have the same rules: nobody else can call by a

@@ -88,6 +88,9 @@ public final class Access {
     var lines = new ArrayList<String>();
     lines.add("# TYPE  DATABASE  USER      ADDRESS             METHOD");
     lines.add("local   all       postgres                      peer");
+    if (!input.spec().alerts().prometheus().isEmpty()) {
+      lines.add("local   postgres  prometheus                    peer");
+    }
     if (access.superuserIsLocal()) {
       lines.add("host    all       postgres  samehost            " + method);
       lines.add("host    all       postgres  all                 reject");

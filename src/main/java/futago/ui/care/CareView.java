@@ -1,5 +1,6 @@
 package futago.ui.care;
 
+import futago.cluster.health.AlertWords;
 import futago.spec.Advice;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
@@ -39,7 +40,12 @@ public final class CareView extends StackPane {
   }
 
   /// @param backups what their card has, where there are to be some
-  public CareView(Cared cluster, Optional<? extends Node> backups, Language language) {
+  /// @param alerts likewise
+  public CareView(
+      Cared cluster,
+      Optional<? extends Node> backups,
+      Optional<? extends Node> alerts,
+      Language language) {
     this.language = language;
     ClusterSpec spec = cluster.spec();
     var all =
@@ -96,6 +102,7 @@ public final class CareView extends StackPane {
                                 "#care-form",
                                 "small"))));
     all.getChildren().add(backups.isPresent() ? 0 : 1, backups(cluster, backups));
+    all.getChildren().add(backups.isPresent() ? 1 : 2, alerts(cluster, alerts));
     all.setMaxWidth(1000);
     Parts.fill(
         this,
@@ -115,17 +122,32 @@ public final class CareView extends StackPane {
                     Message.of("ui.backup.state", backup.to(), backup.at(), backup.keepDays()))
             .orElse(Message.of("backups.none")),
         view.isPresent() ? view.get() : said(Message.of("ui.care.no-backup")),
-        cluster
-            .file()
-            .filter(_ -> view.isEmpty())
-            .map(
-                _ ->
-                    Parts.button(
-                        Icon.EDIT.of(16),
-                        language.saying("ui.care.protect"),
-                        () -> cluster.form().accept(List.of(Message.of("ui.care.no-backup"))),
-                        "#care-backup",
-                        "small")));
+        add(cluster, "ui.care.no-backup", "#care-backup").filter(_ -> view.isEmpty()));
+  }
+
+  private Node alerts(Cared cluster, Optional<? extends Node> view) {
+    var more = new VBox(8, view.isPresent() ? view.get() : said(Message.of("ui.care.no-alerts")));
+    AlertWords.targets(cluster.spec()).map(this::said).ifPresent(more.getChildren()::add);
+    return card(
+        Icon.BELL,
+        "stage.alert.title",
+        AlertWords.places(cluster.spec()),
+        more,
+        add(cluster, "ui.care.no-alerts", "#care-alerts").filter(_ -> view.isEmpty()));
+  }
+
+  /// Leads to the field that a text is about.
+  private Optional<Button> add(Cared cluster, String lack, String id) {
+    return cluster
+        .file()
+        .map(
+            _ ->
+                Parts.button(
+                    Icon.EDIT.of(16),
+                    language.saying("ui.care.protect"),
+                    () -> cluster.form().accept(List.of(Message.of(lack))),
+                    id,
+                    "small"));
   }
 
   /// Leads to the fields of the protection that helps next, where there is one to be added.

@@ -33,6 +33,7 @@ public final class ConnectModel {
   private final List<PowerSwitch> switches;
   private final Set<FormField> touched = new HashSet<>();
   private final Value<ObjectNode> kept = new Value<>(Draft.empty().kept());
+  private final AlertFields alerts = new AlertFields();
   private Draft base = Draft.empty();
   private boolean strict;
   private boolean loading;
@@ -58,7 +59,7 @@ public final class ConnectModel {
 
   /// A form with what is usual, to be filled in.
   public ConnectModel() {
-    FormField.ALL.forEach(this::add);
+    Draft.FIELDS.forEach(this::add);
     FormField.SWITCHES.forEach(this::add);
     switches = List.of(new PowerSwitch(0, typed::get), new PowerSwitch(1, typed::get));
     diskKind.addListener((_, _, _) -> check());
@@ -90,7 +91,8 @@ public final class ConnectModel {
   private void load(Draft opened) {
     base = opened.withDisksAtTheNodes();
     loading = true;
-    FormField.ALL.forEach(field -> text(field).set(base.at(field).orElse("")));
+    alerts.clear();
+    Draft.FIELDS.forEach(field -> text(field).set(base.at(field).orElse("")));
     for (int node = 0; node < 2; node++) {
       switches.get(node).load(base.powerSwitch(node));
       // Left there, it would still lead to the old machine when another address is typed.
@@ -159,8 +161,19 @@ public final class ConnectModel {
     check();
   }
 
+  /// What a field shows of a text: no secret.
+  String hide(FormField field, String typed) {
+    String shown = alerts.hide(field, typed);
+    if (!shown.equals(typed)) {
+      // Another address on the same server changes nothing that is shown.
+      check();
+    }
+    return shown;
+  }
+
   /// The person has been at a field.
   void visited(FormField field) {
+    text(field).set(hide(field, text(field).get()));
     if (touched.add(field)) {
       check();
     }
@@ -224,9 +237,10 @@ public final class ConnectModel {
             ? Set.of(FormField.nodeDisk(0), FormField.nodeDisk(1))
             : Set.of(FormField.IMAGE, FormField.IMAGE_SIZE);
     Map<FormField, String> values =
-        FormField.ALL.stream()
+        Draft.FIELDS.stream()
             .filter(field -> !hidden.contains(field))
-            .collect(Collectors.toMap(field -> field, field -> text(field).get()));
+            .collect(
+                Collectors.toMap(field -> field, field -> alerts.meant(field, text(field).get())));
     return base.with(values, switches.stream().map(PowerSwitch::draft).toList());
   }
 

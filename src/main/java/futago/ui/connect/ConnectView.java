@@ -65,7 +65,8 @@ public final class ConnectView extends Columns {
             new Halves(14, HostCard.of(0, form), HostCard.of(1, form)),
             SharedCard.of(form),
             ProtectionCard.of(form),
-            BackupCard.of(form));
+            BackupCard.of(form),
+            AlertCard.of(form));
     ScrollPane pane = Parts.scroll(Parts.called(all, "form"));
     pane.setMinWidth(0);
     fill(pane, side(tester));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -20,6 +21,10 @@ import tools.jackson.databind.node.ObjectNode;
 /// in the file that was opened.
 final class Draft {
   private static final JsonMapper MAPPER = new JsonMapper();
+
+  /// All that stands at a place of its own.
+  static final List<FormField> FIELDS =
+      Stream.concat(FormField.ALL.stream(), AlertFields.ALL.stream()).toList();
 
   private final ObjectNode root;
 
@@ -81,11 +86,15 @@ final class Draft {
     if (wrong.contains(FormField.BACKUP.path())) {
       copy.withObjectProperty("backup").remove("to");
     }
+    new AlertDraft(copy).forget();
     return copy;
   }
 
   /// What stands in a field; empty where it is left out.
   Optional<String> at(FormField field) {
+    if (AlertDraft.has(field)) {
+      return new AlertDraft(root).at(field);
+    }
     JsonNode node = root;
     JsonNode owner = root;
     for (String name : names(field)) {
@@ -134,7 +143,10 @@ final class Draft {
   /// @param switches each node's power switch
   Draft with(Map<FormField, String> typed, List<Optional<SwitchDraft>> switches) {
     var draft = new Draft(root.deepCopy());
-    FormField.ALL.forEach(field -> draft.put(field, typed.getOrDefault(field, "")));
+    FIELDS.stream()
+        .filter(field -> !AlertDraft.has(field))
+        .forEach(field -> draft.put(field, typed.getOrDefault(field, "")));
+    new AlertDraft(draft.root).put(typed);
     for (int i = 0; i < switches.size(); i++) {
       ObjectNode node = draft.owner(List.of("nodes", Integer.toString(i)));
       node.remove("fencing");
@@ -153,7 +165,7 @@ final class Draft {
     try {
       return new Reading(Optional.of(SpecReader.parse(MAPPER.writeValueAsString(root))), List.of());
     } catch (BadSpecException e) {
-      return new Reading(Optional.empty(), e.problems());
+      return new Reading(Optional.empty(), e.problems().stream().map(AlertDraft::placed).toList());
     }
   }
 

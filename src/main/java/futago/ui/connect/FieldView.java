@@ -41,6 +41,8 @@ final class FieldView extends VBox {
       input.setTextFormatter(
           new TextFormatter<>(
               change -> change.getControlNewText().matches(DIGITS) ? change : null));
+    } else if (AlertDraft.has(field)) {
+      input.setTextFormatter(new TextFormatter<>(this::hidden));
     }
     input.setMinWidth(0);
     input
@@ -65,6 +67,18 @@ final class FieldView extends VBox {
     getChildren().addAll(title, input, problem);
     setMinWidth(0);
     form.language().follow(this::update, model.problems());
+  }
+
+  /// What is pasted takes the field whole, and never shows its secret.
+  private TextFormatter.Change hidden(TextFormatter.Change change) {
+    String pasted = change.getText();
+    String shown = pasted.contains("://") ? form.model().hide(field, pasted) : pasted;
+    if (!shown.equals(pasted)) {
+      change.setRange(0, change.getControlText().length());
+      change.setText(shown);
+      change.selectRange(shown.length(), shown.length());
+    }
+    return change;
   }
 
   /// Gives it the focus.

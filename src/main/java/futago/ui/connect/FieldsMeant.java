@@ -60,6 +60,7 @@ public final class FieldsMeant {
               "backups.unwanted",
               "backups.version.sftp" ->
               FormField.BACKUP;
+          case "ui.care.no-alerts", "alerts.unwanted", "alerts.no-smtp" -> AlertFields.MAIL;
           default -> null;
         });
   }

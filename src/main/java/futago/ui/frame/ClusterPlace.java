@@ -14,6 +14,8 @@ import futago.text.Message;
 import futago.ui.ask.Dialogs;
 import futago.ui.backup.BackupModel;
 import futago.ui.backup.BackupView;
+import futago.ui.care.AlertModel;
+import futago.ui.care.AlertView;
 import futago.ui.cluster.ActionModel;
 import futago.ui.cluster.ClusterModel;
 import futago.ui.cluster.ClusterView;
@@ -52,6 +54,7 @@ final class ClusterPlace {
   private final ProbeModel probe;
   private final DrillModel drills;
   private final BackupModel backups;
+  private final AlertModel alerts;
   private final ReportSaver report;
   private final ClusterView.Ways ways;
   private final Language language;
@@ -60,6 +63,7 @@ final class ClusterPlace {
   private Optional<ClusterView> view = Optional.empty();
   private Optional<DrillView> drillView = Optional.empty();
   private Optional<BackupView> backupView = Optional.empty();
+  private Optional<AlertView> alertView = Optional.empty();
   private Optional<StatusPoller> poller = Optional.empty();
 
   /// @param ground the cluster; whoever made the connections to its nodes closes them
@@ -122,6 +126,7 @@ final class ClusterPlace {
                     nodes,
                     both -> new EngineRuns(plan, both, time.state(), time.clock(), speed)),
             window);
+    this.alerts = new AlertModel(spec, nodes, window);
     this.report = new ReportSaver(spec, nodes, time, context.files(), language, window);
   }
 
@@ -163,6 +168,15 @@ final class ClusterPlace {
       backupView = Optional.of(new BackupView(backups, language, dialogs));
     }
     return backupView;
+  }
+
+  /// The same of its alerts.
+  Optional<AlertView> alertView() {
+    if (alertView.isEmpty() && !spec.alerts().ways().isEmpty()) {
+      poll();
+      alertView = Optional.of(new AlertView(alerts, language));
+    }
+    return alertView;
   }
 
   /// The switches of simulated nodes.
@@ -225,6 +239,7 @@ final class ClusterPlace {
   private void take(ClusterStatus status) {
     model.take(status);
     drills.take(status);
+    status.alerts().ifPresent(alerts::take);
     status.backups().ifPresent(read -> backups.take(read, status.taken()));
   }
 

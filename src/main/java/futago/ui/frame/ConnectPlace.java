@@ -136,6 +136,7 @@ final class ConnectPlace {
 
   private void go(ClusterSpec spec) {
     try {
+      opening.opener().alerts().take(spec);
       standsIn(kept.whole(spec));
       opening.file(kept.file().orElseThrow(), ClusterPage.BUILD);
     } catch (IOException e) {

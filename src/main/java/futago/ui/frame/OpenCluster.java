@@ -176,7 +176,11 @@ final class OpenCluster {
       }
       case CARE ->
           show.accept(
-              new CareView(cared(), place.backupView(around.frame().dialogs()), language.branch()));
+              new CareView(
+                  cared(),
+                  place.backupView(around.frame().dialogs()),
+                  place.alertView(),
+                  language.branch()));
     }
   }
 

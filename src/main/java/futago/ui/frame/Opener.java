@@ -23,14 +23,15 @@ import java.util.stream.Stream;
 
 /// Opens a cluster: reads its file, connects to both hosts, looks at them, makes the plan. Blocks,
 /// so it has to run on a thread of its own; questions go to the window.
-record Opener(Logins logins, PlanSecrets secrets, BackupDialogs backups) {
+record Opener(Logins logins, PlanSecrets secrets, BackupDialogs backups, AlertDialogs alerts) {
 
   /// @param dialogs asks for passwords
   Opener(WindowContext context, LoginDialogs dialogs) {
     this(
         new Logins(context.connector(), context.environment(), dialogs),
         new PlanSecrets(context.environment(), dialogs),
-        new BackupDialogs(context, dialogs));
+        new BackupDialogs(context, dialogs),
+        new AlertDialogs(context.environment(), dialogs));
   }
 
   /// Why a cluster could not be opened.
@@ -85,7 +86,7 @@ record Opener(Logins logins, PlanSecrets secrets, BackupDialogs backups) {
         PlanSecrets.Given given = secrets.of(site, file);
         Secret postgres = given.postgres();
         return new Opened(
-            site.installation(postgres, given.switches(), backups.of(site)),
+            alerts.of(site).installation(postgres, given.switches(), backups.of(site)),
             site.nodes(),
             postgres.isEmpty() ? Set.of() : Set.of(postgres),
             file,

@@ -44,6 +44,7 @@ class JudgementTest {
             Optional.empty(),
             List.of(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     String after = drill.expectation().place() == Expectation.Place.MOVES ? "bob" : "alice";
     var unmet = new ArrayList<Message>();

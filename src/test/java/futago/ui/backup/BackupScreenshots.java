@@ -63,6 +63,7 @@ class BackupScreenshots {
             new CareView.Cared(
                 spec, Optional.of(Path.of("cluster.json")), false, () -> {}, _ -> {}),
             Optional.of(view),
+            Optional.empty(),
             language),
         language);
   }

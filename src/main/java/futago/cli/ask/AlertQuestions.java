@@ -1,0 +1,59 @@
+package futago.cli.ask;
+
+import futago.cli.context.Cli;
+import futago.cli.context.CliFailure;
+import futago.cli.context.ExitStatus;
+import futago.cli.context.Trouble;
+import futago.command.Secret;
+import futago.remote.RemoteException;
+import futago.site.AlertSecrets;
+import futago.site.Site;
+import futago.text.Message;
+import java.util.ArrayList;
+import java.util.Optional;
+
+/// Asks the person at the terminal for the secrets of the alerts, only where they are needed.
+public final class AlertQuestions {
+  private static final int TRIES = 3;
+
+  private AlertQuestions() {}
+
+  /// The site with them.
+  ///
+  /// @throws CliFailure with all that are needed and not given
+  public static Site obtain(Cli cli, Site site)
+      throws CliFailure, RemoteException, InterruptedException {
+    var secrets = new AlertSecrets(site, cli.context().environment());
+    var troubles = new ArrayList<Trouble>();
+    for (AlertSecrets.Question question : secrets.questions()) {
+      Optional<Secret> typed = question.given().or(() -> ask(cli, question));
+      Optional<Message> objection = typed.flatMap(question::objectionTo);
+      if (typed.isPresent() && objection.isEmpty()) {
+        secrets.answer(question, typed.get());
+      } else if (question.needed()) {
+        troubles.add(
+            Trouble.of(
+                objection.orElse(Message.of("cli.alerts.unasked", question.prompt())),
+                Message.of("cli.alerts.variable", question.variable())));
+      }
+    }
+    if (!troubles.isEmpty()) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, troubles);
+    }
+    return site.withAlerts(secrets.fresh());
+  }
+
+  private static Optional<Secret> ask(Cli cli, AlertSecrets.Question question) {
+    for (int tried = 1; ; tried++) {
+      Optional<Secret> typed =
+          cli.context()
+              .prompter()
+              .flatMap(it -> it.secret(cli.texts().say(question.prompt()) + ": "));
+      Optional<Message> objection = typed.flatMap(question::objectionTo);
+      if (objection.isEmpty() || tried == TRIES) {
+        return typed;
+      }
+      cli.err(cli.texts().say(objection.get()));
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package futago.cli.cluster;
+
+import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.SpecFile;
+import futago.cli.context.Cli;
+import futago.cli.context.CliFailure;
+import futago.cli.context.ExitStatus;
+import futago.cli.context.Trouble;
+import futago.cluster.action.AlertTrial;
+import futago.cluster.health.AlertWords;
+import futago.cluster.model.Alerts;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.cluster.reading.ClusterNodes;
+import futago.cluster.reading.ClusterReader;
+import futago.spec.ClusterSpec;
+import futago.text.Message;
+import futago.text.Plain;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `futago alerts`: where messages go and whether they get there. Fails where one does not.
+@Command
+public final class AlertsCommand implements Callable<Integer> {
+  private final Cli cli;
+
+  @Mixin private final SpecFile file = new SpecFile();
+  @Mixin private final HostKeyOption hostKeys = new HostKeyOption();
+
+  @Option(names = "--test", descriptionKey = "alerts-test")
+  private boolean test;
+
+  public AlertsCommand(Cli cli) {
+    this.cli = cli;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    ClusterSpec spec = file.read(cli);
+    Optional<Message> targets = AlertWords.targets(spec).filter(_ -> !test);
+    targets.ifPresent(this::say);
+    if (spec.alerts().ways().isEmpty()) {
+      if (targets.isPresent()) {
+        return ExitStatus.DONE;
+      }
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.alerts.none");
+    }
+    try (ClusterNodes nodes = new ClusterWork(cli, spec).nodes(hostKeys.accept())) {
+      List<Finding> failures = test ? send(spec, nodes) : list(spec, nodes);
+      if (!failures.isEmpty()) {
+        throw new CliFailure(
+            ExitStatus.FAILED,
+            failures.stream().map(each -> Trouble.of(each.what(), each.cure())).toList());
+      }
+      return ExitStatus.DONE;
+    }
+  }
+
+  private List<Finding> list(ClusterSpec spec, ClusterNodes nodes) throws InterruptedException {
+    ClusterStatus status = new ClusterReader(spec, nodes).read();
+    Alerts alerts = status.alerts().orElseThrow();
+    var failures = new ArrayList<Finding>();
+    status.nodes().stream()
+        .filter(node -> !node.answered())
+        .forEach(node -> node.trouble().ifPresent(failures::add));
+    alerts.ways().stream()
+        .filter(way -> way.failure().isEmpty())
+        .map(AlertWords::of)
+        .forEach(this::say);
+    failures.addAll(AlertWords.ofWays(alerts));
+    return failures;
+  }
+
+  private List<Finding> send(ClusterSpec spec, ClusterNodes nodes) throws InterruptedException {
+    AlertTrial trial = AlertTrial.send(spec, nodes);
+    trial.taken().forEach(this::say);
+    var failures = new ArrayList<>(trial.failures());
+    trial
+        .question()
+        .flatMap(
+            question ->
+                cli.context()
+                    .prompter()
+                    .map(it -> it.line(cli.text("cli.alerts.come", question) + " ").orElse("")))
+        .filter(answer -> !Plain.text(answer).matches("(?i)y|yes|はい"))
+        .ifPresent(_ -> failures.add(AlertTrial.NOT_COME));
+    return failures;
+  }
+
+  private void say(Message message) {
+    cli.out(cli.texts().say(message));
+  }
+}

@@ -1,0 +1,75 @@
+package futago.cli.cluster;
+
+import futago.cluster.health.ClusterHealth;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.cluster.model.NodeReport;
+import futago.text.Message;
+import futago.text.TerminalText;
+import futago.text.Texts;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// `status --check`: one line and an exit status, as Nagios and Icinga want them from a plugin.
+///
+/// @param figures what they draw curves of
+record CheckLine(Level level, String words, String figures) {
+  /// With their exit statuses.
+  enum Level {
+    OK(0),
+    WARNING(1),
+    CRITICAL(2),
+    UNKNOWN(3);
+
+    final int status;
+
+    Level(int status) {
+      this.status = status;
+    }
+  }
+
+  static CheckLine of(ClusterStatus status, Texts texts) {
+    ClusterHealth health = ClusterHealth.of(status);
+    Level level =
+        switch (health.overall()) {
+          case GOOD -> Level.OK;
+          case ATTENTION, NOT_REDUNDANT, MOVING ->
+              status.partitioned() ? Level.CRITICAL : Level.WARNING;
+          case DOWN, SPLIT_BRAIN -> Level.CRITICAL;
+          // A node that does not let us in, or cannot be understood, may well serve.
+          case UNKNOWN ->
+              status.nodes().stream().anyMatch(node -> node.trouble().isPresent() && !node.gone())
+                  ? Level.UNKNOWN
+                  : Level.CRITICAL;
+        };
+    Stream<Message> said =
+        Stream.concat(Stream.of(health.now().said()), health.now().rest().stream())
+            .map(Finding::what);
+    String backup =
+        status
+            .backups()
+            .filter(all -> !all.made().isEmpty())
+            .flatMap(
+                all -> all.now().map(now -> Duration.between(all.made().getLast().ended(), now)))
+            .map(age -> " backup_age=" + age.toSeconds() + "s")
+            .orElse("");
+    return new CheckLine(
+        level,
+        status.cluster() + ": " + said.map(texts::say).collect(Collectors.joining(" ")),
+        "|nodes=%d;;;0;2 findings=%d%s"
+            .formatted(
+                status.nodes().stream().filter(NodeReport::answered).count(),
+                health.findings().size(),
+                backup));
+  }
+
+  /// A bar would begin the figures.
+  String line() {
+    return "FUTAGO "
+        + level
+        + " - "
+        + TerminalText.clean(words.replaceAll("[\\s|]+", " "))
+        + figures;
+  }
+}

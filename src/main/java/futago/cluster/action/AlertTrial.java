@@ -1,0 +1,68 @@
+package futago.cluster.action;
+
+import futago.cluster.health.AlertWords;
+import futago.cluster.model.Alerts;
+import futago.cluster.model.Finding;
+import futago.cluster.reading.AlertQuestion;
+import futago.cluster.reading.ClusterNodes;
+import futago.command.Run;
+import futago.platform.AlertProgram;
+import futago.remote.CommandResult;
+import futago.remote.RemoteException;
+import futago.spec.AlertWay;
+import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import futago.text.Message;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+
+/// A test message by every way, from each node that answers. That a server has taken it does not
+/// mean that anybody sees it, so the person is asked.
+///
+/// @param taken what the servers have taken
+/// @param failures what they have not, and the nodes that could not be asked
+/// @param question whether it has come; empty if nothing is on its way to a person
+public record AlertTrial(List<Message> taken, List<Finding> failures, Optional<Message> question) {
+  /// What to do where the answer is no.
+  public static final Finding NOT_COME = Finding.of("alerts.not-come");
+
+  private static final Run SEND =
+      Run.script(
+          "if [ -e \"$1\" ]; then \"$1\" test; else echo \"$2\"; fi",
+          AlertProgram.PATH,
+          AlertProgram.ABSENT);
+
+  /// Sends it, and waits until the servers have answered.
+  public static AlertTrial send(ClusterSpec spec, ClusterNodes nodes) throws InterruptedException {
+    var said = new HashMap<String, String>();
+    var failures = new ArrayList<Finding>();
+    for (NodeSpec node : spec.nodes()) {
+      try {
+        CommandResult result = nodes.get(node.name()).run(SEND);
+        said.put(node.name(), result.output());
+        if (!result.output().strip().matches("(?s)absent|.*\nend")) {
+          failures.add(Finding.of("alerts.silent", node.name()));
+        }
+      } catch (RemoteException e) {
+        failures.add(new Finding(e.what(), e.cure()));
+      }
+    }
+    Alerts alerts = AlertQuestion.read(spec, said);
+    failures.addAll(AlertWords.ofWays(alerts));
+    List<Alerts.Way> taken =
+        alerts.ways().stream().filter(way -> way.tried() && way.failure().isEmpty()).toList();
+    List<String> places =
+        spec.alerts().ways().stream()
+            .filter(
+                way -> way.tells() && taken.stream().anyMatch(each -> each.id().equals(way.id())))
+            .map(AlertWay::shown)
+            .toList();
+    return new AlertTrial(
+        taken.stream().map(AlertWords::of).toList(),
+        failures,
+        Optional.of(Message.of("alerts.come", String.join("; ", places)))
+            .filter(_ -> !places.isEmpty()));
+  }
+}

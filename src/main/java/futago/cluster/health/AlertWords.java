@@ -1,0 +1,85 @@
+package futago.cluster.health;
+
+import futago.cluster.model.Alerts;
+import futago.cluster.model.Finding;
+import futago.platform.Exporter;
+import futago.spec.AlertWay;
+import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import futago.text.Message;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What is said about a cluster's alerts.
+public final class AlertWords {
+  private AlertWords() {}
+
+  /// All that needs a person.
+  public static List<Finding> findings(Alerts alerts) {
+    return Stream.concat(lacking(alerts), alerts.findings().stream()).toList();
+  }
+
+  /// All that keeps a message from a person, also what has only just begun to.
+  public static List<Finding> ofWays(Alerts alerts) {
+    return Stream.of(
+            lacking(alerts),
+            alerts.findings().stream().filter(each -> each.what().key().equals("alerts.silent")),
+            alerts.ways().stream().flatMap(way -> failure(way).stream()))
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  private static Stream<Finding> lacking(Alerts alerts) {
+    return Stream.of(Finding.of("alerts.not-set-up", String.join(", ", alerts.lacking())))
+        .filter(_ -> !alerts.lacking().isEmpty());
+  }
+
+  /// How a way fares that does not fail.
+  public static Message of(Alerts.Way way) {
+    return Message.of(way.tried() ? "alerts.works" : "alerts.untried", way.node(), way.shown());
+  }
+
+  private static Optional<Finding> failure(Alerts.Way way) {
+    return way.failure()
+        .map(
+            failure ->
+                Finding.of(
+                    "alerts.unsent",
+                    way.node(),
+                    way.shown(),
+                    BackupWords.time(failure.since()),
+                    Message.of(failure.cause()),
+                    failure.code()));
+  }
+
+  /// Where messages go.
+  public static Message places(ClusterSpec spec) {
+    List<AlertWay> ways = spec.alerts().ways();
+    return ways.isEmpty()
+        ? Message.of("alerts.none")
+        : Message.of(
+            "alerts.places", ways.stream().map(AlertWay::shown).collect(Collectors.joining("; ")));
+  }
+
+  /// What Prometheus is to ask, where there are exporters. PostgreSQL's is asked where the database
+  /// is.
+  public static Optional<Message> targets(ClusterSpec spec) {
+    String all =
+        Stream.of(Exporter.values())
+            .flatMap(
+                exporter ->
+                    (exporter == Exporter.POSTGRES
+                            ? Stream.of(spec.virtualIp().address())
+                            : spec.nodes().stream().map(NodeSpec::address))
+                        .map(
+                            host ->
+                                (host.contains(":") ? "[" + host + "]" : host)
+                                    + ":"
+                                    + exporter.port()))
+            .collect(Collectors.joining(", "));
+    return Optional.of(Message.of("alerts.targets", all))
+        .filter(_ -> !spec.alerts().prometheus().isEmpty());
+  }
+}

@@ -1,0 +1,96 @@
+package futago.cluster.reading;
+
+import futago.cluster.model.Alerts;
+import futago.cluster.model.Finding;
+import futago.command.Facts;
+import futago.command.Probe;
+import futago.platform.AlertProgram;
+import futago.spec.AlertWay;
+import futago.spec.ClusterSpec;
+import futago.text.Message;
+import futago.text.Texts;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// What the nodes' program for alerts has found, asked only where there is to be one. Nothing of it
+/// is judged a second time.
+public final class AlertQuestion {
+  private static final Probe PROBE = Probe.open("alerts", AlertProgram.STATE);
+  private static final String CAUSE = "alerts\\.cause\\.[a-z]+";
+  private static final Pattern WAY =
+      Pattern.compile(
+          "(?m)^way\t(\\w+)\t(?:works|(untried)|fails\t(\\d{1,11})\t(" + CAUSE + ")\t(.{1,40}))$");
+  private static final Pattern FOUND =
+      Pattern.compile("(?m)^found\t(\\S+)\t(\\d\\d)\t\\d+\t(alerts\\.[a-z]+)\t(.{1,2000})$");
+
+  private AlertQuestion() {}
+
+  static List<Probe> of(ClusterSpec spec) {
+    return spec.alerts().ways().isEmpty() ? List.of() : List.of(PROBE);
+  }
+
+  static String said(Facts facts) {
+    return facts.answers().containsKey(PROBE.name()) ? facts.of(PROBE).output() : "";
+  }
+
+  /// What the answers come to.
+  ///
+  /// @param said by node; empty for one that did not answer
+  public static Alerts read(ClusterSpec spec, Map<String, String> said) {
+    var lacking = new ArrayList<String>();
+    var ways = new ArrayList<Alerts.Way>();
+    for (String node : said.keySet().stream().sorted().toList()) {
+      String text = said.get(node).strip();
+      List<Alerts.Way> its =
+          spec.alerts().ways().stream().flatMap(way -> way(way, node, text).stream()).toList();
+      ways.addAll(its);
+      boolean told = text.equals(AlertProgram.ABSENT) || text.endsWith("end");
+      if (told && its.size() < spec.alerts().ways().size()) {
+        lacking.add(node);
+      }
+    }
+    var topics = new HashSet<String>();
+    Texts texts = Texts.in(Locale.ENGLISH);
+    return new Alerts(
+        lacking,
+        ways,
+        said.keySet().stream()
+            .sorted()
+            .flatMap(node -> FOUND.matcher(said.get(node)).results())
+            // Another Futago may have written the program.
+            .filter(found -> texts.has(found.group(3) + ".cure"))
+            .sorted(Comparator.comparing(found -> -Integer.parseInt(found.group(2))))
+            .filter(found -> topics.add(found.group(1)))
+            .map(found -> Finding.of(found.group(3), values(found.group(4))))
+            .toList());
+  }
+
+  private static Object[] values(String line) {
+    return Stream.of(line.split("\t"))
+        .map(value -> value.matches(CAUSE) ? Message.of(value) : value)
+        .toArray();
+  }
+
+  private static Optional<Alerts.Way> way(AlertWay way, String node, String said) {
+    for (Matcher line = WAY.matcher(said); line.find(); ) {
+      if (line.group(1).equals(way.id())) {
+        Optional<Alerts.Failure> failure =
+            Optional.ofNullable(line.group(3))
+                .map(since -> Instant.ofEpochSecond(Long.parseLong(since)))
+                .map(since -> new Alerts.Failure(since, line.group(4), line.group(5)));
+        return Optional.of(
+            new Alerts.Way(way.id(), way.shown(), node, line.group(2) == null, failure));
+      }
+    }
+    return Optional.empty();
+  }
+}

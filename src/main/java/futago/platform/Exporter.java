@@ -1,0 +1,33 @@
+package futago.platform;
+
+/// What Debian and Ubuntu have for Prometheus.
+public enum Exporter {
+  /// The machine, its disks, and DRBD 8.4.
+  NODE("prometheus-node-exporter", "prometheus-node-exporter.service", 9100),
+  /// Pacemaker, Corosync, and DRBD 9.
+  CLUSTER("prometheus-hacluster-exporter", "ha_cluster_exporter.service", 9664),
+  POSTGRES("prometheus-postgres-exporter", "prometheus-postgres-exporter.service", 9187);
+
+  private final String pack;
+  private final String service;
+  private final int port;
+
+  Exporter(String pack, String service, int port) {
+    this.pack = pack;
+    this.service = service;
+    this.port = port;
+  }
+
+  /// Its package.
+  public String pack() {
+    return pack;
+  }
+
+  public String service() {
+    return service;
+  }
+
+  public int port() {
+    return port;
+  }
+}

@@ -1,0 +1,152 @@
+package futago.site;
+
+import futago.command.Run;
+import futago.command.Secret;
+import futago.platform.AlertProgram;
+import futago.remote.CommandResult;
+import futago.remote.RemoteException;
+import futago.spec.AlertWay;
+import futago.spec.NodeSpec;
+import futago.spec.WebAddress;
+import futago.stage.alert.AlertFiles;
+import futago.text.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The passwords and whole addresses of a cluster's alerts: from the environment, else from the
+/// file, else from the nodes, else from the person. The person is also asked where a server refuses
+/// what the nodes have.
+public final class AlertSecrets {
+  /// The environment variable that may hold one, with the entry's number from 1 on.
+  public static final String VARIABLE = "FUTAGO_ALERT_";
+
+  private static final String READ =
+      "for each in \"$1\"/*; do [ ! -e \"$each\" ] || { printf 'secret %s ' \"${each##*/}\" && cat"
+          + " \"$each\"; } || exit; done\n"
+          + AlertProgram.STATE;
+
+  private final Map<String, Secret> fresh = new HashMap<>();
+  private final List<Question> questions = new ArrayList<>();
+
+  /// One that the person has to give.
+  ///
+  /// @param variable what would give it
+  /// @param needed whether there is none at all
+  /// @param given what that variable has, if it will not do
+  public record Question(AlertWay way, String variable, boolean needed, Optional<Secret> given) {
+    /// As it is asked.
+    public Message prompt() {
+      Message what =
+          way.mail()
+              .map(mail -> Message.of("alerts.ask.password", mail.user().orElseThrow(), mail.by()))
+              .orElse(Message.of("alerts.ask.address", way.shown()));
+      return needed ? what : Message.of("alerts.ask.again", what);
+    }
+
+    /// Why that answer will not do; none keeps what the nodes have.
+    public Optional<Message> objectionTo(Secret typed) {
+      return (typed.isEmpty() && !needed) || meant(way, typed).isPresent()
+          ? Optional.empty()
+          : Optional.of(
+              way.mail().isPresent()
+                  ? Message.of("alerts.bad.password")
+                  : Message.of("alerts.bad.address", way.to().replace("/...", "/")));
+    }
+  }
+
+  /// Asks the nodes what they have.
+  public AlertSecrets(Site site, Map<String, String> environment)
+      throws RemoteException, InterruptedException {
+    this(site, environment, _ -> Optional.empty());
+  }
+
+  /// @param typed what the person has given already
+  public AlertSecrets(
+      Site site, Map<String, String> environment, Function<AlertWay, Optional<Secret>> typed)
+      throws RemoteException, InterruptedException {
+    List<AlertWay> ways = site.survey().spec().alerts().ways();
+    var said = new ArrayList<String>();
+    for (NodeSpec node : site.survey().spec().nodes()) {
+      said.add(ways.isEmpty() || !site.survey().alerting() ? "" : read(site, node));
+    }
+    for (int at = 0; at < ways.size(); at++) {
+      AlertWay way = ways.get(at);
+      String variable = VARIABLE + (at + 1);
+      Optional<Secret> given =
+          typed
+              .apply(way)
+              .or(
+                  () ->
+                      Optional.ofNullable(environment.get(variable))
+                          .filter(it -> !it.isEmpty())
+                          .map(Secret::of));
+      if (way.hasSecret()) {
+        find(way, variable, given, said);
+      }
+    }
+  }
+
+  /// What cannot be read is asked for.
+  private static String read(Site site, NodeSpec node)
+      throws RemoteException, InterruptedException {
+    CommandResult result = site.nodes().get(node.name()).run(Run.script(READ, AlertFiles.SECRETS));
+    return result.succeeded() ? result.output() : "";
+  }
+
+  private void find(AlertWay way, String variable, Optional<Secret> given, List<String> said) {
+    String start = "secret " + way.id() + " ";
+    List<Secret> held =
+        said.stream()
+            .flatMap(String::lines)
+            .filter(line -> line.startsWith(start))
+            .flatMap(line -> meant(way, Secret.of(line.substring(start.length()))).stream())
+            .toList();
+    Optional<Secret> own = given.isPresent() ? meant(way, given.get()) : way.whole();
+    Optional<Secret> wanted = Stream.concat(own.stream(), held.stream()).findFirst();
+    wanted.filter(it -> !held.equals(List.of(it, it))).ifPresent(it -> fresh.put(way.id(), it));
+    boolean refused =
+        said.stream()
+            .flatMap(String::lines)
+            .anyMatch(
+                line -> line.matches("way\t" + way.id() + "\tfails\t.*\\.(login|refused)\t.*"));
+    if (own.isEmpty() && (given.isPresent() || wanted.isEmpty() || refused)) {
+      questions.add(new Question(way, variable, given.isPresent() || wanted.isEmpty(), given));
+    }
+  }
+
+  /// An address has to be one of the server that the file names.
+  private static Optional<Secret> meant(AlertWay way, Secret typed) {
+    if (way.mail().isPresent()) {
+      return Optional.of(typed)
+          .filter(it -> !it.isEmpty() && text(it).matches("\\P{Cntrl}{1,1000}"));
+    }
+    return WebAddress.parse(text(typed), way.kind() == AlertWay.Kind.NTFY)
+        .filter(address -> address.open().equals(way.to()))
+        .flatMap(WebAddress::whole);
+  }
+
+  private static String text(Secret secret) {
+    return new String(secret.reveal(), StandardCharsets.UTF_8);
+  }
+
+  /// What is open.
+  public List<Question> questions() {
+    return List.copyOf(questions);
+  }
+
+  /// Takes an answer to which there is no objection.
+  public void answer(Question question, Secret typed) {
+    meant(question.way(), typed).ifPresent(secret -> fresh.put(question.way().id(), secret));
+  }
+
+  /// Those that the nodes are to be given, by way.
+  public Map<String, Secret> fresh() {
+    return Map.copyOf(fresh);
+  }
+}

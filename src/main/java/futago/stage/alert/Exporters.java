@@ -1,0 +1,174 @@
+package futago.stage.alert;
+
+import futago.command.Action;
+import futago.command.FileScripts;
+import futago.command.OnlyIf;
+import futago.command.Probe;
+import futago.command.Run;
+import futago.command.Shell;
+import futago.command.WriteFile;
+import futago.engine.Step;
+import futago.platform.Exporter;
+import futago.platform.Firewall.Opening;
+import futago.platform.Firewall.Port;
+import futago.stage.Entry;
+import futago.stage.Names;
+import futago.stage.PlanInput;
+import futago.stage.Questions;
+import futago.stage.StartedWith;
+import futago.stage.Witness;
+import futago.text.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The distribution's exporters, for those who have Prometheus.
+public record Exporters(PlanInput input) {
+  /// The services that came with Futago; those that were there before stay.
+  private static final String OURS = Names.STATE + "/exporters";
+
+  /// Whether a node has them from Futago.
+  public static final Probe SET_UP = Probe.yesOrNo("exporters-set-up", "[ -e " + OURS + " ]");
+
+  private static final List<String> PACKAGES =
+      Stream.of(Exporter.values()).map(Exporter::pack).toList();
+  private static final List<String> SERVICES =
+      Stream.of(Exporter.values()).map(Exporter::service).toList();
+
+  private static final String NODE = dropIn(Exporter.NODE);
+  private static final String POSTGRES = dropIn(Exporter.POSTGRES);
+  private static final StartedWith STARTED = new StartedWith("exporters", List.of(NODE, POSTGRES));
+
+  private static String dropIn(Exporter exporter) {
+    return "/etc/systemd/system/" + exporter.service() + ".d/futago.conf";
+  }
+
+  List<Step> inOrder() {
+    return input.spec().alerts().prometheus().isEmpty()
+        ? Entry.inOrder(removal("alert.no-exporters"))
+        : Entry.inOrder(install(), role(), start(), ports());
+  }
+
+  private Entry install() {
+    Probe installed = input.platform().packages().installed(PACKAGES);
+    var actions = new ArrayList<Action>();
+    actions.add(
+        Run.script(
+            """
+            [ ! -e %1$s ] || exit 0
+            for each; do systemctl is-active --quiet "$each" || echo "$each"; done >%1$s.new && mv %1$s.new %1$s
+            """
+                .formatted(OURS),
+            SERVICES));
+    actions.addAll(input.platform().packages().refresh());
+    actions.addAll(input.platform().packages().install(PACKAGES));
+    return Entry.of("alert.exporters")
+        .asks(installed, SET_UP)
+        .doneWhen(
+            seen ->
+                seen.yes(SET_UP)
+                    && PACKAGES.stream()
+                        .allMatch(each -> seen.text(installed).contains(each + " installed")))
+        .orMissing("stage.missing.packages", String.join(", ", PACKAGES))
+        .runs(actions);
+  }
+
+  /// It may read statistics, and log in from these two machines alone: it has no password.
+  private Entry role() {
+    String mount = input.spec().drbd().mount();
+    Probe role =
+        Probe.words(
+            "exporter-role",
+            "elsewhere|0|1",
+            "if [ -s %s ]; then %s; else echo elsewhere; fi"
+                .formatted(
+                    Shell.quote(input.dataDirectory() + "/postmaster.pid"),
+                    Shell.quote(
+                        Shell.argvForRoot(
+                            sql("SELECT count(*) FROM pg_roles WHERE rolname = 'prometheus'")))));
+    return Entry.of("alert.exporter-role")
+        .asks(role)
+        .doneWhen(seen -> seen.all().values().stream().anyMatch(it -> it.text(role).equals("1")))
+        .orMissing("alerts.missing.role")
+        .runs(
+            new OnlyIf(
+                Message.of("stage.condition.database-here"),
+                Questions.mounted(mount),
+                List.of(
+                    sql("CREATE ROLE prometheus LOGIN CONNECTION LIMIT 5 IN ROLE pg_monitor"))));
+  }
+
+  private Run sql(String statement) {
+    return Run.as("postgres", "psql", "-X", "-At", "-p", port(), "-c", statement);
+  }
+
+  private String port() {
+    return Integer.toString(input.spec().postgresql().port());
+  }
+
+  private Entry start() {
+    Probe run =
+        Probe.yesOrNo(
+            "exporters-run",
+            SERVICES.stream().map(Witness::isOn).collect(Collectors.joining("\n")));
+    String head = "# Written by Futago. To undo: futago remove.\n[Service]\nExecStart=\nExecStart=";
+    List<Action> actions =
+        List.of(
+            Run.asRoot(
+                "mkdir",
+                "-p",
+                NODE.replaceFirst("/[^/]*$", ""),
+                POSTGRES.replaceFirst("/[^/]*$", "")),
+            WriteFile.text(
+                NODE, head + "/usr/bin/prometheus-node-exporter --collector.drbd $ARGS\n"),
+            WriteFile.text(
+                POSTGRES,
+                head
+                    + "/usr/bin/env \"DATA_SOURCE_NAME=user=prometheus host=/run/postgresql"
+                    + " dbname=postgres port="
+                    + port()
+                    + "\" /usr/bin/prometheus-postgres-exporter $ARGS\n"),
+            Run.asRoot("systemctl", "daemon-reload"),
+            input.platform().services().enable(SERVICES.toArray(String[]::new)),
+            input.platform().services().restart(SERVICES.toArray(String[]::new)),
+            STARTED.note());
+    return Entry.of("alert.exporters-start")
+        .asks(run, STARTED.question())
+        .missingIf(seen -> !seen.yes(run) || !STARTED.isSo(seen.facts()), "alerts.missing.service")
+        .runs(actions);
+  }
+
+  private Opening opening() {
+    return new Opening(
+        "prometheus",
+        input.spec().alerts().prometheus().stream()
+            .flatMap(
+                from ->
+                    Stream.of(Exporter.values()).map(each -> new Port(each.port(), "tcp", from)))
+            .toList());
+  }
+
+  private Entry ports() {
+    return Entry.opening(input, "alert.exporter-ports", "exporter-ports", opening());
+  }
+
+  /// Packages and the role stay.
+  public Entry removal(String id) {
+    var actions = new ArrayList<>(input.platform().firewall().close(opening()));
+    actions.add(STARTED.forget());
+    actions.add(FileScripts.restore(NODE));
+    actions.add(FileScripts.restore(POSTGRES));
+    actions.add(
+        Run.script(
+            """
+            systemctl daemon-reload || exit
+            for each in $(cat %1$s); do
+              ! systemctl cat "$each" >/dev/null 2>&1 || systemctl disable --now "$each" || exit
+            done
+            rm %1$s
+            """
+                .formatted(OURS)));
+    return Entry.removal(id, SET_UP.script()).plannedIf(input.alerts().exporting()).runs(actions);
+  }
+}

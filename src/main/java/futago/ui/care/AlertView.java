@@ -1,0 +1,89 @@
+package futago.ui.care;
+
+import futago.cluster.action.AlertTrial;
+import futago.cluster.health.AlertWords;
+import futago.cluster.model.Alerts;
+import futago.cluster.model.Finding;
+import futago.ui.care.AlertModel.Test;
+import futago.ui.look.Language;
+import futago.ui.look.Parts;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/// What the card for alerts has: how each way fares, and a test that asks whether it has come.
+public final class AlertView extends VBox {
+
+  public AlertView(AlertModel model, Language language) {
+    super(8);
+    Label ways = Parts.words("", "#alert-ways", "cure");
+    var findings = Parts.called(new VBox(6), "#alert-findings");
+    Label said = Parts.words("", "#alert-said", "finding-what");
+    Button send =
+        Parts.button(language.saying("ui.alert.test"), model::send, "#alert-test", "small");
+    HBox answers =
+        Parts.row(
+            8,
+            Parts.button(
+                language.saying("ui.alert.come"), () -> model.answer(true), "#alert-come", "small"),
+            Parts.button(
+                language.saying("ui.alert.not-come"),
+                () -> model.answer(false),
+                "#alert-not-come",
+                "small"));
+    language.follow(
+        () -> {
+          Test test = model.test.get();
+          List<Alerts.Way> all = model.alerts.get().map(Alerts::ways).orElse(List.of());
+          ways.setText(
+              all.stream()
+                  .filter(way -> way.failure().isEmpty())
+                  .map(way -> language.say(AlertWords.of(way)))
+                  .collect(Collectors.joining("\n")));
+          findings
+              .getChildren()
+              .setAll(
+                  findings(model, test)
+                      .distinct()
+                      .map(
+                          each ->
+                              Parts.finding(
+                                  Parts.words(language.say(each.what()), "finding-what"),
+                                  language.say(each.cure())))
+                      .toList());
+          said.setText(
+              switch (test) {
+                case Test.None _ -> "";
+                case Test.Sending _ -> language.say("ui.alert.sending");
+                case Test.Sent(AlertTrial trial) -> trial.question().map(language::say).orElse("");
+                case Test.Answered(_, boolean come) -> come ? language.say("ui.alert.good") : "";
+              });
+          send.setDisable(test instanceof Test.Sending);
+          Parts.show(ways, !ways.getText().isEmpty());
+          Parts.show(findings, !findings.getChildren().isEmpty());
+          Parts.show(said, !said.getText().isEmpty());
+          Parts.show(
+              answers, test instanceof Test.Sent(AlertTrial trial) && trial.question().isPresent());
+        },
+        model.alerts,
+        model.test);
+    Parts.fill(Parts.called(this, "#alerts"), ways, findings, new HBox(send), said, answers);
+  }
+
+  private static Stream<Finding> findings(AlertModel model, Test test) {
+    return Stream.concat(
+        model.alerts.get().stream().flatMap(alerts -> AlertWords.ofWays(alerts).stream()),
+        switch (test) {
+          case Test.None _, Test.Sending _ -> Stream.empty();
+          case Test.Sent(AlertTrial trial) -> trial.failures().stream();
+          case Test.Answered(AlertTrial trial, boolean come) ->
+              Stream.concat(
+                  trial.failures().stream(),
+                  come ? Stream.empty() : Stream.of(AlertTrial.NOT_COME));
+        });
+  }
+}

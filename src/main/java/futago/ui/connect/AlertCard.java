@@ -1,0 +1,126 @@
+package futago.ui.connect;
+
+import futago.spec.AlertsSpec;
+import futago.ui.look.Parts;
+import futago.ui.look.Segments;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.layout.VBox;
+
+/// Who learns that the cluster needs a person: closed until it is asked for, or a file has it.
+final class AlertCard {
+  private static final Map<String, String> NAMES =
+      Map.of(
+          "slack",
+          "Slack",
+          "teams",
+          "Teams",
+          "mattermost",
+          "Mattermost",
+          "discord",
+          "Discord",
+          "json",
+          "JSON",
+          "en",
+          "English",
+          "ja",
+          "日本語");
+
+  private AlertCard() {}
+
+  static VBox of(Form form) {
+    ConnectModel model = form.model();
+    Function<FormField, ObservableValue<Boolean>> typed =
+        field -> model.text(field).map(text -> !text.isBlank());
+    StringProperty language = model.text(AlertFields.LANGUAGE);
+    // Another server is another service.
+    model
+        .text(AlertFields.WEBHOOK)
+        .addListener(
+            (_, before, _) -> {
+              if (!before.isBlank()) {
+                model.text(AlertFields.KIND).set("");
+              }
+            });
+    var fields =
+        new VBox(
+            10,
+            Parts.words(form.language().saying("ui.alert.form"), "cure"),
+            form.grid(List.of(50, 50), AlertFields.MAIL, AlertFields.BY),
+            Parts.only(
+                form.grid(List.of(50, 50), AlertFields.USER, AlertFields.FROM),
+                typed.apply(AlertFields.MAIL)),
+            form.grid(List.of(50, 50), AlertFields.WEBHOOK, AlertFields.NTFY),
+            Parts.only(
+                choice(
+                    form,
+                    AlertFields.KIND,
+                    List.of("slack", "teams", "mattermost", "discord", "json"),
+                    model
+                        .spec()
+                        .flatMap(
+                            spec ->
+                                model
+                                    .text(AlertFields.KIND)
+                                    .map(
+                                        kind ->
+                                            spec.stream()
+                                                .flatMap(it -> it.alerts().ways().stream())
+                                                .filter(way -> way.kind().field().equals("webhook"))
+                                                .map(way -> way.kind().word())
+                                                .findFirst()
+                                                .orElse(kind)))),
+                typed.apply(AlertFields.WEBHOOK)),
+            choice(
+                form,
+                AlertFields.LANGUAGE,
+                List.of("en", "ja"),
+                language.map(it -> it.isEmpty() ? "en" : it)),
+            Parts.words(form.language().saying("ui.alert.outside"), "cure"),
+            form.grid(List.of(50, 50), AlertFields.ALIVE, AlertFields.WATCH),
+            form.field(AlertFields.PROMETHEUS));
+    // Who types the first way reads the window's language.
+    List<StringProperty> ways =
+        Stream.of(AlertFields.MAIL, AlertFields.WEBHOOK, AlertFields.NTFY)
+            .map(model::text)
+            .toList();
+    for (StringProperty way : ways) {
+      way.addListener(
+          (_, before, _) -> {
+            boolean first =
+                before.isEmpty() && ways.stream().filter(it -> !it.get().isEmpty()).count() == 1;
+            if (first && fields.isFocusWithin() && language.get().isEmpty()) {
+              language.set(form.language().texts().locale().getLanguage().equals("ja") ? "ja" : "");
+            }
+          });
+    }
+    return Form.card(
+        new Fold(
+                form,
+                "#more-alerts",
+                "stage.alert.title",
+                path -> path.startsWith("alerts") || path.startsWith("prometheus"),
+                fields)
+            .openWhere(model.spec(), spec -> !spec.alerts().equals(AlertsSpec.NONE)));
+  }
+
+  private static Node choice(
+      Form form, FormField field, List<String> values, ObservableValue<String> chosen) {
+    return new VBox(
+        3,
+        Parts.label(form.language().saying(field.name()), "field-name"),
+        Parts.called(
+            Segments.of(
+                values,
+                value -> new SimpleStringProperty(NAMES.get(value)),
+                chosen,
+                form.model().text(field)::set),
+            field.id()));
+  }
+}

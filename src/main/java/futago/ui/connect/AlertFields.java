@@ -1,0 +1,62 @@
+package futago.ui.connect;
+
+import futago.spec.WebAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The form's fields for alerts. Of an address a field shows only what is no secret; the rest is
+/// held here until the cluster is opened.
+final class AlertFields {
+  static final FormField MAIL = entry("mail", "ui.alert.mail", "ui.alert.mail.prompt");
+  static final FormField BY = entry("by", "ui.alert.by", "ui.alert.by.prompt");
+  static final FormField USER = entry("user", "ui.alert.user", "ui.alert.user.prompt");
+  static final FormField FROM = entry("from", "ui.alert.from", "ui.alert.from.prompt");
+  static final FormField WEBHOOK = entry("webhook", "ui.alert.webhook", "ui.alert.paste");
+  static final FormField KIND = entry("kind", "ui.alert.kind", "");
+  static final FormField NTFY = entry("ntfy", "ui.alert.ntfy", "ui.alert.paste");
+  static final FormField ALIVE = entry("alive", "ui.alert.alive", "ui.alert.paste");
+  static final FormField WATCH = entry("watch", "ui.alert.watch", "ui.alert.watch.prompt");
+  static final FormField LANGUAGE = text("language", "ui.alert.language", "");
+  static final FormField PROMETHEUS =
+      text("prometheus", "ui.alert.prometheus", "ui.alert.prometheus.prompt");
+
+  static final List<FormField> ALL =
+      List.of(MAIL, BY, USER, FROM, WEBHOOK, KIND, NTFY, ALIVE, WATCH, PROMETHEUS, LANGUAGE);
+
+  private final Map<FormField, String> held = new HashMap<>();
+
+  private static FormField entry(String field, String name, String prompt) {
+    return text("alerts." + field, name, prompt);
+  }
+
+  private static FormField text(String path, String name, String prompt) {
+    return new FormField(path, FormField.Kind.TEXT, "", name, prompt);
+  }
+
+  /// What stands in a field, if that is one for an address.
+  static Optional<WebAddress> address(FormField field, String typed) {
+    return List.of(WEBHOOK, NTFY, ALIVE).contains(field)
+        ? WebAddress.parse(typed, field.equals(NTFY))
+        : Optional.empty();
+  }
+
+  /// What a field shows of a text.
+  String hide(FormField field, String typed) {
+    Optional<WebAddress> whole = address(field, typed).filter(it -> it.whole().isPresent());
+    whole.ifPresent(_ -> held.put(field, typed));
+    return whole.map(WebAddress::open).orElse(typed);
+  }
+
+  /// What is meant by what a field shows.
+  String meant(FormField field, String shown) {
+    String whole = held.getOrDefault(field, shown);
+    return address(field, whole).filter(it -> it.open().equals(shown)).isPresent() ? whole : shown;
+  }
+
+  /// Another cluster is shown.
+  void clear() {
+    held.clear();
+  }
+}

@@ -1,0 +1,59 @@
+package futago.ui.frame;
+
+import futago.command.Secret;
+import futago.remote.RemoteException;
+import futago.site.AlertSecrets;
+import futago.site.Site;
+import futago.spec.AlertWay;
+import futago.spec.ClusterSpec;
+import futago.ui.ask.LoginDialogs;
+import futago.ui.ask.SecretsForm;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Asks the person at the window for the secrets of the alerts, but not for what was pasted into
+/// the form.
+final class AlertDialogs {
+  private final Map<String, String> environment;
+  private final LoginDialogs dialogs;
+
+  /// By cluster and way: no file has them.
+  private final Map<List<String>, Secret> pasted = new ConcurrentHashMap<>();
+
+  AlertDialogs(Map<String, String> environment, LoginDialogs dialogs) {
+    this.environment = environment;
+    this.dialogs = dialogs;
+  }
+
+  /// Remembers the whole addresses that the form has.
+  void take(ClusterSpec typed) {
+    typed
+        .alerts()
+        .ways()
+        .forEach(way -> way.whole().ifPresent(it -> pasted.put(key(typed, way), it)));
+  }
+
+  private static List<String> key(ClusterSpec spec, AlertWay way) {
+    return List.of(spec.name(), spec.act().address(), way.id());
+  }
+
+  /// The site with them. Who gives none can still look at the cluster: its plan stops at them.
+  /// Blocks.
+  Site of(Site site) throws RemoteException, InterruptedException {
+    ClusterSpec spec = site.survey().spec();
+    var secrets =
+        new AlertSecrets(site, environment, way -> Optional.ofNullable(pasted.get(key(spec, way))));
+    List<AlertSecrets.Question> questions = secrets.questions();
+    List<Secret> answers =
+        dialogs.ask(
+            questions.stream()
+                .map(each -> SecretsForm.Wanted.of(each.prompt(), false, each::objectionTo))
+                .toList());
+    for (int at = 0; at < answers.size(); at++) {
+      secrets.answer(questions.get(at), answers.get(at));
+    }
+    return site.withAlerts(secrets.fresh());
+  }
+}
