@@ -50,7 +50,7 @@ class ConnectScreenshots {
                   new Value<>(Message.of("ui.connect.kept")));
           var view = new ConnectView(model, language, tester, ways);
           fill.accept(model);
-          boolean below = name.startsWith("protected");
+          boolean below = name.matches("protected.*|alerts");
           return new Picturing.Shown(view, language, () -> scroll(view, below));
         });
   }
@@ -95,6 +95,14 @@ class ConnectScreenshots {
           model.text(FormField.switchMore(1)).set("lanplus password=x");
           model.text(FormField.WITNESS).set("witness.example");
           model.insist();
+        });
+    view(
+        "alerts",
+        model -> {
+          model.load(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
+          model.text(AlertFields.MAIL).set("it@example.com");
+          model.text(AlertFields.BY).set("smtp://mail.example.com:587");
+          model.text(AlertFields.WEBHOOK).set("https://hooks.slack.com/...");
         });
     Picturing.of(views);
   }

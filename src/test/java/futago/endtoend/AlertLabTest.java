@@ -1,0 +1,262 @@
+package futago.endtoend;
+
+import static futago.endtoend.LabCluster.await;
+import static futago.endtoend.LabCluster.say;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Alerts of a real cluster, at a real mail server and a real web server. It prints how long each
+/// took.
+///
+/// `-Dfutago.lab.name=NAME` takes a lab that is up, and leaves it up; `-Dfutago.lab.away=PT1H` has
+/// the mail server stay away that long.
+@Tag("lab")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@ExtendWith(StopAtFirstFailure.class)
+class AlertLabTest {
+  private static final Duration LONG = Duration.ofMinutes(10);
+  private static final Optional<String> GIVEN =
+      Optional.ofNullable(System.getProperty("futago.lab.name"));
+  private static final String ALERTS =
+      """
+      {"prometheus": "192.168.137.9", "alerts": [{"mail": "nosudo@post.test", "by": "smtp://192.168.137.9", "user": "futago"},
+        {"webhook": "%s"}, {"alive": "http://192.168.137.9/..."}],
+      """
+          .formatted(LabPost.HOOK);
+  private static final Map<String, String> SECRETS =
+      Map.of(
+          "FUTAGO_ALERT_1",
+          LabPost.PASSWORD,
+          "FUTAGO_ALERT_3",
+          "http://192.168.137.9/alive/canary-T1");
+
+  private static LabCluster cluster;
+  private static LabLooks looks;
+  private static LabNas nas;
+  private static LabPost post;
+
+  @BeforeAll
+  static void labIsUp() throws Exception {
+    cluster = new LabCluster(GIVEN.orElse("alerts"));
+    looks = new LabLooks(cluster);
+    nas = new LabNas(cluster);
+    post = new LabPost(cluster);
+    if (GIVEN.isEmpty()) {
+      cluster.lab().down(false);
+      cluster.lab().up();
+    }
+  }
+
+  @AfterAll
+  static void labIsDown() throws Exception {
+    if (GIVEN.isEmpty()) {
+      cluster.lab().down(false);
+    }
+  }
+
+  @Test
+  @Order(1)
+  void applySetsThemUp() throws Exception {
+    nas.setUp();
+    nas.futago(0, "apply", "--until", "backup");
+    post.setUp();
+    assertThat(futago(Map.of(), 2, "apply")).contains("FUTAGO_ALERT_1", "FUTAGO_ALERT_3");
+    var wrong = new HashMap<>(SECRETS);
+    wrong.put("FUTAGO_ALERT_1", "mistyped");
+    assertThat(futago(wrong, 1, "apply")).contains("the server refuses the login");
+    futago(SECRETS, 0, "apply", "--from", "alert");
+    assertThat(futago(Map.of(), 0, "apply", "--from", "alert")).doesNotContain("[ ok ]");
+    post.empty();
+    assertThat(futago(Map.of(), 0, "alerts", "--test")).contains("bob reaches nosudo@post.test");
+    await("the tests have come", LONG, () -> post.mails().size() == 2);
+    assertThat(futago(Map.of(), 0, "status", "--check"))
+        .startsWith("FUTAGO OK - pgha: All is well");
+    for (String[] exporter :
+        new String[][] {
+          {"101:9100", "node_drbd_connected"},
+          {"102:9664", "ha_cluster_pacemaker_nodes"},
+          {"201:9187", "pg_up 1"}
+        }) {
+      cluster.mustOn(
+          "bob", "curl -s 192.168.137.%s/metrics | grep '^%s'".formatted(exporter[0], exporter[1]));
+    }
+  }
+
+  @Test
+  @Order(2)
+  void theStandbyLosesItsPower() throws Exception {
+    String standby = TwoHosts.peerOf(looks.active());
+    isTold(
+        () -> cluster.lab().powerOff(standby),
+        () -> cluster.lab().powerOn(standby),
+        standby + " is not a member",
+        "To do today",
+        "The database runs on");
+  }
+
+  @Test
+  @Order(3)
+  void theActiveNodeDoes() throws Exception {
+    String active = looks.active();
+    isTold(
+        () -> cluster.lab().powerOff(active),
+        () -> cluster.lab().powerOn(active),
+        active + " is not a member",
+        "From " + TwoHosts.peerOf(active));
+  }
+
+  @Test
+  @Order(4)
+  void theReplicationIsCut() throws Exception {
+    isTold(
+        () ->
+            cluster.mustOnBoth(
+                Drops.begin("ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788")),
+        () -> cluster.mustOnBoth(Drops.END),
+        "is not connected to its peer");
+  }
+
+  @Test
+  @Order(5)
+  void theDiskFillsUp() throws Exception {
+    String active = looks.active();
+    isTold(
+        () ->
+            cluster.mustOn(
+                active,
+                "cd /mnt/pgsql-data; fallocate -l $(($(stat -f -c '(%a-(%b-%f+%a)/10)*%S' .)))"
+                    + " filler"),
+        () -> {
+          assertThat(futago(Map.of(), 1, "status", "--check")).contains("WARNING", "% full");
+          cluster.mustOn(active, "rm /mnt/pgsql-data/filler");
+        },
+        "The disk /mnt/pgsql-data on " + active);
+  }
+
+  @Test
+  @Order(6)
+  void theRepositoryIsTakenAway() throws Exception {
+    isTold(
+        () -> nas.run("mkdir /srv/nas/away && mv /srv/nas/pg/* /srv/nas/away"),
+        () ->
+            nas.run(
+                "rm -rf /srv/nas/pg/* && mv /srv/nas/away/* /srv/nas/pg && rmdir /srv/nas/away"),
+        "Since ",
+        "repository");
+  }
+
+  @Test
+  @Order(7)
+  void tenSwitchoversWhileTheMailServerIsAway() throws Exception {
+    post.empty();
+    cluster.mustOn("witness", "postfix stop");
+    Instant back =
+        Instant.now().plus(Duration.parse(System.getProperty("futago.lab.away", "PT0S")));
+    for (int time = 0; time < 10; time++) {
+      cluster.succeeds("switchover", "--wait", "5m");
+    }
+    hasSettled();
+    List<String> moves = post.hooks().stream().filter(text -> !text.startsWith("Since ")).toList();
+    say(moves.size() + " messages:\n" + String.join("\n---\n", moves));
+    assertThat(moves).hasSizeBetween(1, 10);
+    assertThat(futago(Map.of(), 1, "alerts")).contains("the server cannot be reached");
+    await(
+        "the mail server may come back",
+        LONG.plus(Duration.between(Instant.now(), back).abs()),
+        () -> Instant.now().isAfter(back));
+    assertThat(post.mails()).isEmpty();
+    cluster.mustOn("witness", "postfix start");
+    await("all mails have come", LONG, () -> post.mails().containsAll(post.hooks()));
+    assertThat(post.mails()).doesNotHaveDuplicates();
+  }
+
+  @Test
+  @Order(8)
+  void theSystemIsLookedAtAndASignOfLifeHasComeAllAlong() throws Exception {
+    cluster.mustOn(
+        "bob",
+        "touch /run/reboot-required && futago-alert look system && grep '^updates-bob'"
+            + " /run/futago-alert/system.seen");
+    assertThat(futago(Map.of(), 0, "status"))
+        .contains("bob has updates that take effect only after a reboot");
+    cluster.mustOn("witness", "[ $(wc -l </var/log/nginx/alive.log) -gt 8 ]");
+    cluster.mustOnBoth(
+        "! journalctl --no-pager | grep -e canary- -e 'post canary' -e 'futago-alert.*line [0-9]'");
+  }
+
+  @Test
+  @Order(9)
+  void removeTakesAllOfItAway() throws Exception {
+    futago(Map.of(), 0, "remove", "--yes");
+    for (String node : List.of("alice", "bob")) {
+      assertThat(
+              cluster.on(
+                  node,
+                  "find /etc /usr/local /run /var/lib -path '*futago-alert*' -o -path"
+                      + " '*exporter*futago*' 2>/dev/null; pgrep -af '[f]utago-alert"
+                      + " watch|[e]xporter$'; ss -Hltn | grep -E ':(9100|9187|9664) '"))
+          .isEmpty();
+    }
+  }
+
+  private interface Deed {
+    void run() throws Exception;
+  }
+
+  /// Once by each way, and once more when it is mended.
+  private static void isTold(Deed harm, Deed cure, String... words) throws Exception {
+    hasSettled();
+    post.empty();
+    harm.run();
+    await("it is told", LONG, () -> !post.hooks().isEmpty() && !post.mails().isEmpty());
+    cure.run();
+    looks.awaitWhole(LONG);
+    await("it is told as mended", LONG, () -> post.mails().getLast().startsWith("Mended"));
+    hasSettled();
+    say(String.join("\n---\n", post.mails()));
+    assertThat(post.mails()).hasSize(2).isEqualTo(post.hooks()).first().asString().contains(words);
+  }
+
+  /// Neither node knows of a trouble or of news; a way that fails aside.
+  private static void hasSettled() throws Exception {
+    for (String node : List.of("alice", "bob")) {
+      await(
+          node + " has nothing to tell",
+          LONG,
+          () ->
+              cluster
+                  .on(
+                      node,
+                      "sleep 3; awk -F'\\t' '$1 == \"=\" ? $9 != \"-\" : $2 && $1 !~ /^=way/'"
+                          + " /run/futago-alert/ledger")
+                  .isEmpty());
+    }
+  }
+
+  private static String futago(
+      Map<String, String> secrets, int status, String command, String... more) throws Exception {
+    Path spec = Path.of("target/lab/alerts.json");
+    Files.writeString(
+        spec, ALERTS + Files.readString(Path.of("target/lab/backup.json")).substring(1));
+    var result = cluster.futagoWith(secrets, LabCluster.words(command, spec, more));
+    assertThat(result.status()).as(result.output()).isEqualTo(status);
+    assertThat(result.output()).doesNotContain("canary");
+    return result.output();
+  }
+}

@@ -1,0 +1,134 @@
+package futago.stage.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.cluster.health.ClusterHealth;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.NodeReport;
+import futago.cluster.model.PacemakerView;
+import futago.cluster.reading.Situation;
+import futago.text.Texts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The nodes have no Java. On every cluster that was captured they find something exactly where
+/// `status` does, and say it in a sentence of `status`.
+@Tag("slow")
+class SameJudgementTest {
+  private static final Path GOLDEN = Path.of("src/test/resources/cluster/golden");
+
+  /// What it takes both nodes' history, or Futago's own view, to tell: there the nodes say the
+  /// plainer thing that leads to it.
+  private static final Map<String, String> PLAINER =
+      Map.of(
+          "drbd-stand-alone",
+          "split-brain",
+          "offline",
+          "partitioned|left-.*|old-data|not-running|not-installed|being-fenced",
+          "drbd-not-connected",
+          "old-data|split-brain",
+          "group-stopped",
+          "group-.*",
+          "switch",
+          "switch-reason",
+          "no-promotion",
+          "settling",
+          "not-fenced",
+          "being-fenced",
+          "not-running",
+          "not-installed");
+
+  static Stream<String> clusters() throws IOException {
+    try (Stream<Path> files = Files.list(GOLDEN)) {
+      return files.map(file -> file.getFileName().toString()).sorted().toList().stream()
+          // Alerts are for what Futago builds with Corosync.
+          .filter(name -> !name.matches("(el6|foreign|pacemaker-1).*"))
+          // What only Futago knows: its file, its lock, that it cannot reach or read a node.
+          .filter(
+              name ->
+                  !name.matches(
+                      "(other-address|somebody-moves|both-away|unreadable|.*just-started.txt).*"));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("clusters")
+  void theNodesSayWhatStatusSays(String name, @TempDir Path directory) throws Exception {
+    Situation situation =
+        Situation.of(
+            Files.readAllLines(GOLDEN.resolve(name)).stream()
+                .takeWhile(line -> line.startsWith("> "))
+                .map(line -> line.substring(2))
+                .toList());
+    ClusterStatus status = situation.status();
+    Files.writeString(directory.resolve("now"), "1800000000");
+    var found = new ArrayList<List<String>>();
+    String speaker = status.pacemaker().map(PacemakerView::seenFrom).orElse("alice");
+    var node = new AlertNode(directory, speaker);
+    for (NodeReport report : status.nodes()) {
+      // Of some states there is only one node's capture.
+      if (report.answered() && (report.trouble().isEmpty() || report.node().equals(speaker))) {
+        var each =
+            new AlertNode(directory, report.node())
+                .install(AlertExample.spec(AlertExample.MAIL_AND_SLACK));
+        each.shows(situation);
+        each.run(
+                "call",
+                "eval",
+                "ask_pacemaker; [ $me != "
+                    + speaker
+                    + " ] || look_cluster; [ -z \"$dc\" ] || look_here")
+            .lines()
+            .map(line -> List.of(line.split("\t")))
+            .filter(line -> line.size() > 3)
+            .forEach(found::add);
+      }
+    }
+    var judged =
+        ClusterHealth.of(status).findings().stream()
+            // A failed action is told as news, and the rest is between Futago and the nodes.
+            .filter(
+                finding ->
+                    !finding
+                        .what()
+                        .key()
+                        .matches(".*failed-action.*|remote.*|cluster.unreadable.*"))
+            .toList();
+    Optional<List<String>> gravest =
+        found.stream().min(Comparator.comparing(line -> -Integer.parseInt(line.get(1))));
+    assertThat(gravest.isPresent())
+        .as("%s: %s, %s", name, found, judged)
+        .isEqualTo(!judged.isEmpty());
+    if (gravest.isEmpty()) {
+      return;
+    }
+    List<String> line = gravest.get();
+    String said =
+        node.run(
+                Stream.concat(Stream.of("call", "say"), line.stream().skip(3))
+                    .toArray(String[]::new))
+            .strip();
+    String finer =
+        "cluster\\.finding\\.("
+            + PLAINER.getOrDefault(line.get(3).replace("cluster.finding.", ""), "")
+            + ")";
+    Texts texts = Texts.in(Locale.ENGLISH);
+    assertThat(judged)
+        .as("%s: %s", name, said)
+        .anyMatch(
+            finding ->
+                texts.say(finding.what()).equals(said) || finding.what().key().matches(finer));
+  }
+}
