@@ -39,7 +39,7 @@ say() {
 }
 
 # do_look NAME: one of the looks that may take long or hang. Each is made once at a time, and nobody waits for it.
-do_look() { { flock -n 9 && "look_$1" >"$1.new" && mv "$1.new" "$1.seen"; } 9>"$1.lock"; }
+do_look() { { flock -n 9 && now && "look_$1" >"$1.new" && mv "$1.new" "$1.seen"; } 9>"$1.lock"; }
 
 # What the service runs.
 do_watch() {
@@ -47,7 +47,7 @@ do_watch() {
   for ((round = 0; ; round++)); do
     (do_round)
     for way in "${ways[@]}"; do (do_send "$way" "$round" &); done
-    ((round % 2)) || (do_look data &)
+    (do_look data &)
     ((round % 3)) || (do_look repository &)
     ((round % 6)) || (do_look others &)
     ((round % 360 != 180)) || (do_look system &)

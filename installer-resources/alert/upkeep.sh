@@ -33,7 +33,7 @@ backups() {
     [[ $state =~ ${line}unproven\ $time\ [^\ ]*\ $rest ]] && failing drill "backups.fails.drill" "${BASH_REMATCH[@]:1}" || found drill 0
     return
   fi
-  [ ! -s asked ] || asked=$(<asked)
+  read -r asked 2>/dev/null <asked
   for work in archive list backup; do
     [[ $state =~ ${line}trouble\ $work\ $time\ $rest ]] || continue
     case $work in

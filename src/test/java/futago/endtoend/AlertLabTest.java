@@ -153,10 +153,8 @@ class AlertLabTest {
   @Order(6)
   void theRepositoryIsTakenAway() throws Exception {
     isTold(
-        () -> nas.run("mkdir /srv/nas/away && mv /srv/nas/pg/* /srv/nas/away"),
-        () ->
-            nas.run(
-                "rm -rf /srv/nas/pg/* && mv /srv/nas/away/* /srv/nas/pg && rmdir /srv/nas/away"),
+        () -> nas.run(nas.bySftp() ? "mv /srv/nas/pg /srv/nas/away" : "systemctl stop nfs-server"),
+        () -> nas.run(nas.bySftp() ? "mv /srv/nas/away /srv/nas/pg" : "systemctl start nfs-server"),
         "Since ",
         "repository");
   }

@@ -142,7 +142,8 @@ class UpkeepTest {
   }
 
   private List<String> found(String look) throws Exception {
-    alice.run("look", look);
+    // As the service does, which has read the clock long ago.
+    alice.run("call", "eval", "now=1; do_look " + look);
     return AlertQuestion.read(spec, Map.of("alice", alice.run("state"))).findings().stream()
         .map(finding -> TEXTS.say(finding.what()))
         .toList();
