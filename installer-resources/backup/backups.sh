@@ -86,7 +86,7 @@ do_make() {
   renice -n 10 $$ >/dev/null
   with_progress backup "--type=$type" || not_made "$(gist "$said")"
   do_flush && do_list && read_list && note "$notes/made" "$label" || exit
-  said=$("${backrest[@]}" expire "--repo1-retention-full=$to_keep" 2>&1) || not_made "$(gist "$said")"
+  said=$(do_pgbackrest expire "--repo1-retention-full=$to_keep" 2>&1) || not_made "$(gist "$said")"
   untroubled backup
   do_list && echo "made $label"
 }

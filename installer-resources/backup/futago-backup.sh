@@ -42,11 +42,13 @@ sql() { psql -XAtq -v ON_ERROR_STOP=1 "${@:2}" <<<"$1"; }
 
 # Backups are named by the time, which must not go back in autumn.
 backrest=(env TZ=UTC pgbackrest "--config-path=$settings" "--stanza=$stanza")
-do_pgbackrest() { "${backrest[@]}" "$@"; }
+do_pgbackrest() {
+  if [[ " $* " =~ \ (backup|expire)\  ]] && has_host; then at_host "$@"; else "${backrest[@]}" "$@"; fi
+}
 
 # Runs pgBackRest and tells how far it is; its complaint is in $said.
 with_progress() {
-  { said=$({ "${backrest[@]}" --log-level-console=detail "$@" |
+  { said=$({ do_pgbackrest --log-level-console=detail "$@" |
     stdbuf -oL sed -n 's/.*, \([0-9]*\)\.[0-9]*%).*/progress:\1/p' | stdbuf -oL uniq >&3; } 2>&1); } 3>&1
 }
 

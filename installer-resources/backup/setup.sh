@@ -10,17 +10,17 @@ root_keep() {
   secret "$file" "$key"
   case $1 in
   s3) secret "$settings/conf.d/login.conf" $'[global]\nrepo1-s3-key-secret='"$login" ;;
-  sftp) secret "$settings/identity" "$login" ;;
+  sftp | host) secret "$settings/identity" "$login" ;;
   esac
   [ "$1" = s3 ] || rm -f "$settings/conf.d/login.conf"
-  [ "$1" = sftp ] || rm -f "$settings/identity"
+  [[ $1 = sftp || $1 = host ]] || rm -f "$settings/identity"
 }
 
 secret() {
   printf '%s\n' "$2" >"$1.new" && chown root:postgres "$1.new" && chmod 0640 "$1.new" && sync "$1.new" && mv "$1.new" "$1" || exit
 }
 
-# meet HOST PORT: notes an SFTP server's host keys.
+# meet HOST PORT: notes an SSH server's host keys.
 root_meet() {
   local keys
   keys=$(ssh-keyscan -T 30 -p "$2" "$1" 2>/dev/null | grep -v '^#') || fail "unable to connect to $1"

@@ -26,17 +26,35 @@ said=$($as dd "of=$path/$2" conv=fsync status=none <trial 2>&1) || { $as rm -f "
 echo "free $(($(stat -f -c '%a*%S' "$path")))"
 said=$($as cat "$path/$info" 2>&1 >info) || case $said in *'No such file'*) rm info ;; *) fail "$said" ;; esac
 {{/share}}
-{{#sftp}}
-need sftp
+{{#ssh}}
+need ssh
 ssh-keygen -y -P '' -f login >/dev/null 2>&1 || fail "the identity is no private key without a passphrase"
 [ ! -e {{settings}}/known_hosts ] || cp {{settings}}/known_hosts . || exit
+options="-F none -i login -o IdentitiesOnly=yes -o BatchMode=yes -o ConnectTimeout=30 -o LogLevel=ERROR -o Port={{port}}
+  -o UserKnownHostsFile=known_hosts -o StrictHostKeyChecking=accept-new"
+unanswered() { fail "$(tail -n 3 said | tr -d '\r' | grep . || echo no answer in time)"; }
+{{/ssh}}
+{{#sftp}}
+need sftp
 printf '%s\n' "cd \"$path\"" "put trial $2" "rm $2" -df "-get $info info" |
-  timeout 90 sftp -b - -F none -i login -o IdentitiesOnly=yes -o ConnectTimeout=30 -o LogLevel=ERROR \
-    -o UserKnownHostsFile=known_hosts -o StrictHostKeyChecking=accept-new -P {{port}} {{login}} >out 2>said ||
-  fail "$(tail -n 3 said | tr -d '\r' | grep . || echo no answer in time)"
+  timeout 90 sftp -b - $options {{login}} >out 2>said || unanswered
 awk '$1 ~ /^[1-9][0-9]*$/ { printf "free %.0f\n", $3 * 1024 }' out
 [ -e info ] || grep -q 'not found' said || fail "$(cat said)"
 {{/sftp}}
+{{#host}}
+timeout 90 ssh -n $options -o ExitOnForwardFailure=yes -R 127.0.0.1:0:127.0.0.1:1 {{login}} "export LC_ALL=C
+  ls -d '$path' >/dev/null && cd '$path' && echo futago >$2 && rm $2 || exit
+  df -Pk . | tail -n 1; pgbackrest version || exit; cat $info || :" >out 2>said || unanswered
+awk 'NR == 1 { printf "free %.0f\n", $(NF - 2) * 1024 }' out
+theirs=$(sed -n '2s/^pgBackRest //p' out)
+# What apt would take is known once it has the archive that PostgreSQL comes from.
+mine=$(pgbackrest version 2>/dev/null | cut -d ' ' -f 2 | grep . || {
+  apt-cache show postgresql-{{postgresql}} | grep -q ^Version && apt-cache policy pgbackrest | sed -n 's/^ *Candidate: \([0-9][0-9.]*\).*/\1/p'
+} 2>/dev/null)
+[ "${mine:-$theirs}" = "$theirs" ] || fail "expected value '$mine' for greeting key 'version' but got '$theirs'"
+tail -n +3 out >info
+[ -s info ] || { grep -q 'No such file' said && rm info; } || unanswered
+{{/host}}
 {{#s3}}
 need curl
 printf 'user = "%s:%s"\n' {{user}} "$(sed 's/[\\"]/\\&/g' login)" >user

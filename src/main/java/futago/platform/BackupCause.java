@@ -27,9 +27,12 @@ public record BackupCause(String name, String words) {
       tablespaces: ^the database has tablespaces
       program: ^a program is missing: (.*)
       identity: ^the identity is no private key
+      host-version: expected value '[^']*' for greeting key 'version' but got '([^']*)'
+      host-program: pgbackrest: (?:command )?not found
+      host-forward: remote port forwarding failed
       not-shared: ^nothing is mounted at |^not the same directory
       parted: different checksum
-      clock: RequestTimeTooSkewed|^the clock is behind|not later than latest backup|certificate (?:is not yet valid|has expired)
+      clock: RequestTimeTooSkewed|^the clock (?:is behind|of the host)|not later than latest backup|certificate (?:is not yet valid|has expired)
       full: No space left|[Qq]uota ?[Ee]xceeded|StorageFull|write remote .*Failure|(?:write|create path|for write).*sftp error \\[(?:4|14|15)]
       host-key: Host key verification failed|known hosts failure
       certificate: SSL certificate problem|unable to verify certificate|certificate subject name|in certificate common name

@@ -139,7 +139,7 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
             .findFirst();
     return switch (backup.place().kind()) {
       case SHARE -> Optional.of(BackupSecrets.NONE.login());
-      case SFTP -> backup.identity().flatMap(this::read).or(() -> theirs);
+      case SFTP, HOST -> backup.identity().flatMap(this::read).or(() -> theirs);
       case S3 -> {
         Optional<Secret> known = given(PASSWORD).or(() -> theirs);
         yield (known.isPresent()

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /// A repository for backups.
 ///
-/// @param user SFTP's login, S3's access key id; for a share empty, like the host
+/// @param user SSH's login, S3's access key id; for a share empty, like the host
 /// @param host a name or an address, without brackets
 /// @param path from `/` on; with S3 it begins with the bucket
 public record BackupPlace(Kind kind, String user, String host, int port, String path) {
@@ -15,9 +15,16 @@ public record BackupPlace(Kind kind, String user, String host, int port, String 
   public enum Kind {
     SHARE,
     SFTP,
-    S3;
+    S3,
+    /// One that runs pgBackRest itself.
+    HOST;
 
-    /// As addresses and scripts have it.
+    /// Whether its login is a private key, and it has a host key.
+    public boolean bySsh() {
+      return this == SFTP || this == HOST;
+    }
+
+    /// As scripts have it.
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -31,7 +38,7 @@ public record BackupPlace(Kind kind, String user, String host, int port, String 
   /// Also as `scp` has it: `backup@nas:/srv/pg`.
   private static final Pattern REMOTE =
       Pattern.compile(
-          "(?:(?<kind>(?i:sftp|ssh|s3))://)?(?<user>\\w[\\w.@+-]*)@(?<host>\\w[\\w.-]*|\\[[0-9A-Fa-f:]+])(?::(?<port>[0-9]{1,5})?)?"
+          "(?:(?<kind>(?i:sftp|ssh|s3|pgbackrest))://)?(?<user>\\w[\\w.@+-]*)@(?<host>\\w[\\w.-]*|\\[[0-9A-Fa-f:]+])(?::(?<port>[0-9]{1,5})?)?"
               + PATH);
 
   /// What a text names, if anything.
@@ -45,12 +52,13 @@ public record BackupPlace(Kind kind, String user, String host, int port, String 
       return Optional.empty();
     }
     boolean s3 = "s3".equalsIgnoreCase(remote.group("kind"));
+    Kind bySsh = "pgbackrest".equalsIgnoreCase(remote.group("kind")) ? Kind.HOST : Kind.SFTP;
     int port =
         Optional.ofNullable(remote.group("port")).map(Integer::valueOf).orElse(s3 ? 443 : 22);
     String host = remote.group("host").replaceAll("[\\[\\]]", "");
     return Optional.of(
             new BackupPlace(
-                s3 ? Kind.S3 : Kind.SFTP, remote.group("user"), host, port, remote.group("path")))
+                s3 ? Kind.S3 : bySsh, remote.group("user"), host, port, remote.group("path")))
         .filter(place -> IntRange.PORT.contains(port) && (!s3 || place.path.matches("[\\w./-]+")));
   }
 

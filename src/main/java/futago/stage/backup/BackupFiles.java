@@ -28,7 +28,7 @@ record BackupFiles(ClusterSpec spec) {
   /// there.
   static final List<String> ALL =
       Stream.concat(
-              Stream.of("archive", "backups", "cluster", "copy", "replace", "setup", "take")
+              Stream.of("archive", "backups", "cluster", "copy", "host", "replace", "setup", "take")
                   .map(part -> PARTS + "/" + part + ".sh"),
               Stream.of(
                   CONFIGURATION,
@@ -73,9 +73,6 @@ record BackupFiles(ClusterSpec spec) {
   Run trial(BackupSecrets secrets, String how, String name) {
     BackupPlace place = backup().place();
     Map<String, Object> values = common();
-    for (BackupPlace.Kind kind : BackupPlace.Kind.values()) {
-      values.put(kind.word(), kind == place.kind());
-    }
     values.putAll(
         Map.of(
             "path",
@@ -86,8 +83,12 @@ record BackupFiles(ClusterSpec spec) {
             Shell.quote(place.user()),
             "region",
             region(),
+            "ssh",
+            place.kind().bySsh(),
+            "postgresql",
+            spec.postgresql().version(),
             "login",
-            Shell.quote(place.user() + "@" + place.bracketed()),
+            Shell.quote(place.user() + "@" + (place.kind() == BackupPlace.Kind.HOST ? place.host() : place.bracketed())),
             "endpoint",
             Shell.quote("https://" + place.bracketed() + ":" + place.port())));
     return Run.script(Template.fill("backup/try.sh", values), how, name)
@@ -97,6 +98,7 @@ record BackupFiles(ClusterSpec spec) {
             switch (place.kind()) {
               case SHARE -> "stat -f " + values.get("path");
               case SFTP -> "sftp -P " + place.port() + " " + values.get("login");
+              case HOST -> "ssh -p %d %s pgbackrest version".formatted(place.port(), values.get("login"));
               case S3 ->
                   "curl --aws-sigv4 aws:amz:%s:s3 -K user %s%s"
                       .formatted(region(), values.get("endpoint"), values.get("path"));
@@ -104,7 +106,7 @@ record BackupFiles(ClusterSpec spec) {
   }
 
   private Map<String, Object> common() {
-    return new HashMap<>(
+    var values = new HashMap<String, Object>(
         Map.of(
             "self",
             BackupProgram.PATH,
@@ -118,6 +120,10 @@ record BackupFiles(ClusterSpec spec) {
             spec.name(),
             "mount",
             Shell.quote(spec.drbd().mount())));
+    for (BackupPlace.Kind kind : BackupPlace.Kind.values()) {
+      values.put(kind.word(), kind == backup().place().kind());
+    }
+    return values;
   }
 
   private List<String> repository() {
@@ -135,6 +141,12 @@ record BackupFiles(ClusterSpec spec) {
               "sftp-host-key-hash-type=sha256",
               "sftp-private-key-file=" + BackupProgram.SETTINGS + "/identity",
               "sftp-known-host=" + BackupProgram.SETTINGS + "/known_hosts");
+      case HOST ->
+          List.of(
+              "path=" + place.path(),
+              "host=" + place.host(),
+              "host-port=" + place.port(),
+              "host-user=" + place.user());
       case S3 ->
           List.of(
               "type=s3",

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /// What it takes to get at the backups. Each is empty while it is not known.
 ///
 /// @param key see {@link BackupKey}
-/// @param login SFTP's private key, or S3's secret access key
+/// @param login SSH's private key, or S3's secret access key
 public record BackupSecrets(Secret key, Secret login) {
   public static final BackupSecrets NONE = new BackupSecrets(Secret.of(""), Secret.of(""));
 
@@ -27,7 +27,7 @@ public record BackupSecrets(Secret key, Secret login) {
       cd "$1" || exit
       if [ -e conf.d/key.conf ]; then sed -n 's/^repo1-cipher-pass=//p' conf.d/key.conf; else echo; fi || exit
       if [ "$2" = s3 ] && [ -e conf.d/login.conf ]; then sed -n 's/^repo1-s3-key-secret=//p' conf.d/login.conf
-      elif [ "$2" = sftp ] && [ -e identity ]; then cat identity
+      elif [ "$2" = ssh ] && [ -e identity ]; then cat identity
       else echo
       fi && echo .
       """;
@@ -37,7 +37,7 @@ public record BackupSecrets(Secret key, Secret login) {
   /// Those that a node has, so that a new one beside it can be given them; empty if it cannot tell.
   public static Optional<BackupSecrets> on(RemoteNode node, BackupPlace place)
       throws RemoteException, InterruptedException {
-    CommandResult result = node.run(Run.script(READ, BackupProgram.SETTINGS, place.kind().word()));
+    CommandResult result = node.run(Run.script(READ, BackupProgram.SETTINGS, place.kind().bySsh() ? "ssh" : place.kind().word()));
     Matcher both = BOTH.matcher(result.output());
     return result.succeeded() && both.matches()
         ? Optional.of(new BackupSecrets(Secret.of(both.group(1)), Secret.of(both.group(2))))

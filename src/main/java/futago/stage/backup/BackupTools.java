@@ -140,7 +140,7 @@ record BackupTools(PlanInput input, BackupInput given) {
             "[ -e %1$s/known_hosts ] || exit 1; ssh-keygen -F %2$s -f %1$s/known_hosts >/dev/null"
                 .formatted(BackupProgram.SETTINGS, Shell.quote(name)));
     return Entry.of("backup.host-key")
-        .plannedIf(place.kind() == BackupPlace.Kind.SFTP)
+        .plannedIf(place.kind().bySsh())
         .asks(known)
         .missingIf(seen -> !seen.yes(known), "backups.missing.not-yet")
         .runs(BackupProgram.call("meet", place.host(), Integer.toString(place.port())));

@@ -31,7 +31,7 @@ final class BackupCard {
                     each ->
                         form.model()
                             .text(FormField.BACKUP_IDENTITY)
-                            .map(typed -> each == BackupPlace.Kind.SFTP || !typed.isEmpty()))),
+                            .map(typed -> each.bySsh() || !typed.isEmpty()))),
             Parts.only(
                 form.field(FormField.BACKUP_REGION),
                 kind.flatMap(
