@@ -53,7 +53,10 @@ with_progress() {
 }
 
 # One at a time of each kind of work.
-alone() { exec 9>"$own/$1.lock" && flock -w 43200 9 || fail "another $1 is still running"; }
+alone() {
+  exec 9>"$own/$1.lock" && { flock -n 9 || { echo "waiting for another $1" && flock -w 43200 9; }; } ||
+    fail "another $1 is still running"
+}
 
 for part in {{parts}}/*.sh; do . "$part"; done
 cd / || exit

@@ -171,6 +171,7 @@ final class NodeWork {
 
   private void show(OutputListener.Stream stream, String line) {
     ProgressReader.read(line).ifPresent(progress -> waiting.tell(step, node, progress));
+    BackupProgram.delay(line).ifPresent(why -> waiting.delayed(step, node, why));
     if (!ProgressReader.onlyForPrograms(line)) {
       reporter.tell(at -> new RunEvent.OutputLine(at, step, node, stream, line));
     }

@@ -49,6 +49,15 @@ public final class BackupProgram {
         .map(line -> line.substring(COMPLAINT.length()));
   }
 
+  /// What a call waits for, where a line of its output tells.
+  public static Optional<Message> delay(String line) {
+    return switch (line) {
+      case "waiting for another backup" -> Optional.of(Message.of("backups.waits.backup"));
+      case "waiting for another restore" -> Optional.of(Message.of("backups.waits.restore"));
+      default -> Optional.empty();
+    };
+  }
+
   /// What has come of a call, where a line of its output tells.
   public static Optional<Message> result(String line) {
     return RESULTS.entrySet().stream()

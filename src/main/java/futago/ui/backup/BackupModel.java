@@ -117,6 +117,7 @@ public final class BackupModel {
       case RunEvent.Started started -> doing.set(Optional.of(new Doing(started.step(), -1)));
       case RunEvent.Progressed told ->
           doing.set(Optional.of(new Doing(told.step(), told.percent() / 100)));
+      case RunEvent.Delayed delayed -> tell(Stream.of(delayed.why()));
       case RunEvent.Noticed noticed -> tell(Stream.of(noticed.what()));
       case RunEvent.RunFinished finished ->
           tell(
