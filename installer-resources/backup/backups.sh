@@ -1,6 +1,7 @@
 # Written by Futago. Making backups, and saying which there are.
 
-# What the repository has, oldest first: backup LABEL BEGAN ENDED BYTES STORED. "info" ends with 0 whatever it finds.
+# What the repository has, oldest first: backup LABEL BEGAN ENDED BYTES STORED, and the gaps that the last one
+# knew of. "info" ends with 0 whatever it finds.
 listing() {
   local said
   said=$(timeout -k 1 100 "${backrest[@]}" --output=json info 2>&1)
@@ -13,14 +14,27 @@ listing() {
   tr -d '"' <<<"$said" | tr ',{}' '\n' | awk -F: '
     { seen[$1] = $2 }
     $1 == "max" && $2 != "null" { print "newest", $2 }
-    $1 == "type" { print "backup", seen["label"], seen["start"], seen["stop"], seen["size"], seen["delta"] }'
+    $1 == "type" { print "backup", seen["label"], seen["start"], seen["stop"], seen["size"], seen["delta"] }
+    END {
+      count = split(seen["gaps"], gaps, "+")
+      for (n = 1; n <= count; n++) if (gaps[n] ~ /^[0-9]+ [0-9]+ (dropped|missed|parted|restored)$/) print "gap", gaps[n]
+    }'
 }
 
 do_list() {
-  local list
+  local list kind from rest
   need_database
   list=$(listing) || { trouble list "$list"; fail "$list"; }
-  note "$notes/list" "$list" && untroubled list
+  while read -r kind from rest; do
+    [ "$kind" != gap ] || [ -e "$notes/gap-$from" ] || note "$notes/gap-$from" gap "$from" "$rest" || return
+  done <<<"$list"
+  note "$notes/list" "$(grep -v '^gap ' <<<"$list")" && untroubled list
+}
+
+# The gaps since the oldest backup, on one line. Each backup takes them along: the notes are lost with the hosts.
+known_gaps() {
+  awk '$1 == "backup" && !first { first = $3 }
+    $1 == "gap" && first && $3 > first { printf "%s%s %s %s", count++ ? "+" : "", $2, $3, $4 }' "$notes/list" "$notes"/gap-*
 }
 
 # All that is known, without a word to the repository.
@@ -76,7 +90,7 @@ not_made() { ! is_here || trouble backup "$1"; fail "$1"; }
 
 # make DAMAGED [full]: a full one each week, else what differs from that.
 do_make() {
-  local type=${2:-diff} said
+  local type=${2:-diff} said gaps
   need_database
   alone backup
   (do_flush) || { is_parted && step_over && do_flush; } || exit
@@ -84,7 +98,8 @@ do_make() {
   ((began <= $(now))) || not_made "the clock is behind the last backup, $label"
   is_sound "$1" && ((full_began > $(now) - 7 * 86400 + 43200)) || type=full
   renice -n 10 $$ >/dev/null
-  with_progress backup "--type=$type" || not_made "$(gist "$said")"
+  gaps=$(known_gaps) || exit
+  with_progress backup "--type=$type" ${gaps:+"--annotation=gaps=$gaps"} || not_made "$(gist "$said")"
   do_flush && do_list && read_list && note "$notes/made" "$label" || exit
   said=$(do_pgbackrest expire "--repo1-retention-full=$to_keep" 2>&1) || not_made "$(gist "$said")"
   untroubled backup

@@ -21,11 +21,14 @@ do_fetch() {
 
 # restore_into DIRECTORY LABEL ARCHIVE_MODE OPTION...: LABEL may be "last". Whatever ends it early leaves nothing.
 restore_into() {
-  local size free said options
+  local began size free said options
   into=$1
   list=$(listing) || fail "$list"
-  read -r _ label _ _ size _ < <(grep "^backup ${2/#last/.*} " <<<"$list" | awk -v "before=${before:-9e18}" '$4 < before + 0' | tail -n 1) ||
+  read -r _ label began _ size _ < <(grep "^backup ${2/#last/.*} " <<<"$list" | awk -v "before=${before:-9e18}" '$4 < before + 0' | tail -n 1) ||
     fail "there is no backup from before that moment"
+  # Beyond a split brain's gap recovery would not fail, but go on with the side that was given up.
+  [ -z "${before:-}" ] || awk -v "began=$began" -v "before=$before" '$1 == "gap" && $3 > began && $2 < before { exit 1 }' <<<"$list" ||
+    fail "that moment is in a gap"
   take_away "$into" && mkdir "$into" && free=$(stat -f -c '%a*%S' "$into") || exit
   trap '[ -e "$into/ready" ] || take_away "$into"' EXIT
   size=$((size * 11 / 10 + 2 ** 28))

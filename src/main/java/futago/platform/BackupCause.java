@@ -40,6 +40,7 @@ public record BackupCause(String name, String words) {
       away: [Uu]nable to (?:connect|get address)|(?:Failed to|timeout) connect|Connection (?:refused|closed|reset|timed out)|No route to host|Could not resolve|Host is down|not connected
       slow: no answer in time|timeout|timed out
       unreached: recovery ended before configured recovery target
+      gap: ^that moment is in a gap
       damaged: cannot be read back: (.*)
       key: CryptoError|FormatError
       foreign: do(?:es)? not match|^another database
