@@ -48,6 +48,16 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
 
   /// All but a new key: enough for a look.
   public BackupInput look(Person person) throws RemoteException, InterruptedException {
+    return look(person, false);
+  }
+
+  /// The same for somebody who has come for something else: the repository that the cluster uses
+  /// is not waited for.
+  public BackupInput glance(Person person) throws RemoteException, InterruptedException {
+    return look(person, true);
+  }
+
+  private BackupInput look(Person person, boolean hasty) throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
     if (spec.backup().isEmpty()) {
       return BackupInput.untried(spec);
@@ -86,7 +96,7 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
     }
     var secrets =
         new BackupSecrets(keys.isEmpty() ? BackupSecrets.NONE.key() : keys.getFirst(), login.get());
-    Trial trial = Trial.of(spec, site.nodes(), secrets);
+    Trial trial = Trial.of(spec, site.nodes(), secrets, hasty);
     for (int asked = 0; trial instanceof Trial.Locked && keys.isEmpty() && asked < 3; asked++) {
       Optional<Secret> typed =
           person.secret(
@@ -96,7 +106,7 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
       }
       secrets =
           new BackupSecrets(typed.flatMap(BackupKey::read).orElse(secrets.key()), login.get());
-      trial = Trial.of(spec, site.nodes(), secrets);
+      trial = Trial.of(spec, site.nodes(), secrets, hasty);
     }
     return new BackupInput(secrets, held, trial, RestorePoint.LAST);
   }

@@ -2,6 +2,7 @@ package futago.stage.backup;
 
 import futago.command.FileMode;
 import futago.command.FileScripts;
+import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.Template;
@@ -11,6 +12,7 @@ import futago.spec.BackupPlace;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +59,7 @@ record BackupFiles(ClusterSpec spec) {
             "keepDays",
             backup().keepDays(),
             "place",
-            FileScripts.digest(backup().to()).substring(0, 8)));
+            digest()));
     return ALL.stream()
         .map(
             path ->
@@ -69,8 +71,21 @@ record BackupFiles(ClusterSpec spec) {
         .toList();
   }
 
+  /// Whether a node makes backups to this very repository.
+  Probe inUse() {
+    return Probe.yesOrNo(
+        "backups-go-there",
+        "[ -e %1$s ] || exit 1; grep -q '/proof-%2$s$' %1$s".formatted(BackupProgram.PATH, digest()));
+  }
+
+  private String digest() {
+    return FileScripts.digest(backup().to()).substring(0, 8);
+  }
+
   /// See `try.sh`.
-  Run trial(BackupSecrets secrets, String how, String name) {
+  ///
+  /// @param patience for one answer
+  Run trial(BackupSecrets secrets, String how, String name, Duration patience) {
     BackupPlace place = backup().place();
     Map<String, Object> values = common();
     values.putAll(
@@ -83,6 +98,8 @@ record BackupFiles(ClusterSpec spec) {
             Shell.quote(place.user()),
             "region",
             region(),
+            "patience",
+            patience.toSeconds(),
             "ssh",
             place.kind().bySsh(),
             "postgresql",

@@ -15,6 +15,7 @@ import futago.stage.Seen;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,16 +33,15 @@ record BackupTools(PlanInput input, BackupInput given) {
   Entry place() {
     return Entry.of("backup.place")
         .asks(BackupQuestions.database(input.spec()))
-        .judged(seen -> objection(seen).map(why -> new StepState.Conflict(why, "")))
-        .runs(new BackupFiles(input.spec()).trial(given.secrets(), "try", "futago-trial"));
+        .judged(seen -> objection(seen).map(why -> given.trial() instanceof Trial.Ailing ? new StepState.Missing(why) : new StepState.Conflict(why, "")))
+        .runs(node -> List.of(new BackupFiles(input.spec()).trial(given.secrets(), "try", "futago-trial-" + node.name(), Trial.PATIENCE)));
   }
 
   private Optional<Message> objection(Seen seen) {
     String to = backup().to();
     return switch (given.trial()) {
-      case Trial.Failed(var why) ->
-          Optional.ofNullable(why.get(seen.node().name()))
-              .map(each -> Message.of("backups.place", to, each));
+      case Trial.Failed(var why) -> failure(why, seen);
+      case Trial.Ailing(var why) -> failure(why, seen);
       case Trial.Locked() -> Optional.of(Message.of("backups.locked", to));
       case Trial.Holds(_, String version) ->
           Optional.of(Message.of("backups.other-version", to, version))
@@ -56,6 +56,11 @@ record BackupTools(PlanInput input, BackupInput given) {
             .map(bytes -> Message.of("backups.small", to, bytes >> 20, needed >> 20));
       }
     };
+  }
+
+  private Optional<Message> failure(Map<String, Message> why, Seen seen) {
+    return Optional.ofNullable(why.get(seen.node().name()))
+        .map(each -> Message.of("backups.place", backup().to(), each));
   }
 
   /// From where the nodes have PostgreSQL: an archive added for it would bring another PostgreSQL,

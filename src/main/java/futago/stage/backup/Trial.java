@@ -1,14 +1,18 @@
 package futago.stage.backup;
 
+import futago.command.Facts;
 import futago.platform.BackupCause;
 import futago.platform.BackupProgram;
 import futago.remote.CommandResult;
+import futago.remote.Inquiry;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.text.Message;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -18,6 +22,12 @@ import java.util.regex.Pattern;
 /// What came of trying the repository from both nodes. That takes secrets, so it is no question of
 /// a step, which may be traced: it is done before the plan is made.
 public sealed interface Trial {
+  /// How long one answer of the repository is waited for.
+  Duration PATIENCE = Duration.ofSeconds(30);
+
+  /// The same where nothing is decided by its silence.
+  Duration GLANCE = Duration.ofSeconds(3);
+
   /// No backups can go there.
   ///
   /// @param why by node, at least for one
@@ -27,6 +37,12 @@ public sealed interface Trial {
       return new Failed(Map.of(spec.act().name(), why, spec.sby().name(), why));
     }
   }
+
+  /// It fails, and is the one that the cluster uses: no reason to leave other work undone. It is
+  /// tried again when its turn comes.
+  ///
+  /// @param why by node, at least for one
+  record Ailing(Map<String, Message> why) implements Trial {}
 
   /// It has nothing of a cluster of that name.
   ///
@@ -43,23 +59,31 @@ public sealed interface Trial {
 
   /// Writes a small file there, and takes it away again. On a share the second node has to find the
   /// first one's.
-  static Trial of(ClusterSpec spec, Map<String, RemoteNode> nodes, BackupSecrets secrets)
+  ///
+  /// @param hasty whether one that is in use gets no more than a glance
+  static Trial of(ClusterSpec spec, Map<String, RemoteNode> nodes, BackupSecrets secrets, boolean hasty)
       throws RemoteException, InterruptedException {
     var files = new BackupFiles(spec);
+    boolean inUse = false;
+    for (NodeSpec node : spec.nodes()) {
+      Facts facts = Inquiry.look(List.of(files.inUse()), nodes.get(node.name()));
+      inUse |= facts.tells(files.inUse()) && facts.yes(files.inUse()) && !secrets.key().isEmpty();
+    }
+    Duration patience = hasty && inUse ? GLANCE : PATIENCE;
     String name = "futago-trial-" + UUID.randomUUID();
     var failures = new HashMap<String, Message>();
     Trial trial = new Locked();
     for (NodeSpec node : spec.nodes()) {
       String how = node.equals(spec.act()) ? "leave" : failures.isEmpty() ? "find" : "try";
-      trial = read(node.name(), nodes.get(node.name()).run(files.trial(secrets, how, name)));
+      trial = read(node.name(), nodes.get(node.name()).run(files.trial(secrets, how, name, patience)));
       if (trial instanceof Failed failed) {
         failures.putAll(failed.why());
         if (how.equals("find")) {
-          nodes.get(spec.act().name()).run(files.trial(secrets, "try", name));
+          nodes.get(spec.act().name()).run(files.trial(secrets, "try", name, patience));
         }
       }
     }
-    return failures.isEmpty() ? trial : new Failed(failures);
+    return failures.isEmpty() ? trial : inUse ? new Ailing(failures) : new Failed(failures);
   }
 
   private static Trial read(String node, CommandResult result) {

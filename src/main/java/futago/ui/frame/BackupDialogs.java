@@ -33,7 +33,7 @@ final class BackupDialogs implements BackupAccess.Person {
   BackupInput of(Site site) throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
     var access = new BackupAccess(site, context.environment(), context.home());
-    BackupInput look = access.look(this);
+    BackupInput look = access.glance(this);
     if (look.trial() instanceof Trial.Failed) {
       return look;
     }
