@@ -10,9 +10,16 @@ import java.util.List;
 /// @param spec what was asked for
 /// @param act the node that ACT stands for: as planned, or the one that has the data now
 /// @param stages the chapters in order
-public record Plan(ClusterSpec spec, NodeSpec act, List<InstallStage> stages) {
+/// @param nodes both, or ACT alone where the other one is away and no step needs it
+public record Plan(ClusterSpec spec, NodeSpec act, List<InstallStage> stages, List<NodeSpec> nodes) {
   public Plan {
     stages = List.copyOf(stages);
+    nodes = List.copyOf(nodes);
+  }
+
+  /// A plan for both nodes.
+  public Plan(ClusterSpec spec, NodeSpec act, List<InstallStage> stages) {
+    this(spec, act, stages, spec.nodes());
   }
 
   /// A plan in which ACT is the node that the spec plans for it.
@@ -35,18 +42,18 @@ public record Plan(ClusterSpec spec, NodeSpec act, List<InstallStage> stages) {
     return switch (step.target()) {
       case ACT -> List.of(act);
       case SBY -> List.of(sby());
-      case BOTH -> spec.nodes();
+      case BOTH -> nodes;
       case WITNESS -> spec.witness().flatMap(WitnessSpec::host).stream().toList();
     };
   }
 
-  /// The machines that are worked on: both nodes, and the witness if a step is done there.
+  /// The machines that are worked on: its nodes, and the witness if a step is done there.
   public List<NodeSpec> hosts() {
     return hostsOf(steps());
   }
 
-  /// The machines that some of the steps have to do with: always both nodes.
+  /// The machines that some of the steps have to do with: always its nodes.
   public List<NodeSpec> hostsOf(List<Step> some) {
-    return some.stream().anyMatch(Step::concernsWitness) ? spec.hosts() : spec.nodes();
+    return some.stream().anyMatch(Step::concernsWitness) ? spec.hosts() : nodes;
   }
 }

@@ -170,7 +170,7 @@ final class StepLoop {
   private Optional<Ending> lock(Step step) {
     Failures failures = context.failures();
     List<RemoteNode> nodes =
-        plan.spec().nodes().stream().map(node -> context.remote(node).node()).toList();
+        plan.nodes().stream().map(node -> context.remote(node).node()).toList();
     try {
       List<NodeLocks.Refused> refused =
           context.locks().take(nodes, name -> erase.contains(NodeLock.subject(name)));

@@ -7,12 +7,11 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.cluster.model.Backups;
-import futago.cluster.reading.ClusterNodes;
-import futago.cluster.reading.ClusterReader;
 import futago.command.Secret;
 import futago.engine.NoSuchStepException;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
+import futago.remote.RemoteNode;
 import futago.site.Site;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupInput;
@@ -20,13 +19,13 @@ import futago.stage.backup.BackupWork;
 import futago.stage.backup.RestorePoint;
 import futago.stage.backup.Trial;
 import java.io.IOException;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
-/// Both nodes of a cluster with backups, for the commands that work with these.
+/// A cluster with backups, for the commands that work with these.
 public final class BackupSite implements AutoCloseable {
   private final Cli cli;
-  private final Site site;
+  private final BackupNodes nodes;
   private final ClusterSpec spec;
   private final RunSettings settings;
   private final String again;
@@ -37,12 +36,12 @@ public final class BackupSite implements AutoCloseable {
     if (spec.backup().isEmpty()) {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.backup.none");
     }
-    cli.context().connector().prepare();
     this.cli = cli;
     this.spec = spec;
     this.settings = settings;
     this.again = again;
-    this.site = CliSite.open(cli, spec, acceptHostKeys);
+    this.nodes = new BackupNodes(cli, spec, acceptHostKeys);
+    nodes.connect();
   }
 
   /// `futago drill cluster.json restore`.
@@ -59,20 +58,36 @@ public final class BackupSite implements AutoCloseable {
     }
   }
 
-  /// What the nodes know.
-  Backups backups() throws InterruptedException {
-    var nodes = new ClusterNodes(spec, node -> () -> site.nodes().get(node.name()));
-    return new ClusterReader(spec, nodes).read().backups().orElseThrow();
+  /// What the nodes know. One alone will do if it has the database.
+  Backups backups() throws InterruptedException, CliFailure {
+    Backups backups = nodes.backups();
+    if (backups.toldBy().isEmpty()) {
+      nodes.requireBoth();
+    }
+    return backups;
   }
 
   /// @param words what the person has allowed
-  int run(BackupWork work, Set<String> words) throws IOException, NoSuchStepException {
-    return run(new Plan(spec, site.survey().act(), List.of(work.stage())), words);
+  int run(BackupWork work, Set<String> words) throws Exception {
+    Plan plan =
+        work.plan(spec, backups().toldBy().orElse(spec.act().name()), nodes.connected().size() < 2);
+    if (plan.nodes().size() > 1) {
+      nodes.requireBoth();
+    } else {
+      cli.tell("backups.alone", plan.sby().name(), plan.act().name());
+    }
+    return run(plan, nodes.connected(), words);
   }
 
   /// Builds the cluster where it is not there, with the repository's database in it. That brings
   /// its passwords along.
   int recover(RestorePoint point, Set<String> words) throws Exception {
+    try (Site site = nodes.site()) {
+      return recover(site, point, words);
+    }
+  }
+
+  private int recover(Site site, RestorePoint point, Set<String> words) throws Exception {
     var person = new BackupPerson(cli);
     BackupInput found = person.access(site).look(person);
     if (found.trial() instanceof Trial.Empty) {
@@ -85,6 +100,7 @@ public final class BackupSite implements AutoCloseable {
                 Secret.password(),
                 SwitchQuestion.obtain(cli, site, RunOptions.standard()),
                 found.to(point)),
+            site.nodes(),
             words);
     if (status == ExitStatus.DONE && backups().replaced().isEmpty()) {
       throw new CliFailure(ExitStatus.REFUSED, "cli.restore.had-it");
@@ -92,19 +108,21 @@ public final class BackupSite implements AutoCloseable {
     return status;
   }
 
-  private int run(Plan plan, Set<String> words) throws IOException, NoSuchStepException {
+  private int run(Plan plan, Map<String, RemoteNode> where, Set<String> words) throws IOException, NoSuchStepException {
     return new PlanRun(
             cli,
             settings,
-            site,
+            where,
             plan,
             RunOptions.standard().withTexts(cli.texts()::has).erasing(words),
-            again)
+            again,
+            cli.context().clock(),
+            cli.context().stateDirectory())
         .run();
   }
 
   @Override
   public void close() {
-    site.close();
+    nodes.close();
   }
 }

@@ -57,17 +57,17 @@ final class CliSite {
         cli.tell("cli.remove.witness-silent", spec.witness().orElseThrow().address());
         return open(cli, spec.withoutWitness(), acceptHostKeys, false);
       }
-      throw failure(e, questions);
+      throw failure(e.failures(), questions);
     } catch (UnfitSpecException e) {
       throw SpecFile.unfit(spec, e.platform(), e.problems());
     }
   }
 
   /// A password that nobody could be asked for is a matter of how Futago was called.
-  private static CliFailure failure(ConnectFailedException failed, LoginQuestions questions) {
-    CliFailure failure = RemoteFailures.of(failed.failures());
+  static CliFailure failure(List<RemoteException> failures, LoginQuestions questions) {
+    CliFailure failure = RemoteFailures.of(failures);
     boolean onlyUnasked =
-        failed.failures().stream().allMatch(each -> questions.wereUnansweredFor(each.node()));
+        failures.stream().allMatch(each -> questions.wereUnansweredFor(each.node()));
     return onlyUnasked ? new CliFailure(ExitStatus.BAD_INPUT, failure.troubles()) : failure;
   }
 

@@ -89,7 +89,7 @@ public final class DemoCommand implements Callable<Integer> {
       return new PlanRun(
               cli,
               new RunSettings(),
-              site,
+              site.nodes(),
               site.installation(Secret.password()),
               RunOptions.standard().withTexts(cli.texts()::has).atPace(simulation.speed()),
               "futago demo",

@@ -17,18 +17,20 @@ import futago.engine.Plan;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.Runner;
+import futago.remote.RemoteNode;
 import futago.site.Site;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Runs a plan on both hosts: shows how it goes on, keeps the journal, listens for Ctrl-C, and says
 /// at the end what came of it.
 ///
 /// @param settings how to show it
-/// @param site where
+/// @param nodes where
 /// @param plan what
 /// @param options which part of it, and what may be overwritten
 /// @param again the command line that goes on after a failure
@@ -37,7 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 record PlanRun(
     Cli cli,
     RunSettings settings,
-    Site site,
+    Map<String, RemoteNode> nodes,
     Plan plan,
     RunOptions options,
     String again,
@@ -48,7 +50,7 @@ record PlanRun(
     this(
         cli,
         settings,
-        site,
+        site.nodes(),
         plan,
         options,
         again,
@@ -75,7 +77,7 @@ record PlanRun(
   private RunOutcome run(Journal journal, StepNames names) throws NoSuchStepException {
     try (Progress progress = progress(names)) {
       var runner =
-          new Runner(plan, site.nodes(), EventListener.all(journal, progress), options, clock);
+          new Runner(plan, nodes, EventListener.all(journal, progress), options, clock);
       try (var _ = cli.context().interrupts().handle(stopping(runner, progress))) {
         return runner.run();
       }

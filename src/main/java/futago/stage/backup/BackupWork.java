@@ -2,10 +2,12 @@ package futago.stage.backup;
 
 import futago.command.Run;
 import futago.engine.InstallStage;
+import futago.engine.Plan;
 import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.BackupProgram;
 import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
 import futago.stage.Entry;
 import futago.text.Message;
 import java.util.List;
@@ -77,6 +79,16 @@ public record BackupWork(InstallStage stage) {
             "restore.forget",
             BackupProgram.call(
                 Stream.concat(Stream.of("forget"), directories.stream()).toArray(String[]::new))));
+  }
+
+  /// The plan for it. Only the drill cannot do without the other node.
+  ///
+  /// @param active the node that has the database
+  /// @param alone whether the other one is away
+  public Plan plan(ClusterSpec spec, String active, boolean alone) {
+    NodeSpec act = active.equals(spec.act().name()) ? spec.act() : spec.sby();
+    boolean enough = alone && stage.steps().stream().noneMatch(step -> step.target() == Target.SBY);
+    return new Plan(spec, act, List.of(stage), enough ? List.of(act) : spec.nodes());
   }
 
   private static Entry copied(RestorePoint point) {

@@ -83,11 +83,8 @@ public final class BackupModel {
     if (isBusy() || active.isEmpty()) {
       return;
     }
-    var plan =
-        new Plan(
-            spec,
-            active.get().equals(spec.act().name()) ? spec.act() : spec.sby(),
-            List.of(work.stage()));
+    Backups known = backups.get().orElseThrow();
+    Plan plan = work.plan(spec, active.get(), known.clocks().size() + known.lacking().size() < 2);
     results.set(List.of());
     doing.set(Optional.of(new Doing(plan.steps().getFirst().id(), -1)));
     run =

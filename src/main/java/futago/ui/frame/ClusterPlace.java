@@ -118,7 +118,7 @@ final class ClusterPlace {
             spec,
             plan ->
                 new ConnectingRuns(
-                    spec,
+                    plan.nodes(),
                     nodes,
                     both -> new EngineRuns(plan, both, time.state(), time.clock(), speed)),
             window);

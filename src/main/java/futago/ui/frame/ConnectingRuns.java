@@ -5,11 +5,11 @@ import futago.engine.EventListener;
 import futago.engine.RunOptions;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
-import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import futago.ui.run.Runs;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +21,7 @@ import java.util.function.Function;
 ///
 /// @param connected runs it, given the connections by name
 record ConnectingRuns(
-    ClusterSpec spec, ClusterNodes nodes, Function<Map<String, RemoteNode>, Runs> connected)
+    List<NodeSpec> wanted, ClusterNodes nodes, Function<Map<String, RemoteNode>, Runs> connected)
     implements Runs {
   @Override
   public Runs.Run begin(
@@ -34,7 +34,7 @@ record ConnectingRuns(
         () -> {
           try {
             var both = new HashMap<String, RemoteNode>();
-            for (NodeSpec node : spec.nodes()) {
+            for (NodeSpec node : wanted) {
               both.put(node.name(), nodes.get(node.name()));
             }
             begun.complete(connected.apply(both).begin(options, onlyLook, listener, ended));
