@@ -17,6 +17,7 @@ import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupWork;
 import futago.stage.backup.RestorePoint;
+import futago.stage.backup.ShareOwner;
 import futago.stage.backup.Trial;
 import java.io.IOException;
 import java.util.Map;
@@ -96,10 +97,10 @@ public final class BackupSite implements AutoCloseable {
     }
     int status =
         run(
-            site.installation(
+            ShareOwner.before(site.installation(
                 Secret.password(),
                 SwitchQuestion.obtain(cli, site, RunOptions.standard()),
-                found.to(point)),
+                found.to(point)), found.trial()),
             site.nodes(),
             words);
     if (status == ExitStatus.DONE && backups().replaced().isEmpty()) {

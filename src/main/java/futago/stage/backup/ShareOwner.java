@@ -1,0 +1,63 @@
+package futago.stage.backup;
+
+import futago.command.Probe;
+import futago.command.Run;
+import futago.command.Shell;
+import futago.command.Template;
+import futago.engine.InstallStage;
+import futago.engine.Plan;
+import futago.engine.StepState;
+import futago.spec.BackupPlace;
+import futago.stage.Entry;
+import futago.stage.Seen;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A share knows its files' owner by a number, and new hosts give `postgres` whichever is free. So
+/// that user is made before PostgreSQL's package would, with the number that the lost hosts had.
+public final class ShareOwner {
+  private static final String MAKE =
+      """
+      set -- $(sh -c "$1")
+      [ "$1" = free ] || { echo "the number of postgres is no longer free: $*" >&2; exit 1; }
+      getent group postgres >/dev/null || if [ "$3" = - ]; then groupadd -r postgres; else groupadd -r -g "$3" postgres; fi || exit
+      if [ -e /etc/debian_version ]; then home=/var/lib/postgresql; else home=/var/lib/pgsql; fi
+      useradd -r -u "$2" -g postgres -d $home -s /bin/bash postgres
+      """;
+
+  private ShareOwner() {}
+
+  /// The installation with that step before it, where the repository is a share with backups.
+  public static Plan before(Plan installation, Trial trial) {
+    BackupPlace place = installation.spec().backup().orElseThrow().place();
+    if (place.kind() != BackupPlace.Kind.SHARE || !(trial instanceof Trial.Holds)) {
+      return installation;
+    }
+    var first = new InstallStage("restore", Entry.inOrder(step(place)));
+    return new Plan(
+        installation.spec(),
+        installation.act(),
+        Stream.concat(Stream.of(first), installation.stages().stream()).toList());
+  }
+
+  static Entry step(BackupPlace place) {
+    Probe owner =
+        Probe.words(
+            "share-owner",
+            "any|(free|taken) \\d+ \\S+",
+            Template.fill("backup/owner.sh", Map.of("archive", Shell.quote(place.path() + "/archive"))));
+    return Entry.of("restore.owner")
+        .asks(owner)
+        .judged(seen -> state(seen, seen.text(owner).split(" ", -1), place))
+        .runs(Run.script(MAKE, owner.script()));
+  }
+
+  private static Optional<StepState> state(Seen seen, String[] said, BackupPlace place) {
+    return switch (said[0]) {
+      case "free" -> Optional.of(StepState.missing("backups.missing.not-yet"));
+      case "taken" -> seen.refused("backups.owner.taken", place.path(), said[1], said[2]);
+      default -> Optional.of(StepState.satisfied());
+    };
+  }
+}
