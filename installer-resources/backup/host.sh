@@ -19,7 +19,7 @@ do_-o() { on_host "${!#}"' --no-config --lock-path="$work"'; }
 
 # Writes "tls", by which both ends of one backup know each other, whatever their clocks say.
 certify() {
-  printf '%s\n' '[ca]' default_ca=ca database=index new_certs_dir=. policy=policy '[policy]' commonName=supplied >ca
+  printf '%s\n' '[ca]' default_ca=ca database=index serial=serial new_certs_dir=. policy=policy '[policy]' commonName=supplied >ca
   : >index && openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=127.0.0.1 -keyout key -out request &&
     openssl ca -batch -notext -config ca -selfsign -keyfile key -in request -rand_serial -md sha256 \
       -startdate 20000101000000Z -enddate 99991231235959Z -out tls && cat key >>tls
@@ -31,7 +31,7 @@ at_host() (
   near=$((20000 + RANDOM % 6000)) far=$((26000 + RANDOM % 6000))
   work=$(mktemp -d /dev/shm/futago.XXXXXX) && cd "$work" || exit
   trap 'kill $(jobs -p) 2>/dev/null; rm -rf "$work"' EXIT
-  said=$(certify 2>&1) || fail "$(gist "$said")"
+  said=$(certify 2>&1) || { echo "$said" >&2; exit 1; }
   {
     cat "$settings/conf.d/key.conf" && grep -Ev '^(repo1-host|cmd-ssh|lock-path)' "$settings/pgbackrest.conf" &&
       printf 'pg1-host%s\n' =127.0.0.1 -type=tls "-port=$far" "-config-path=$settings"

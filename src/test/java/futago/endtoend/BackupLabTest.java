@@ -4,8 +4,12 @@ import static futago.endtoend.LabCluster.await;
 import static futago.endtoend.LabCluster.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -149,12 +153,7 @@ class BackupLabTest {
     nas.run(Drops.begin("src_ip 192.168.137.101", "src_ip 192.168.137.102"));
     looks.sql("SELECT pg_switch_wal()");
     cluster.succeeds("switchover", "--wait", "5m");
-    String active = looks.active();
-    await(
-        "it is noticed",
-        LONG,
-        () -> cluster.on(active, "sleep 5; futago-backup state").contains("trouble archive"));
-    says("archives nothing", nas.bySftp() ? "cannot be reached" : "does not answer in time");
+    archiveFails(nas.isShare() ? "does not answer in time" : "cannot be reached");
     nas.run(Drops.END);
     assertThat(gaps(isGoodAgain())).isEqualTo(gaps);
     // Pacemaker's agent would give up waiting after 90 s.
@@ -169,9 +168,10 @@ class BackupLabTest {
     long gaps = gaps(nas.futago(0, "backups"));
     String first = inTheMidstOfABackup();
     cluster.succeeds("switchover", "--wait", "5m");
-    cluster.on(first, "pkill -CONT -x pgbackrest");
+    goesOn(first);
     String active = inTheMidstOfABackup();
     cluster.lab().powerOff(active);
+    goesOn("witness");
     Instant cut = Instant.now().plusSeconds(1);
     await("the other node serves", LONG, () -> writer.servedSince(cut).isPresent());
     cluster.lab().powerOn(active);
@@ -192,7 +192,7 @@ class BackupLabTest {
     cluster.mustOnBoth(Drops.begin("src_ip 192.168.137.101", "src_ip 192.168.137.102"));
     await("both serve", LONG, () -> cluster.on(other, "sleep 3; pg_isready").contains("accepting"));
     cluster.mustOn(other, "futago-backup flush && futago-backup backup");
-    cluster.on(active, "pkill -CONT -x pgbackrest");
+    goesOn(active);
     cluster.mustOnBoth(Drops.END);
     await(
         "DRBD refuses to connect",
@@ -207,22 +207,89 @@ class BackupLabTest {
 
   @Test
   @Order(9)
+  void aRefusedLoginHoldsNoOtherWorkUp() throws Exception {
+    ClientRun writer = writing();
+    String door = nas.isShare() ? LabNas.DIRECTORY : "/home/nosudo/.ssh";
+    String cause = nas.isShare() ? "may not be written to" : "refuses the login";
+    nas.run("chmod 0 " + door);
+    looks.sql("SELECT pg_switch_wal()");
+    archiveFails(cause);
+    assertThat(nas.futago(1, "apply")).contains(cause, "Pacemaker");
+    Path report = Path.of("target/lab/report.md");
+    Files.deleteIfExists(report);
+    nas.futago(0, "report", "--markdown", report.toString());
+    assertThat(report).content().contains(cause, "Can be restored", "Both hosts are lost");
+    nas.run("chmod %s %s".formatted(nas.isShare() ? "777" : "700", door));
+    isGoodAgain();
+    looks.nothingIsLost(writer);
+  }
+
+  @Test
+  @Order(10)
+  void aWrongClockIsSaid() throws Exception {
+    ClientRun writer = writing();
+    String active = looks.active();
+    cluster.mustOn(active, "date -s '2 hours ago'");
+    says("The clock of " + active);
+    assertThat(nas.futago(1, "backup")).contains("a clock is wrong");
+    cluster.mustOn(active, "date -s @" + Instant.now().getEpochSecond());
+    isGoodAgain();
+    looks.nothingIsLost(writer);
+  }
+
+  @Test
+  @Order(11)
+  void oneNodeAloneBacksUpAndRestores() throws Exception {
+    String active = looks.active();
+    String rows = orders();
+    String before = moment();
+    looks.sql("DROP TABLE orders");
+    cluster.lab().powerOff(TwoHosts.peerOf(active));
+    assertThat(nas.futago(0, "restore", "--to", before, "--table", "orders")).contains("does it alone");
+    assertThat(looks.sql(ORDERS)).isEqualTo(rows);
+    assertThat(nas.futago(0, "backup")).contains("is made");
+    nas.futago(1, "drill", "restore");
+    cluster.lab().powerOn(TwoHosts.peerOf(active));
+    looks.awaitWhole(LONG);
+    cluster.mustOn(active, "systemd-run flock /var/lib/futago-backup/backup.lock sleep 45");
+    assertThat(nas.futago(0, "backup")).contains("Another backup is running", "is made");
+    isGoodAgain();
+  }
+
+  @Test
+  @Order(12)
   void bothHostsAreLost() throws Exception {
     String rows = orders();
+    List<String> gaps = gapLines(nas.futago(0, "backups"));
     cluster.mustOn(looks.active(), "futago-backup flush");
     nas.outliveTheNodes();
+    if (nas.isShare()) {
+      // As if the lost hosts had given postgres the number that is daemon's here, then a free one.
+      nas.run("chown -R 1:1 " + LabNas.DIRECTORY);
+      assertThat(nas.futago(3, "restore", "--everything", "--confirm", "pgha")).contains("which here is daemon's");
+      nas.run("chown -R 926:926 " + LabNas.DIRECTORY);
+    }
     assertThat(nas.futago("A".repeat(28), LabNas.DIRECTORY, 3, "apply", "--from", "backup"))
         .contains("their key was not given, or another one");
     assertThat(nas.futago(3, "apply", "--from", "backup"))
         .contains("futago restore cluster.json --everything");
-    assertThat(nas.futago(0, "restore", "--everything", "--confirm", "pgha")).contains("Proven: ");
+    Instant start = Instant.now();
+    try (var person =
+        new LabTerminal(cluster, LabCluster.words("restore", nas.spec(LabNas.DIRECTORY), "--everything"))) {
+      person.answers("type the name of the cluster", "pgha");
+      person.answers("from the paper", "A".repeat(28));
+      person.answers("Once more", LabNas.KEY.toLowerCase(Locale.ROOT));
+      assertThat(person.succeeds()).contains("Proven: ").doesNotContainIgnoringCase(LabNas.KEY);
+    }
+    say("the cluster is back after " + LabCluster.since(start));
     assertThat(looks.sql(ORDERS)).isEqualTo(rows);
+    assertThat(gapLines(nas.futago(0, "backups"))).containsAll(gaps).hasSize(gaps.size() + 1);
     // With the password that it had.
     looks.nothingIsLost(writing());
   }
 
   @Test
-  @Order(10)
+  @Order(13)
   void removeLeavesBackupsAndKey() throws Exception {
     nas.futago(0, "remove", "--yes");
     assertThat(cluster.on("alice", "find /etc /usr/local ! -type d -path '*futago-backup*'"))
@@ -255,13 +322,28 @@ class BackupLabTest {
   /// Begins one, and has it stand still once it copies; gives the node.
   private static String inTheMidstOfABackup() throws Exception {
     String active = looks.active();
-    cluster.mustOn(
-        active,
-        """
-        : >/run/backup.out; setsid futago-backup backup full >/run/backup.out 2>&1 </dev/null &
-        timeout 300 sh -c 'until pkill -STOP -f "[b]ackup:local"; do sleep 0.1; done'
-        """);
+    String begin = "setsid futago-backup backup full >/run/backup.out 2>&1 </dev/null &\n";
+    String halt = "timeout 300 sh -c 'until pkill -STOP -f \"[b]ackup:local\"; do sleep 0.1; done'";
+    if (nas.runsPgbackrest()) {
+      cluster.mustOn(active, begin);
+      nas.run(halt);
+    } else {
+      cluster.mustOn(active, begin + halt);
+    }
     return active;
+  }
+
+  private static void goesOn(String node) throws Exception {
+    cluster.on(nas.runsPgbackrest() ? "witness" : node, "pkill -CONT -x pgbackrest");
+  }
+
+  private static void archiveFails(String cause) throws Exception {
+    String active = looks.active();
+    await(
+        "it is noticed",
+        LONG,
+        () -> cluster.on(active, "sleep 5; futago-backup state").contains("trouble archive"));
+    says("archives nothing", cause);
   }
 
   private static void says(String... words) throws Exception {
@@ -281,6 +363,10 @@ class BackupLabTest {
   }
 
   private static long gaps(String said) {
-    return said.lines().filter(line -> line.contains("Cannot be restored")).count();
+    return gapLines(said).size();
+  }
+
+  private static List<String> gapLines(String said) {
+    return said.lines().filter(line -> line.contains("Cannot be restored")).toList();
   }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The lab's third machine as a NAS, and the cluster that has its backups there: by SFTP where
-/// pgBackRest has that, else on a share by NFS.
+/// pgBackRest has that, else on a share by NFS. With `-Dfutago.lab.repository=host` it runs pgBackRest itself.
 record LabNas(LabCluster cluster) {
   static final String KEY = "7Q2M-K9XD-4TRB-W6HC-0NZF-1VGJ-8PYS";
   static final String DIRECTORY = "/srv/nas/pg";
@@ -21,12 +21,23 @@ record LabNas(LabCluster cluster) {
     return cluster.lab().settings().suite() != Suite.BOOKWORM;
   }
 
+  boolean runsPgbackrest() {
+    return "host".equals(System.getProperty("futago.lab.repository"));
+  }
+
+  boolean isShare() {
+    return !bySftp() && !runsPgbackrest();
+  }
+
   void setUp() throws Exception {
     cluster.lab().addWitness();
     run(
         "mountpoint -q /srv/nas || { mkfs.ext4 -q -m 0 /dev/vdb && mount -m /dev/vdb /srv/nas && install -d -m 777 -o nosudo %s; }"
             .formatted(DIRECTORY));
-    if (!bySftp()) {
+    if (runsPgbackrest()) {
+      run(INSTALL.formatted("pgbackrest"));
+    }
+    if (isShare()) {
       run(INSTALL.formatted("nfs-kernel-server"));
       run("echo \"/srv/nas 192.168.137.0/24(rw,no_subtree_check)\" >/etc/exports && exportfs -a");
       cluster.mustOnBoth(INSTALL.formatted("nfs-common"));
@@ -45,7 +56,7 @@ record LabNas(LabCluster cluster) {
     cluster.lab().powerOff("alice");
     cluster.lab().powerOff("bob");
     // tar cannot open what NFS has delegated to a client.
-    run(bySftp() ? "true" : "systemctl stop nfs-server");
+    run(isShare() ? "systemctl stop nfs-server" : "true");
     var kept = Path.of("target/lab/nas.tar").toFile();
     assertThat(tar("-c pg").redirectOutput(kept).start().waitFor()).isZero();
     cluster.lab().down(false);
@@ -66,7 +77,19 @@ record LabNas(LabCluster cluster) {
 
   String futago(String key, String directory, int status, String command, String... more)
       throws Exception {
-    String to = bySftp() ? "sftp://nosudo@" + ADDRESS + directory : directory;
+    var result =
+        cluster.futagoWith(
+            Map.of("FUTAGO_POSTGRES_PASSWORD", LabCluster.PASSWORD, "FUTAGO_BACKUP_KEY", key),
+            LabCluster.words(command, spec(directory), more));
+    assertThat(result.status()).as(result.output()).isEqualTo(status);
+    assertThat(result.output()).doesNotContain(KEY, KEY.replace("-", ""));
+    return result.output();
+  }
+
+  /// The cluster's file with backups to that directory.
+  Path spec(String directory) throws Exception {
+    String scheme = runsPgbackrest() ? "pgbackrest" : "sftp";
+    String to = isShare() ? directory : scheme + "://nosudo@" + ADDRESS + directory;
     Path spec = Path.of("target/lab/backup.json");
     Files.writeString(
         spec,
@@ -75,12 +98,6 @@ record LabNas(LabCluster cluster) {
                 "\\{",
                 "{\"backup\": {\"to\": \"%s\", \"identity\": \"%s\"},"
                     .formatted(to, cluster.lab().files().identity())));
-    var result =
-        cluster.futagoWith(
-            Map.of("FUTAGO_POSTGRES_PASSWORD", LabCluster.PASSWORD, "FUTAGO_BACKUP_KEY", key),
-            LabCluster.words(command, spec, more));
-    assertThat(result.status()).as(result.output()).isEqualTo(status);
-    assertThat(result.output()).doesNotContain(KEY, KEY.replace("-", ""));
-    return result.output();
+    return spec;
   }
 }

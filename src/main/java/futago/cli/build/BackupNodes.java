@@ -40,7 +40,7 @@ final class BackupNodes implements AutoCloseable {
   /// Connects to both.
   ///
   /// @throws CliFailure unless all that is wrong is one node's silence
-  void connect() throws CliFailure, InterruptedException {
+  void connect() throws CliFailure {
     cli.context().connector().prepare();
     for (NodeSpec node : spec.nodes()) {
       try {
@@ -85,7 +85,7 @@ final class BackupNodes implements AutoCloseable {
   }
 
   /// Nobody is asked for a password twice, and no silent node waited for twice.
-  private RemoteNode reach(NodeSpec node) throws RemoteException, InterruptedException {
+  private RemoteNode reach(NodeSpec node) throws RemoteException {
     if (failed.containsKey(node.name())) {
       throw failed.get(node.name());
     }

@@ -102,12 +102,18 @@ class BackupProgramTest {
         done\
         """);
     Instant lost = Instant.now().minusSeconds(1);
+    String inTheGap = here.moment();
     here.must(
         "rm nas/filler; futago-backup due Connected; futago-backup make ''; ! futago-backup due"
             + " Connected");
     assertThat(here.state().gaps()).extracting(Backups.Gap::cause).containsOnly("dropped");
     assertThat(here.state().startFor(lost)).isEmpty();
     here.must("futago-backup drill $(futago-backup row)");
+    // New hosts have no notes.
+    List<Backups.Gap> gaps = here.state().gaps();
+    here.must("rm disk/futago-backup/gap-*; futago-backup list");
+    assertThat(here.state().gaps()).isEqualTo(gaps);
+    assertThat(here.cause("copy last " + inTheGap)).isEqualTo("gap");
   }
 
   @Test

@@ -16,6 +16,7 @@ import futago.spec.PlatformName;
 import futago.spec.SpecReader;
 import futago.spec.SpecWriter;
 import futago.stage.PlanInput;
+import futago.text.Message;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,7 @@ class BackupStepsTest {
           backup@nas.local:/volume1/共有 フォルダ | SFTP backup nas.local 22 /volume1/共有 フォルダ
           ＳＦＴＰ：//u@[fd00::9]:2222/pg         | SFTP u fd00::9 2222 /pg
           s3://AKIA1@store.example:9000/bucket   | S3 AKIA1 store.example 9000 /bucket
+          pgbackrest://u@vault:2222/pg           | HOST u vault 2222 /pg
           file:///mnt/nas                        | 'SHARE   0 /mnt/nas'
           """)
   void placesAsPeopleWriteThem(String to, String parts) throws Exception {
@@ -76,6 +78,7 @@ class BackupStepsTest {
       textBlock =
           """
           place,   untried, none,               backups.untried
+          place,   ailing,  7|1|on|,            Missing
           place,   empty,   7|400|on|,          Satisfied
           place,   empty,   7|600|on|,          backups.small
           program, empty,   none,               backups.version.sftp
@@ -84,6 +87,7 @@ class BackupStepsTest {
           recover, holds,   none,               subject=pgha:database
           archive, empty,   7|1|on|/bin/true,   Missing
           archive, empty,   7|1|on|cp %p /mine, subject=alice:archive_command
+          archive, ailing,  7|1|on|/usr/local/sbin/futago-backup, Satisfied
           restart, empty,   7|1|on|,            Satisfied
           restart, empty,   7|1|off|,           backups.restart
           """)
@@ -116,6 +120,7 @@ class BackupStepsTest {
         switch (repository) {
           case "empty" -> new Trial.Empty(Optional.of(1000L));
           case "holds" -> new Trial.Holds("7", "15");
+          case "ailing" -> new Trial.Ailing(Map.of("alice", Message.of("backups.cause.away")));
           default -> BackupInput.untried(spec).trial();
         };
     var input =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.cluster.model.Backups;
 import futago.cluster.reading.BackupExample;
 import futago.cluster.reading.BackupQuestion;
+import futago.command.Run;
 import futago.command.Shell;
 import futago.command.WriteFile;
 import futago.platform.BackupCause;
@@ -22,11 +23,18 @@ import java.util.stream.Stream;
 final class LocalDatabase {
   private static final String PROGRAMS = "/usr/lib/postgresql/15/bin";
   private final Path home;
+  private final ClusterSpec spec;
 
   /// @param size of each file system, such as `700m`
   LocalDatabase(Path home, String size) throws Exception {
+    this(home, size, "", "printf '\\n' >login");
+  }
+
+  /// @param way what stands before the repository's directory in `to`
+  /// @param before shell that opens that way, and writes its secret to the file `login`
+  LocalDatabase(Path home, String size, String way, String before) throws Exception {
     this.home = home;
-    ClusterSpec spec = BackupExample.spec("{\"to\": \"%s/nas\", \"keepDays\": 7}".formatted(home));
+    this.spec = BackupExample.spec("{\"to\": \"%s%s/nas\", \"keepDays\": 7}".formatted(way, home));
     for (WriteFile file : new BackupFiles(spec).written(PROGRAMS)) {
       Path path = Path.of(home + file.path());
       Files.createDirectories(path.getParent());
@@ -46,10 +54,11 @@ final class LocalDatabase {
         $as initdb -E UTF8 --locale=C
         printf "listen_addresses=''\\nunix_socket_directories='$PGHOST'\\narchive_mode=on\\n" >>$PGDATA/postgresql.conf
         $as pg_ctl start -l socket/log
-        printf '0123456789ABCDEFGHJKMNPQRSTV\\n\\n.\\n' | futago-backup keep share
+        %s
+        { echo 0123456789ABCDEFGHJKMNPQRSTV; cat login; echo .; } >secrets; futago-backup keep %s <secrets
         futago-backup notes; futago-backup begin
         """
-            .formatted(size));
+            .formatted(size, before, spec.backup().orElseThrow().place().kind().word()));
   }
 
   record Said(int status, String words) {}
@@ -103,6 +112,12 @@ final class LocalDatabase {
     assertThat(said.status()).as(said.words()).isNotZero();
     BackupCause cause = BackupCause.of(BackupProgram.complaint(said.words()).orElse(said.words()));
     return cause.name().equals("other") ? said.words() : cause.name();
+  }
+
+  /// What trying the repository prints.
+  String trial() throws Exception {
+    Run trial = new BackupFiles(spec).trial(BackupSecrets.NONE, "try", "trial", Trial.PATIENCE);
+    return run("\"$@\" <secrets", trial.argv().toArray(String[]::new)).words();
   }
 
   String sql(String database, String sql) throws Exception {

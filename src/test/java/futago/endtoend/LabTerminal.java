@@ -1,0 +1,61 @@
+package futago.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.command.Shell;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// A `futago` in the lab with a terminal, by script(1), and with no secret in its environment.
+final class LabTerminal implements AutoCloseable {
+  private final Path screen = Path.of("target/lab/terminal.log");
+  private final Process process;
+  private int read;
+
+  LabTerminal(LabCluster cluster, String... words) throws IOException {
+    List<String> futago =
+        Stream.concat(Stream.of("target/futago/bin/futago"), Stream.of(words)).toList();
+    var builder =
+        new ProcessBuilder(
+            cluster.lab().insideCommand(List.of("script", "-qefc", Shell.quote(futago), "/dev/null")));
+    builder.environment().put("FUTAGO_KNOWN_HOSTS", cluster.lab().files().knownHosts().toString());
+    builder.environment().put("XDG_STATE_HOME", Path.of("target/lab/state").toAbsolutePath().toString());
+    builder.environment().put("TERM", "dumb");
+    process = builder.redirectErrorStream(true).redirectOutput(screen.toFile()).start();
+  }
+
+  /// Waits for a question, and types a line.
+  void answers(String question, String line) throws Exception {
+    LabCluster.await(
+        "it asks: " + question,
+        Duration.ofMinutes(5),
+        () -> !process.isAlive() || shown().indexOf(question, read) >= 0);
+    assertThat(shown().substring(read)).contains(question);
+    read = shown().length();
+    process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+    process.getOutputStream().flush();
+  }
+
+  /// All that was shown, once it has ended well.
+  String succeeds() throws Exception {
+    assertThat(process.waitFor(60, TimeUnit.MINUTES)).isTrue();
+    assertThat(process.exitValue()).as(shown()).isZero();
+    return shown();
+  }
+
+  private String shown() throws IOException {
+    return new String(Files.readAllBytes(screen), StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public void close() {
+    process.descendants().forEach(ProcessHandle::destroy);
+    process.destroy();
+  }
+}

@@ -1,0 +1,85 @@
+package futago.stage.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.platform.BackupCause;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A repository on a host with pgBackRest: this machine, by an sshd of the test's own on loopback.
+@Tag("backups")
+class BackupHostTest {
+  private static final String SERVER =
+      """
+      for key in login host-key; do ssh-keygen -q -t ed25519 -N '' -f $key; done
+      mkdir -p -m 755 bin /run/sshd; install -m 644 login.pub allowed
+      for each in pgbackrest mktemp rm ls df tail cat date tar; do cp /usr/bin/$each bin/; done
+      /usr/sbin/sshd -f /dev/null -h "$PWD/host-key" -o ListenAddress=127.0.0.1:%1$d -o "PidFile=$PWD/sshd.pid" \\
+        -o "AuthorizedKeysFile=$PWD/allowed" -o StrictModes=no -o UsePAM=yes -o "SetEnv=PATH=$PWD/bin" -o AuthenticationMethods=publickey
+      timeout 60 sh -c 'until futago-backup meet 127.0.0.1 %1$d; do sleep 0.1; done'
+      """;
+
+  private LocalDatabase here;
+
+  @BeforeEach
+  void aDatabaseAndAHost(@TempDir Path home) throws Exception {
+    int port;
+    try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    here =
+        new LocalDatabase(
+            home, "700m", "pgbackrest://postgres@127.0.0.1:" + port, SERVER.formatted(port));
+  }
+
+  @AfterEach
+  void nothingStays() throws Exception {
+    here.end();
+    here.must("kill $(cat sshd.pid)");
+  }
+
+  @Test
+  void backupsGoThereAndWhatIsWrongIsNamed() throws Exception {
+    assertThat(here.must("futago-backup make ''")).contains("progress:100").endsWith("F");
+    assertThat(here.must("futago-backup drill $(futago-backup row)")).contains("the cluster's");
+    assertThat(here.trial()).matches("free \\d+\ndb-system-id=\\d+\ndb-version=15");
+
+    here.must("sed -i 's/^/restrict /' allowed");
+    assertThat(tried()).isEqualTo("host-forward");
+    assertThat(here.cause("make ''")).isEqualTo("host-forward");
+
+    // What another release says of itself, and to a pgBackRest that calls.
+    here.must(
+        """
+        cat login.pub >allowed; rm bin/pgbackrest
+        cat >bin/pgbackrest <<'END'
+        #!/bin/sh
+        [ "$1" = version ] || { echo '{"name":"pgBackRest","service":"remote","version":"2.44"}'; read -r _; exit; }
+        echo pgBackRest 2.44
+        END
+        chmod 755 bin/pgbackrest
+        """);
+    assertThat(tried()).isEqualTo("host-version");
+    assertThat(here.cause("list")).isEqualTo("host-version");
+
+    here.must("rm bin/pgbackrest");
+    assertThat(tried()).isEqualTo("host-program");
+    assertThat(here.cause("list")).isEqualTo("host-program");
+
+    here.must("chmod 0 nas");
+    assertThat(tried()).isEqualTo("denied");
+    here.must(": >allowed");
+    assertThat(tried()).isEqualTo("login");
+    assertThat(here.cause("list")).isEqualTo("login");
+  }
+
+  private String tried() throws Exception {
+    return BackupCause.of(here.trial()).name();
+  }
+}
