@@ -11,7 +11,8 @@ import java.util.List;
 /// @param act the node that ACT stands for: as planned, or the one that has the data now
 /// @param stages the chapters in order
 /// @param nodes both, or ACT alone where the other one is away and no step needs it
-public record Plan(ClusterSpec spec, NodeSpec act, List<InstallStage> stages, List<NodeSpec> nodes) {
+public record Plan(
+    ClusterSpec spec, NodeSpec act, List<InstallStage> stages, List<NodeSpec> nodes) {
   public Plan {
     stages = List.copyOf(stages);
     nodes = List.copyOf(nodes);

@@ -51,13 +51,14 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
     return look(person, false);
   }
 
-  /// The same for somebody who has come for something else: the repository that the cluster uses
-  /// is not waited for.
+  /// The same for somebody who has come for something else: the repository that the cluster uses is
+  /// not waited for.
   public BackupInput glance(Person person) throws RemoteException, InterruptedException {
     return look(person, true);
   }
 
-  private BackupInput look(Person person, boolean hasty) throws RemoteException, InterruptedException {
+  private BackupInput look(Person person, boolean hasty)
+      throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
     if (spec.backup().isEmpty()) {
       return BackupInput.untried(spec);

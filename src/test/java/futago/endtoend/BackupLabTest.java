@@ -245,7 +245,8 @@ class BackupLabTest {
     String before = moment();
     looks.sql("DROP TABLE orders");
     cluster.lab().powerOff(TwoHosts.peerOf(active));
-    assertThat(nas.futago(0, "restore", "--to", before, "--table", "orders")).contains("does it alone");
+    assertThat(nas.futago(0, "restore", "--to", before, "--table", "orders"))
+        .contains("does it alone");
     assertThat(looks.sql(ORDERS)).isEqualTo(rows);
     assertThat(nas.futago(0, "backup")).contains("is made");
     nas.futago(1, "drill", "restore");
@@ -266,7 +267,8 @@ class BackupLabTest {
     if (nas.isShare()) {
       // As if the lost hosts had given postgres the number that is daemon's here, then a free one.
       nas.run("chown -R 1:1 " + LabNas.DIRECTORY);
-      assertThat(nas.futago(3, "restore", "--everything", "--confirm", "pgha")).contains("which here is daemon's");
+      assertThat(nas.futago(3, "restore", "--everything", "--confirm", "pgha"))
+          .contains("which here is daemon's");
       nas.run("chown -R 926:926 " + LabNas.DIRECTORY);
     }
     assertThat(nas.futago("A".repeat(28), LabNas.DIRECTORY, 3, "apply", "--from", "backup"))
@@ -275,7 +277,8 @@ class BackupLabTest {
         .contains("futago restore cluster.json --everything");
     Instant start = Instant.now();
     try (var person =
-        new LabTerminal(cluster, LabCluster.words("restore", nas.spec(LabNas.DIRECTORY), "--everything"))) {
+        new LabTerminal(
+            cluster, LabCluster.words("restore", nas.spec(LabNas.DIRECTORY), "--everything"))) {
       person.answers("type the name of the cluster", "pgha");
       person.answers("from the paper", "A".repeat(28));
       person.answers("Once more", LabNas.KEY.toLowerCase(Locale.ROOT));

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /// The lab's third machine as a NAS, and the cluster that has its backups there: by SFTP where
-/// pgBackRest has that, else on a share by NFS. With `-Dfutago.lab.repository=host` it runs pgBackRest itself.
+/// pgBackRest has that, else on a share by NFS. With `-Dfutago.lab.repository=host` it runs
+/// pgBackRest itself.
 record LabNas(LabCluster cluster) {
   static final String KEY = "7Q2M-K9XD-4TRB-W6HC-0NZF-1VGJ-8PYS";
   static final String DIRECTORY = "/srv/nas/pg";

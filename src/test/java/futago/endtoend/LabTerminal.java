@@ -23,9 +23,13 @@ final class LabTerminal implements AutoCloseable {
         Stream.concat(Stream.of("target/futago/bin/futago"), Stream.of(words)).toList();
     var builder =
         new ProcessBuilder(
-            cluster.lab().insideCommand(List.of("script", "-qefc", Shell.quote(futago), "/dev/null")));
+            cluster
+                .lab()
+                .insideCommand(List.of("script", "-qefc", Shell.quote(futago), "/dev/null")));
     builder.environment().put("FUTAGO_KNOWN_HOSTS", cluster.lab().files().knownHosts().toString());
-    builder.environment().put("XDG_STATE_HOME", Path.of("target/lab/state").toAbsolutePath().toString());
+    builder
+        .environment()
+        .put("XDG_STATE_HOME", Path.of("target/lab/state").toAbsolutePath().toString());
     builder.environment().put("TERM", "dumb");
     process = builder.redirectErrorStream(true).redirectOutput(screen.toFile()).start();
   }

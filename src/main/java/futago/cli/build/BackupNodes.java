@@ -50,7 +50,8 @@ final class BackupNodes implements AutoCloseable {
       }
     }
     if (connected.isEmpty()
-        || failed.values().stream().anyMatch(each -> each.kind() != RemoteException.Kind.UNREACHABLE)) {
+        || failed.values().stream()
+            .anyMatch(each -> each.kind() != RemoteException.Kind.UNREACHABLE)) {
       close();
       requireBoth();
     }
@@ -73,7 +74,8 @@ final class BackupNodes implements AutoCloseable {
   }
 
   /// Both and the witness, looked at, for a cluster to be built on them.
-  Site site() throws CliFailure, RemoteException, InterruptedException, Survey.UnsupportedHostException {
+  Site site()
+      throws CliFailure, RemoteException, InterruptedException, Survey.UnsupportedHostException {
     requireBoth();
     try {
       return Site.open((node, _, _) -> reach(node), spec, credentials, questions);

@@ -97,10 +97,12 @@ public final class BackupSite implements AutoCloseable {
     }
     int status =
         run(
-            ShareOwner.before(site.installation(
-                Secret.password(),
-                SwitchQuestion.obtain(cli, site, RunOptions.standard()),
-                found.to(point)), found.trial()),
+            ShareOwner.before(
+                site.installation(
+                    Secret.password(),
+                    SwitchQuestion.obtain(cli, site, RunOptions.standard()),
+                    found.to(point)),
+                found.trial()),
             site.nodes(),
             words);
     if (status == ExitStatus.DONE && backups().replaced().isEmpty()) {
@@ -109,7 +111,8 @@ public final class BackupSite implements AutoCloseable {
     return status;
   }
 
-  private int run(Plan plan, Map<String, RemoteNode> where, Set<String> words) throws IOException, NoSuchStepException {
+  private int run(Plan plan, Map<String, RemoteNode> where, Set<String> words)
+      throws IOException, NoSuchStepException {
     return new PlanRun(
             cli,
             settings,

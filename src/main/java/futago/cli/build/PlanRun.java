@@ -76,8 +76,7 @@ record PlanRun(
 
   private RunOutcome run(Journal journal, StepNames names) throws NoSuchStepException {
     try (Progress progress = progress(names)) {
-      var runner =
-          new Runner(plan, nodes, EventListener.all(journal, progress), options, clock);
+      var runner = new Runner(plan, nodes, EventListener.all(journal, progress), options, clock);
       try (var _ = cli.context().interrupts().handle(stopping(runner, progress))) {
         return runner.run();
       }

@@ -75,7 +75,8 @@ record BackupFiles(ClusterSpec spec) {
   Probe inUse() {
     return Probe.yesOrNo(
         "backups-go-there",
-        "[ -e %1$s ] || exit 1; grep -q '/proof-%2$s$' %1$s".formatted(BackupProgram.PATH, digest()));
+        "[ -e %1$s ] || exit 1; grep -q '/proof-%2$s$' %1$s"
+            .formatted(BackupProgram.PATH, digest()));
   }
 
   private String digest() {
@@ -105,7 +106,10 @@ record BackupFiles(ClusterSpec spec) {
             "postgresql",
             spec.postgresql().version(),
             "login",
-            Shell.quote(place.user() + "@" + (place.kind() == BackupPlace.Kind.HOST ? place.host() : place.bracketed())),
+            Shell.quote(
+                place.user()
+                    + "@"
+                    + (place.kind() == BackupPlace.Kind.HOST ? place.host() : place.bracketed())),
             "endpoint",
             Shell.quote("https://" + place.bracketed() + ":" + place.port())));
     return Run.script(Template.fill("backup/try.sh", values), how, name)
@@ -115,7 +119,8 @@ record BackupFiles(ClusterSpec spec) {
             switch (place.kind()) {
               case SHARE -> "stat -f " + values.get("path");
               case SFTP -> "sftp -P " + place.port() + " " + values.get("login");
-              case HOST -> "ssh -p %d %s pgbackrest version".formatted(place.port(), values.get("login"));
+              case HOST ->
+                  "ssh -p %d %s pgbackrest version".formatted(place.port(), values.get("login"));
               case S3 ->
                   "curl --aws-sigv4 aws:amz:%s:s3 -K user %s%s"
                       .formatted(region(), values.get("endpoint"), values.get("path"));
@@ -123,20 +128,21 @@ record BackupFiles(ClusterSpec spec) {
   }
 
   private Map<String, Object> common() {
-    var values = new HashMap<String, Object>(
-        Map.of(
-            "self",
-            BackupProgram.PATH,
-            "parts",
-            PARTS,
-            "settings",
-            BackupProgram.SETTINGS,
-            "own",
-            BackupProgram.OWN,
-            "stanza",
-            spec.name(),
-            "mount",
-            Shell.quote(spec.drbd().mount())));
+    var values =
+        new HashMap<String, Object>(
+            Map.of(
+                "self",
+                BackupProgram.PATH,
+                "parts",
+                PARTS,
+                "settings",
+                BackupProgram.SETTINGS,
+                "own",
+                BackupProgram.OWN,
+                "stanza",
+                spec.name(),
+                "mount",
+                Shell.quote(spec.drbd().mount())));
     for (BackupPlace.Kind kind : BackupPlace.Kind.values()) {
       values.put(kind.word(), kind == backup().place().kind());
     }

@@ -37,7 +37,10 @@ public record BackupSecrets(Secret key, Secret login) {
   /// Those that a node has, so that a new one beside it can be given them; empty if it cannot tell.
   public static Optional<BackupSecrets> on(RemoteNode node, BackupPlace place)
       throws RemoteException, InterruptedException {
-    CommandResult result = node.run(Run.script(READ, BackupProgram.SETTINGS, place.kind().bySsh() ? "ssh" : place.kind().word()));
+    CommandResult result =
+        node.run(
+            Run.script(
+                READ, BackupProgram.SETTINGS, place.kind().bySsh() ? "ssh" : place.kind().word()));
     Matcher both = BOTH.matcher(result.output());
     return result.succeeded() && both.matches()
         ? Optional.of(new BackupSecrets(Secret.of(both.group(1)), Secret.of(both.group(2))))

@@ -70,7 +70,8 @@ public record BackupSteps(PlanInput input, BackupInput given) {
     return withDatabase("backup.archive", BackupProgram.call("notes"), BackupProgram.call("begin"))
         .doneWhen(
             seen ->
-                (given.trial() instanceof Trial.Holds || given.trial() instanceof Trial.Ailing) && command(seen).contains(BackupProgram.PATH))
+                (given.trial() instanceof Trial.Holds || given.trial() instanceof Trial.Ailing)
+                    && command(seen).contains(BackupProgram.PATH))
         .missingIf(
             seen -> IDLE.contains(command(seen)) || command(seen).contains(BackupProgram.PATH),
             "backups.missing.not-yet")

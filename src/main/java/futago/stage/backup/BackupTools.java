@@ -33,8 +33,23 @@ record BackupTools(PlanInput input, BackupInput given) {
   Entry place() {
     return Entry.of("backup.place")
         .asks(BackupQuestions.database(input.spec()))
-        .judged(seen -> objection(seen).map(why -> given.trial() instanceof Trial.Ailing ? new StepState.Missing(why) : new StepState.Conflict(why, "")))
-        .runs(node -> List.of(new BackupFiles(input.spec()).trial(given.secrets(), "try", "futago-trial-" + node.name(), Trial.PATIENCE)));
+        .judged(
+            seen ->
+                objection(seen)
+                    .map(
+                        why ->
+                            given.trial() instanceof Trial.Ailing
+                                ? new StepState.Missing(why)
+                                : new StepState.Conflict(why, "")))
+        .runs(
+            node ->
+                List.of(
+                    new BackupFiles(input.spec())
+                        .trial(
+                            given.secrets(),
+                            "try",
+                            "futago-trial-" + node.name(),
+                            Trial.PATIENCE)));
   }
 
   private Optional<Message> objection(Seen seen) {

@@ -46,7 +46,8 @@ public final class ShareOwner {
         Probe.words(
             "share-owner",
             "any|(free|taken) \\d+ \\S+",
-            Template.fill("backup/owner.sh", Map.of("archive", Shell.quote(place.path() + "/archive"))));
+            Template.fill(
+                "backup/owner.sh", Map.of("archive", Shell.quote(place.path() + "/archive"))));
     return Entry.of("restore.owner")
         .asks(owner)
         .judged(seen -> state(seen, seen.text(owner).split(" ", -1), place))

@@ -61,7 +61,8 @@ public sealed interface Trial {
   /// first one's.
   ///
   /// @param hasty whether one that is in use gets no more than a glance
-  static Trial of(ClusterSpec spec, Map<String, RemoteNode> nodes, BackupSecrets secrets, boolean hasty)
+  static Trial of(
+      ClusterSpec spec, Map<String, RemoteNode> nodes, BackupSecrets secrets, boolean hasty)
       throws RemoteException, InterruptedException {
     var files = new BackupFiles(spec);
     boolean inUse = false;
@@ -75,7 +76,8 @@ public sealed interface Trial {
     Trial trial = new Locked();
     for (NodeSpec node : spec.nodes()) {
       String how = node.equals(spec.act()) ? "leave" : failures.isEmpty() ? "find" : "try";
-      trial = read(node.name(), nodes.get(node.name()).run(files.trial(secrets, how, name, patience)));
+      trial =
+          read(node.name(), nodes.get(node.name()).run(files.trial(secrets, how, name, patience)));
       if (trial instanceof Failed failed) {
         failures.putAll(failed.why());
         if (how.equals("find")) {
