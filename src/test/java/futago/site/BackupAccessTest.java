@@ -71,6 +71,18 @@ class BackupAccessTest implements BackupAccess.Person {
     assertThat(shown).isEmpty();
   }
 
+  @Test
+  void onlyTheRepositoryInUseIsNotWaitedFor() throws Exception {
+    for (boolean inUse : List.of(true, false)) {
+      var node = new ScriptedNode("alice").answersOthers(inUse ? 0 : 1, "");
+      node.on("repo1-cipher-pass", (_, _) -> new CommandResult(0, KEY + "\n\n.\n", ""))
+          .on("openssl", 1, "futago-backup: no answer in time");
+      assertThat(access(node, node).glance(this).trial())
+          .isInstanceOf(inUse ? Trial.Ailing.class : Trial.Failed.class);
+      assertThat(node.runs().toString()).contains(inUse ? "patience=3 " : "patience=30 ");
+    }
+  }
+
   /// @param repository what a trial prints with any other key than the right one
   private BackupInput input(String onAlice, String onBob, String repository) throws Exception {
     Map.of(alice, onAlice, bob, onBob)
@@ -87,13 +99,17 @@ class BackupAccessTest implements BackupAccess.Person {
                                     ? "db-system-id=7\ndb-version=15"
                                     : repository,
                                 "")));
+    BackupAccess access = access(alice, bob);
+    return access.withKey(access.look(this), BackupKey.fresh(), this);
+  }
+
+  private static BackupAccess access(ScriptedNode alice, ScriptedNode bob) throws Exception {
     ClusterSpec spec = BackupExample.spec("{\"to\": \"/mnt/nas\"}");
     var site =
         new Site(
             new Connections(Map.of("alice", alice, "bob", bob)),
             new Survey(spec, Map.of()),
             Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec));
-    var access = new BackupAccess(site, Map.of(), Path.of("."));
-    return access.withKey(access.look(this), BackupKey.fresh(), this);
+    return new BackupAccess(site, Map.of(), Path.of("."));
   }
 }

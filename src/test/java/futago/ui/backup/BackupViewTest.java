@@ -3,7 +3,9 @@ package futago.ui.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.reading.BackupExample;
+import futago.cluster.reading.BackupQuestion;
 import futago.remote.CommandResult;
+import futago.remote.OutputListener;
 import futago.remote.RemoteNode;
 import futago.remote.ScriptedNode;
 import futago.ui.ask.Dialogs;
@@ -30,14 +32,14 @@ import org.testfx.util.WaitForAsyncUtils;
 /// What the card for backups has the nodes do, and only after which answers.
 class BackupViewTest {
   private final ScriptedNode alice = new ScriptedNode("alice").answersOthers(0, "");
+  private final ScriptedNode bob = new ScriptedNode("bob").answersOthers(0, "");
   private BackupModel model;
   private StackPane root;
 
   @BeforeEach
   void theCard(@TempDir Path state) throws Exception {
     FxToolkit.registerPrimaryStage();
-    Map<String, RemoteNode> nodes =
-        Map.of("alice", alice, "bob", new ScriptedNode("bob").answersOthers(0, ""));
+    Map<String, RemoteNode> nodes = Map.of("alice", alice, "bob", bob);
     model =
         new BackupModel(
             BackupExample.spec("{\"to\": \"/mnt/nas\"}"),
@@ -87,6 +89,22 @@ class BackupViewTest {
     alice.on("backup backup", 1, "futago-backup: [28] No space left on device");
     press("#backup-now");
     assertThat(said("#backup-results")).contains("the repository is full");
+  }
+
+  @Test
+  void aNodeThatIsAwayIsLeftOut() throws Exception {
+    var alone =
+        BackupQuestion.read("/mnt/nas", Map.of("alice", "now 1\nwaiting 0\nend", "bob", ""));
+    on(() -> model.take(alone, BackupExample.NOW));
+    alice.on(
+        "backup backup",
+        (_, output) -> {
+          output.line(OutputListener.Stream.OUT, "waiting for another backup");
+          return new CommandResult(0, "made 20261225-020009F\n", "");
+        });
+    press("#backup-now");
+    assertThat(said("#backup-results")).contains("Another backup is running", "is made");
+    assertThat(bob.runs()).isEmpty();
   }
 
   private void type(String field, String text) {

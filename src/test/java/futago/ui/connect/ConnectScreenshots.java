@@ -1,6 +1,8 @@
 package futago.ui.connect;
 
+import futago.cluster.reading.BackupExample;
 import futago.site.HostReport;
+import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
 import futago.text.Message;
@@ -86,6 +88,8 @@ class ConnectScreenshots {
                       Message.of("remote.timed-out.cure", "bob", "192.168.137.102", "22"))));
         });
     view("protected", ConnectScreenshots::protect);
+    ClusterSpec backedUp = BackupExample.spec("{\"to\": \"pgbackrest://backup@vault/srv/pg\"}");
+    view("protected-backups", model -> model.load(backedUp));
     view(
         "protected-wrong",
         model -> {
