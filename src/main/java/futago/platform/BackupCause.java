@@ -30,9 +30,12 @@ public record BackupCause(String name, String words) {
       tablespaces: ^the database has tablespaces
       program: ^a program is missing: (.*)
       identity: ^the identity is no private key
+      host-version: expected value '[^']*' for greeting key 'version' but got '([^']*)'
+      host-program: pgbackrest: (?:command )?not found
+      host-forward: remote port forwarding failed
       not-shared: ^nothing is mounted at |^not the same directory
       parted: different checksum
-      clock: RequestTimeTooSkewed|^the clock is behind|not later than latest backup|certificate (?:is not yet valid|has expired)
+      clock: RequestTimeTooSkewed|^the clock (?:is behind|of the host)|not later than latest backup|certificate (?:is not yet valid|has expired)
       full: No space left|[Qq]uota ?[Ee]xceeded|StorageFull|write remote .*Failure|(?:write|create path|for write).*sftp error \\[(?:4|14|15)]
       host-key: Host key verification failed|known hosts failure
       certificate: SSL certificate problem|unable to verify certificate|certificate subject name|in certificate common name
@@ -40,6 +43,7 @@ public record BackupCause(String name, String words) {
       away: [Uu]nable to (?:connect|get address)|(?:Failed to|timeout) connect|Connection (?:refused|closed|reset|timed out)|No route to host|Could not resolve|Host is down|not connected
       slow: no answer in time|timeout|timed out
       unreached: recovery ended before configured recovery target
+      gap: ^that moment is in a gap
       damaged: cannot be read back: (.*)
       key: CryptoError|FormatError
       foreign: do(?:es)? not match|^another database

@@ -2,6 +2,7 @@ package futago.stage.backup;
 
 import futago.command.FileMode;
 import futago.command.FileScripts;
+import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.Template;
@@ -11,6 +12,7 @@ import futago.spec.BackupPlace;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,7 @@ record BackupFiles(ClusterSpec spec) {
   /// there.
   static final List<String> ALL =
       Stream.concat(
-              Stream.of("archive", "backups", "cluster", "copy", "replace", "setup", "take")
+              Stream.of("archive", "backups", "cluster", "copy", "host", "replace", "setup", "take")
                   .map(part -> PARTS + "/" + part + ".sh"),
               Stream.of(
                   CONFIGURATION,
@@ -57,7 +59,7 @@ record BackupFiles(ClusterSpec spec) {
             "keepDays",
             backup().keepDays(),
             "place",
-            FileScripts.digest(backup().to()).substring(0, 8)));
+            digest()));
     return ALL.stream()
         .map(
             path ->
@@ -69,13 +71,24 @@ record BackupFiles(ClusterSpec spec) {
         .toList();
   }
 
+  /// Whether a node makes backups to this very repository.
+  Probe inUse() {
+    return Probe.yesOrNo(
+        "backups-go-there",
+        "[ -e %1$s ] || exit 1; grep -q '/proof-%2$s$' %1$s"
+            .formatted(BackupProgram.PATH, digest()));
+  }
+
+  private String digest() {
+    return FileScripts.digest(backup().to()).substring(0, 8);
+  }
+
   /// See `try.sh`.
-  Run trial(BackupSecrets secrets, String how, String name) {
+  ///
+  /// @param patience for one answer
+  Run trial(BackupSecrets secrets, String how, String name, Duration patience) {
     BackupPlace place = backup().place();
     Map<String, Object> values = common();
-    for (BackupPlace.Kind kind : BackupPlace.Kind.values()) {
-      values.put(kind.word(), kind == place.kind());
-    }
     values.putAll(
         Map.of(
             "path",
@@ -86,8 +99,17 @@ record BackupFiles(ClusterSpec spec) {
             Shell.quote(place.user()),
             "region",
             region(),
+            "patience",
+            patience.toSeconds(),
+            "ssh",
+            place.kind().bySsh(),
+            "postgresql",
+            spec.postgresql().version(),
             "login",
-            Shell.quote(place.user() + "@" + place.bracketed()),
+            Shell.quote(
+                place.user()
+                    + "@"
+                    + (place.kind() == BackupPlace.Kind.HOST ? place.host() : place.bracketed())),
             "endpoint",
             Shell.quote("https://" + place.bracketed() + ":" + place.port())));
     return Run.script(Template.fill("backup/try.sh", values), how, name)
@@ -97,6 +119,8 @@ record BackupFiles(ClusterSpec spec) {
             switch (place.kind()) {
               case SHARE -> "stat -f " + values.get("path");
               case SFTP -> "sftp -P " + place.port() + " " + values.get("login");
+              case HOST ->
+                  "ssh -p %d %s pgbackrest version".formatted(place.port(), values.get("login"));
               case S3 ->
                   "curl --aws-sigv4 aws:amz:%s:s3 -K user %s%s"
                       .formatted(region(), values.get("endpoint"), values.get("path"));
@@ -104,20 +128,25 @@ record BackupFiles(ClusterSpec spec) {
   }
 
   private Map<String, Object> common() {
-    return new HashMap<>(
-        Map.of(
-            "self",
-            BackupProgram.PATH,
-            "parts",
-            PARTS,
-            "settings",
-            BackupProgram.SETTINGS,
-            "own",
-            BackupProgram.OWN,
-            "stanza",
-            spec.name(),
-            "mount",
-            Shell.quote(spec.drbd().mount())));
+    var values =
+        new HashMap<String, Object>(
+            Map.of(
+                "self",
+                BackupProgram.PATH,
+                "parts",
+                PARTS,
+                "settings",
+                BackupProgram.SETTINGS,
+                "own",
+                BackupProgram.OWN,
+                "stanza",
+                spec.name(),
+                "mount",
+                Shell.quote(spec.drbd().mount())));
+    for (BackupPlace.Kind kind : BackupPlace.Kind.values()) {
+      values.put(kind.word(), kind == backup().place().kind());
+    }
+    return values;
   }
 
   private List<String> repository() {
@@ -135,6 +164,12 @@ record BackupFiles(ClusterSpec spec) {
               "sftp-host-key-hash-type=sha256",
               "sftp-private-key-file=" + BackupProgram.SETTINGS + "/identity",
               "sftp-known-host=" + BackupProgram.SETTINGS + "/known_hosts");
+      case HOST ->
+          List.of(
+              "path=" + place.path(),
+              "host=" + place.host(),
+              "host-port=" + place.port(),
+              "host-user=" + place.user());
       case S3 ->
           List.of(
               "type=s3",

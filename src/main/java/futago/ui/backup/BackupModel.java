@@ -83,11 +83,8 @@ public final class BackupModel {
     if (isBusy() || active.isEmpty()) {
       return;
     }
-    var plan =
-        new Plan(
-            spec,
-            active.get().equals(spec.act().name()) ? spec.act() : spec.sby(),
-            List.of(work.stage()));
+    Backups known = backups.get().orElseThrow();
+    Plan plan = work.plan(spec, active.get(), known.clocks().size() + known.lacking().size() < 2);
     results.set(List.of());
     doing.set(Optional.of(new Doing(plan.steps().getFirst().id(), -1)));
     run =
@@ -117,6 +114,7 @@ public final class BackupModel {
       case RunEvent.Started started -> doing.set(Optional.of(new Doing(started.step(), -1)));
       case RunEvent.Progressed told ->
           doing.set(Optional.of(new Doing(told.step(), told.percent() / 100)));
+      case RunEvent.Delayed delayed -> tell(Stream.of(delayed.why()));
       case RunEvent.Noticed noticed -> tell(Stream.of(noticed.what()));
       case RunEvent.RunFinished finished ->
           tell(
