@@ -48,6 +48,12 @@ public record Plan(
     };
   }
 
+  /// The same without a stage.
+  public Plan without(String stage) {
+    return new Plan(
+        spec, act, stages.stream().filter(each -> !each.name().equals(stage)).toList(), nodes);
+  }
+
   /// The machines that are worked on: its nodes, and the witness if a step is done there.
   public List<NodeSpec> hosts() {
     return hostsOf(steps());

@@ -99,9 +99,11 @@ public final class BackupSite implements AutoCloseable {
         run(
             ShareOwner.before(
                 site.installation(
-                    Secret.password(),
-                    SwitchQuestion.obtain(cli, site, RunOptions.standard()),
-                    found.to(point)),
+                        Secret.password(),
+                        SwitchQuestion.obtain(cli, site, RunOptions.standard()),
+                        found.to(point))
+                    // A webhook's address that nobody has at hand must not hold the database up.
+                    .without("alert"),
                 found.trial()),
             site.nodes(),
             words);
