@@ -68,7 +68,7 @@ public final class AlertQuestion {
             .flatMap(node -> FOUND.matcher(said.get(node)).results())
             // Another Futago may have written the program.
             .filter(found -> texts.has(found.group(3) + ".cure"))
-            .sorted(Comparator.comparing(found -> -Integer.parseInt(found.group(2))))
+            .sorted(Comparator.comparingInt(found -> -Integer.parseInt(found.group(2))))
             .filter(found -> topics.add(found.group(1)))
             .map(found -> Finding.of(found.group(3), values(found.group(4))))
             .toList());

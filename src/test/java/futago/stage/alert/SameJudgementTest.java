@@ -91,7 +91,7 @@ class SameJudgementTest {
                     + speaker
                     + " ] || look_cluster; [ -z \"$dc\" ] || look_here")
             .lines()
-            .map(line -> List.of(line.split("\t")))
+            .map(line -> List.of(line.split("\t", -1)))
             .filter(line -> line.size() > 3)
             .forEach(found::add);
       }
@@ -107,7 +107,7 @@ class SameJudgementTest {
                         .matches(".*failed-action.*|remote.*|cluster.unreadable.*"))
             .toList();
     Optional<List<String>> gravest =
-        found.stream().min(Comparator.comparing(line -> -Integer.parseInt(line.get(1))));
+        found.stream().min(Comparator.comparingInt(line -> -Integer.parseInt(line.get(1))));
     assertThat(gravest.isPresent())
         .as("%s: %s, %s", name, found, judged)
         .isEqualTo(!judged.isEmpty());

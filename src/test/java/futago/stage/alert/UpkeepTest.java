@@ -119,7 +119,7 @@ class UpkeepTest {
         .contains("at 192.168.138.201:5432 does not answer alice");
     Files.createFile(directory.resolve("answers"));
     var bob = new AlertNode(directory, "bob");
-    for (long ahead : List.of(0, 20, 300).stream().map(Long::valueOf).toList()) {
+    for (long ahead : List.of(0L, 20L, 300L)) {
       bob.write("attribute-futago-alert-clock", "host=\"bob\" value=\"" + (NOW + ahead) + "\"\n");
       assertThat(found("others"))
           .hasSize(ahead > 20 ? 1 : 0)
