@@ -25,10 +25,12 @@ public final class AlertModel {
 
     record Sent(AlertTrial trial) implements Test {}
 
-    /// @param come whether the person has got it
+    /// Whether the person has got it.
     record Answered(AlertTrial trial, boolean come) implements Test {}
   }
 
+  /// Knows nothing yet.
+  ///
   /// @param window runs a task on the window's thread, later
   public AlertModel(ClusterSpec spec, ClusterNodes nodes, Executor window) {
     this.spec = spec;
