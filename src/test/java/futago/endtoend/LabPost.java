@@ -30,7 +30,7 @@ record LabPost(LabCluster cluster) {
         smtpd_sasl_security_options=noanonymous smtpd_client_restrictions=permit_sasl_authenticated,reject cyrus_sasl_config_path=/etc/postfix/sasl
       postconf -F smtp/inet/chroot=n
       echo 'mech_list: PLAIN LOGIN' >/etc/postfix/sasl/smtpd.conf
-      printf %%s %s | saslpasswd2 -p -c -u post.test futago
+      printf %s SECRET | saslpasswd2 -p -c -u post.test futago
       chmod 644 /etc/sasldb2
       cat >/etc/nginx/sites-enabled/default <<'END'
       log_format body escape=none '$request_body';
@@ -44,7 +44,7 @@ record LabPost(LabCluster cluster) {
       """;
 
   void setUp() throws Exception {
-    cluster.mustOn("witness", SET_UP.formatted(Shell.quote(PASSWORD)));
+    cluster.mustOn("witness", SET_UP.replace("SECRET", Shell.quote(PASSWORD)));
     cluster.mustOnBoth(
         "dpkg -s ca-certificates >/dev/null || apt-get -qy install ca-certificates; echo '%s' >/usr/local/share/ca-certificates/post.crt && update-ca-certificates"
             .formatted(cluster.on("witness", "cat /srv/post.crt")));

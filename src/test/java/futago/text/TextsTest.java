@@ -222,10 +222,9 @@ class TextsTest {
   }
 
   private static List<String> sources() {
-    try (var files =
-        Stream.concat(
-            Files.walk(Path.of("src/main/java")),
-            Files.list(Path.of("installer-resources/alert")))) {
+    try (var java = Files.walk(Path.of("src/main/java"));
+        var shell = Files.list(Path.of("installer-resources/alert"))) {
+      Stream<Path> files = Stream.concat(java, shell);
       List<String> sources = new ArrayList<>();
       for (Path file : files.filter(path -> path.toString().matches(".*\\.(java|sh)")).toList()) {
         sources.add(Files.readString(file));

@@ -43,7 +43,7 @@ class SendingTest {
   @BeforeEach
   void servers() throws Exception {
     Files.writeString(directory.resolve("now"), "1800000000");
-    web = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+    web = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     web.createContext(
         "/T0/canary",
         exchange -> {
