@@ -10,6 +10,7 @@ import futago.engine.StepState;
 import futago.spec.BackupPlace;
 import futago.stage.Entry;
 import futago.stage.Seen;
+import futago.text.Message;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,16 +43,20 @@ public final class ShareOwner {
   }
 
   static Entry step(BackupPlace place) {
+    String archive = Shell.quote(place.path() + "/archive");
     Probe owner =
         Probe.words(
             "share-owner",
             "any|(free|taken) \\d+ \\S+",
-            Template.fill(
-                "backup/owner.sh", Map.of("archive", Shell.quote(place.path() + "/archive"))));
+            Template.fill("backup/owner.sh", Map.of("archive", archive)));
     return Entry.of("restore.owner")
         .asks(owner)
         .judged(seen -> state(seen, seen.text(owner).split(" ", -1), place))
-        .runs(Run.script(MAKE, owner.script()));
+        .runs(
+            Run.script(MAKE, owner.script())
+                .inBrief(
+                    Message.of("stage.brief.owner"),
+                    "useradd -r -u \"$(stat -c %u " + archive + ")\" postgres"));
   }
 
   private static Optional<StepState> state(Seen seen, String[] said, BackupPlace place) {

@@ -15,16 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// A repository on a host with pgBackRest: this machine, by an sshd of the test's own on loopback.
 @Tag("backups")
 class BackupHostTest {
-  private static final String SERVER =
-      """
-      for key in login host-key; do ssh-keygen -q -t ed25519 -N '' -f $key; done
-      mkdir -p -m 755 bin /run/sshd; install -m 644 login.pub allowed
-      for each in pgbackrest mktemp rm ls df tail cat date tar; do cp /usr/bin/$each bin/; done
-      /usr/sbin/sshd -f /dev/null -h "$PWD/host-key" -o ListenAddress=127.0.0.1:%1$d -o "PidFile=$PWD/sshd.pid" \\
-        -o "AuthorizedKeysFile=$PWD/allowed" -o StrictModes=no -o UsePAM=yes -o "SetEnv=PATH=$PWD/bin" -o AuthenticationMethods=publickey
-      timeout 60 sh -c 'until futago-backup meet 127.0.0.1 %1$d; do sleep 0.1; done'
-      """;
-
   private LocalDatabase here;
 
   @BeforeEach
@@ -33,9 +23,7 @@ class BackupHostTest {
     try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
-    here =
-        new LocalDatabase(
-            home, "700m", "pgbackrest://postgres@127.0.0.1:" + port, SERVER.formatted(port));
+    here = new LocalDatabase(home, "700m", "pgbackrest://postgres@127.0.0.1:" + port, server(port));
   }
 
   @AfterEach
@@ -49,6 +37,10 @@ class BackupHostTest {
     assertThat(here.must("futago-backup make ''")).contains("progress:100").endsWith("F");
     assertThat(here.must("futago-backup drill $(futago-backup row)")).contains("the cluster's");
     assertThat(here.trial()).matches("free \\d+\ndb-system-id=\\d+\ndb-version=15");
+
+    here.must("echo 'now() { echo 9000000000; }' >usr/local/lib/futago-backup/z.sh");
+    assertThat(here.cause("make ''")).isEqualTo("clock");
+    here.must("rm usr/local/lib/futago-backup/z.sh");
 
     here.must("sed -i 's/^/restrict /' allowed");
     assertThat(tried()).isEqualTo("host-forward");
@@ -77,6 +69,18 @@ class BackupHostTest {
     here.must(": >allowed");
     assertThat(tried()).isEqualTo("login");
     assertThat(here.cause("list")).isEqualTo("login");
+  }
+
+  private static String server(int port) {
+    return """
+    for key in login host-key; do ssh-keygen -q -t ed25519 -N '' -f $key; done
+    mkdir -p -m 755 bin /run/sshd; install -m 644 login.pub allowed
+    for each in pgbackrest mktemp rm ls df tail cat date tar; do cp /usr/bin/$each bin/; done
+    /usr/sbin/sshd -f /dev/null -h "$PWD/host-key" -o ListenAddress=127.0.0.1:%1$d -o "PidFile=$PWD/sshd.pid" \\
+      -o "AuthorizedKeysFile=$PWD/allowed" -o StrictModes=no -o UsePAM=yes -o "SetEnv=PATH=$PWD/bin" -o AuthenticationMethods=publickey
+    timeout 60 sh -c 'until futago-backup meet 127.0.0.1 %1$d; do sleep 0.1; done'
+    """
+        .formatted(port);
   }
 
   private String tried() throws Exception {
