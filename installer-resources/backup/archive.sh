@@ -35,7 +35,8 @@ do_to_pgbackrest() {
     gap dropped
     return 0
   fi
-  exec 4< <(exec timeout -k 1 120 sh -c '"$@" 2>&1 && echo sent' - "${backrest[@]}" archive-push "$data/$1")
+  # On a share that is silent nothing milder ends pgBackRest.
+  exec 4< <(exec timeout -s KILL 120 sh -c '"$@" 2>&1 && echo sent' - "${backrest[@]}" archive-push "$data/$1")
   pusher=$!
   while read -r -t 0.5 -d '' -u 4 line; (($? > 128)); do
     said+=$line
