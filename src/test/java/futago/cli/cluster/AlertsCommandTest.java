@@ -54,7 +54,9 @@ class AlertsCommandTest {
   void statusSaysWhatTheNodesHaveFoundOnceAndNoMore() {
     String found =
         works
-            + "found\tclock\t20\t0\talerts.clocks\talice\tb|\u001b[2Job\t4\nfound\tx\t40\t0\talerts.newer\t1\nend";
+            + "found\tclock\t20\t0\talerts.clocks\talice\tb|\u001b[2Job\t4\n"
+            + "found\tx\t40\t0\talerts.newer\t1\n"
+            + "end";
     var situation = Situation.of(List.of("pacemaker-2.1.5 healthy", "both: alerts = " + found));
     cli.connector = (node, _, _) -> situation.node(node.name());
     TestCli.Result result = cli.run("status", file, "--check");
