@@ -61,9 +61,16 @@ class TextValuesTest {
   }
 
   @Test
-  void noTextWithPlaceholdersEscapes() {
+  void noTextWithPlaceholdersEscapes() throws IOException {
     var left = new TreeSet<>(TEXTS.keySet());
     product.stream().flatMap(TextValuesTest::keys).forEach(left::remove);
+    // The nodes fill these in; the tests in stage/alert read what comes of it.
+    try (var files = Files.list(Path.of("installer-resources/alert"))) {
+      for (Path file : files.toList()) {
+        String program = Files.readString(file);
+        left.removeIf(key -> program.contains("\"" + key.replace(".cure", "") + "\""));
+      }
+    }
     // SpecFile gathers the values of these in a list.
     assertThat(left).containsExactly("cli.spec.bad", "cli.spec.unfit");
   }
