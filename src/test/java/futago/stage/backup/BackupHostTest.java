@@ -76,9 +76,9 @@ class BackupHostTest {
     for key in login host-key; do ssh-keygen -q -t ed25519 -N '' -f $key; done
     mkdir -p -m 755 bin /run/sshd; install -m 644 login.pub allowed
     for each in pgbackrest mktemp rm ls df tail cat date tar; do cp /usr/bin/$each bin/; done
-    /usr/sbin/sshd -f /dev/null -h "$PWD/host-key" -o ListenAddress=127.0.0.1:PORT -o "PidFile=$PWD/sshd.pid" \\
+    /usr/sbin/sshd -f /dev/null -h "$PWD/host-key" -o ListenAddress=127.0.0.1:%1$d -o "PidFile=$PWD/sshd.pid" \\
       -o "AuthorizedKeysFile=$PWD/allowed" -o StrictModes=no -o UsePAM=yes -o "SetEnv=PATH=$PWD/bin" -o AuthenticationMethods=publickey
-    timeout 60 sh -c 'until futago-backup meet 127.0.0.1 PORT; do sleep 0.1; done'
+    timeout 60 sh -c 'until futago-backup meet 127.0.0.1 %1$d; do sleep 0.1; done'
     """
         .formatted(port);
   }
