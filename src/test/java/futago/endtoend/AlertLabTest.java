@@ -206,9 +206,13 @@ class AlertLabTest {
       assertThat(
               cluster.on(
                   node,
-                  "find /etc /usr/local /run /var/lib -path '*futago-alert*' -o -path"
-                      + " '*exporter*futago*' 2>/dev/null; pgrep -af '[f]utago-alert"
-                      + " watch|[e]xporter$'; ss -Hltn | grep -E ':(9100|9187|9664) '"))
+                  """
+                  find /etc /usr/local /run /var/lib -path /var/lib/futago/backup -prune -o \\
+                    '(' -path '*futago-alert*' -o -path '*exporter*futago*' ')' -print 2>/dev/null
+                  grep -rl canary /var/lib/futago
+                  pgrep -af '[f]utago-alert watch|^/usr/bin/[a-z_-]*exporter'
+                  ss -Hltn | grep -E ':(9100|9187|9664) '
+                  """))
           .isEmpty();
     }
   }
