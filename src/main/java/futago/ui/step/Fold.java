@@ -25,7 +25,9 @@ final class Fold extends Button {
   /// Says how many lines are behind it; with none it cannot be pressed.
   void hides(int lines) {
     setDisable(lines == 0);
-    setGraphic(lines == 0 ? null : (open ? Icon.DOWN : Icon.NEXT).of(16));
+    // A hidden icon keeps its space. Without it, the button's height would depend on the font.
+    setGraphic((open ? Icon.DOWN : Icon.NEXT).of(16));
+    getGraphic().setVisible(lines != 0);
     setText(isOpen() ? language.say("slide.fold.close") : language.say("slide.fold.open", lines));
   }
 
