@@ -36,6 +36,8 @@
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- More options for the tests' JVM. -->
     <futago.jvm/>
+    <!-- Whether Surefire leaves out its report on each test class. -->
+    <futago.totalsOnly>false</futago.totalsOnly>
   </properties>
 
   <dependencyManagement>
@@ -337,6 +339,9 @@
           <useModulePath>false</useModulePath>
           <excludedGroups>${futago.excludedGroups}</excludedGroups>
           <groups>${futago.groups}</groups>
+          <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
+            <disable>${futago.totalsOnly}</disable>
+          </statelessTestsetInfoReporter>
           <!-- Words in any script reach the local shells as they are, wherever the tests run. -->
           <environmentVariables>
             <LC_ALL>C.UTF-8</LC_ALL>
@@ -602,11 +607,23 @@
         </property>
       </activation>
       <properties>
-        <!-- The lab needs root and two virtual machines, Heartbeat needs root and its package, a benchmark needs quiet, others need minutes: all are asked for by name. -->
-        <!-- What runs for seconds is not worth the better compiler. -->
+        <!-- Short tests finish sooner without the optimizing JIT compiler. -->
         <futago.jvm>-XX:TieredStopAtLevel=1</futago.jvm>
-        <futago.excludedGroups>slow,lab,labguard,safety,judges,benchmark,heartbeat,exhaustive,disks,el,failover,backups</futago.excludedGroups>
+        <!-- Every tagged test needs root, another program or minutes, and runs only when its group is named. -->
+        <futago.excludedGroups>any()</futago.excludedGroups>
         <futago.groups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- .mvn/jvm.config lets Surefire's output through "mvn -q". A run of all unit tests prints only failures and totals. -->
+      <id>totals-only</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <properties>
+        <futago.totalsOnly>true</futago.totalsOnly>
       </properties>
     </profile>
     <profile>
@@ -619,6 +636,7 @@
       <properties>
         <!-- They have the machine to themselves: loop devices, a lab, its time. -->
         <forkCount>1</forkCount>
+        <futago.totalsOnly>false</futago.totalsOnly>
         <futago.excludedGroups/>
       </properties>
     </profile>

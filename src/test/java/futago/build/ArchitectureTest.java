@@ -1,12 +1,11 @@
 package futago.build;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -32,10 +31,13 @@ class ArchitectureTest {
   private static final Pattern NAME = Pattern.compile("`([a-z.]+)`");
   private static final String ALL_BUT = "all above but ";
 
+  private static String tables() throws IOException {
+    return Files.readString(TABLES).replaceFirst("(?s).*\n## The house\n", "");
+  }
+
   private static Map<String, List<String>> rooms() throws IOException {
     var rooms = new LinkedHashMap<String, List<String>>();
-    String house = Files.readString(TABLES).replaceFirst("(?s).*\n## The house\n", "");
-    for (String line : house.lines().toList()) {
+    for (String line : tables().lines().toList()) {
       Matcher row = ROW.matcher(line);
       if (row.matches() && !row.group(2).equals("all")) {
         List<String> named =
@@ -77,35 +79,29 @@ class ArchitectureTest {
               .should()
               .dependOnClassesThat(
                   resideInAPackage("futago..").and(not(resideInAnyPackage(allowed))))
-              .allowEmptyShould(true)
               .because("room " + room + " may use only " + mayUse)
               .check(HOUSE);
         });
   }
 
   @Test
+  void everyListedPackageExists() throws IOException {
+    String[] listed =
+        ROW.matcher(tables())
+            .results()
+            .flatMap(row -> NAME.matcher(row.group(2) + " `" + row.group(1) + "`").results())
+            .flatMap(name -> Stream.of(packagesOf(name.group(1))))
+            .distinct()
+            .toArray(String[]::new);
+    assertThat(listed).hasSizeGreaterThan(40);
+    assertThat(Stream.of(listed).filter(name -> HOUSE.that(resideInAPackage(name)).isEmpty()))
+        .as("packages that %s lists but that have no classes", TABLES)
+        .isEmpty();
+  }
+
+  @Test
   void noStageUsesAnother() {
-    for (String stage :
-        List.of(
-            "install",
-            "ossettings",
-            "messaging",
-            "drbd",
-            "postgresql",
-            "pacemaker",
-            "verify",
-            "backup",
-            "alert")) {
-      classes()
-          .that(resideInAPackage("futago.stage." + stage))
-          .should()
-          .onlyDependOnClassesThat(
-              not(resideInAPackage("futago.stage.*"))
-                  .or(resideInAPackage("futago.stage." + stage))
-                  .and(alwaysTrue()))
-          .allowEmptyShould(true)
-          .check(HOUSE);
-    }
+    slices().matching("futago.stage.(*)..").should().notDependOnEachOther().check(HOUSE);
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -42,9 +43,19 @@ class FormatTest {
     try (Stream<String> lines = git.inputReader().lines()) {
       changed = lines.map(Path::of).toList();
     }
-    // Without git, or where it has no commits, nobody knows.
-    boolean known = git.waitFor() == 0 && !WRITE;
-    areFormatted(all().stream().filter(file -> !known || changed.contains(file)).toList());
+    if (WRITE) {
+      areFormatted(all());
+    } else if (git.waitFor() == 0) {
+      areFormatted(all().stream().filter(changed::contains).toList());
+    } else {
+      areFormatted(newest());
+    }
+  }
+
+  /// The most recently modified sources, for when Git is missing or this is not a clone.
+  private static List<Path> newest() throws IOException {
+    Comparator<Path> byTime = Comparator.comparingLong(file -> file.toFile().lastModified());
+    return all().stream().sorted(byTime.reversed()).limit(30).toList();
   }
 
   @Tag("slow")

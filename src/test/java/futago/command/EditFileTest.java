@@ -2,7 +2,6 @@ package futago.command;
 
 import static java.util.regex.Pattern.DOTALL;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import futago.command.EditFile.Block;
@@ -146,10 +145,11 @@ class EditFileTest {
   }
 
   /// Who may write in the directory can put a link there that root would follow.
+  @Tag("tools")
   @ParameterizedTest
   @ValueSource(strings = {"dash", "bash"})
   void editsAnotherAccountsFileAsThatAccount(String name) throws Exception {
-    assumeTrue(Files.isWritable(Path.of("/etc/shadow")), "needs root");
+    assertThat(Path.of("/etc/shadow")).as("run this test as root").isWritable();
     Path path = directory.resolve("theirs/f");
     Path roots = Files.writeString(directory.resolve("roots"), "one\n");
     shell(name)

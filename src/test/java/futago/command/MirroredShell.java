@@ -39,6 +39,8 @@ final class MirroredShell {
           .install(
               "/etc/passwd",
               "root:x:0:0:root:/root:/bin/sh\n" + user + ":x:1000:1000::/:/bin/sh\n");
+      String group = real.run(Run.script("id -gn")).output().strip();
+      machine.files().install("/etc/group", "root:x:0:\n" + group + ":x:1000:\n");
     }
     machine.files().makeDirectories(directory.toString());
     try (Stream<Path> files = Files.walk(directory)) {

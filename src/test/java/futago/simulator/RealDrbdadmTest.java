@@ -1,24 +1,23 @@
 package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import futago.simulator.machine.Machine;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The simulated DRBD 9 before the real tools.
+@Tag("tools")
 class RealDrbdadmTest {
   /// The real drbdadm reads what runs, and finds that it is what the file says: `apply` has nothing
   /// to do then.
   @Test
   void theRealDrbdadmHasNothingToAdjust(@TempDir Path directory) throws Exception {
-    Path drbdadm = Path.of("/usr/sbin/drbdadm");
-    assumeTrue(
-        Files.isExecutable(drbdadm), "skipped: there is no " + drbdadm + "; drbd-utils has it");
+    assertThat(Path.of("/usr/sbin/drbdadm")).as("install drbd-utils").isExecutable();
     var world = new World();
     world.happen("cluster ROCKY_9");
     Machine alice = world.machines("alice").getFirst();

@@ -1,7 +1,6 @@
 package futago.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import futago.command.Facts;
 import futago.command.LocalShell;
@@ -43,7 +42,9 @@ class DiskGuardTest {
 
   @BeforeEach
   void attach() throws Exception {
-    assumeTrue(tell("[ \"$(id -u)\" = 0 ] && losetup -f").status() == 0, "no loop devices here");
+    assertThat(tell("[ \"$(id -u)\" = 0 ] && losetup -f").status())
+        .as("this test needs root and a free loop device")
+        .isZero();
     device = loop("disk", 400);
   }
 
@@ -137,9 +138,9 @@ class DiskGuardTest {
   })
   void whatIsOnItIsFound(String found, String made) throws Exception {
     LocalShell.Result said = tell(made.replace("%s", device));
-    if (!tell("wipefs -n -O TYPE --noheadings " + device).output().contains(found)) {
-      assumeTrue(false, "could not be made here: " + found + " " + said);
-    }
+    assertThat(tell("wipefs -n -O TYPE --noheadings " + device).output())
+        .as("the signature to look for was not created: %s", said)
+        .contains(found);
     StepState.Conflict conflict = conflict();
     assertThat(conflict.found().arguments().toString()).contains("holds").contains(found);
     assertThat(conflict.subject()).isEqualTo("alice:" + device);

@@ -1,7 +1,6 @@
 package futago.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import futago.command.LocalShell;
 import futago.command.Run;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// DRBD's resource file before the real drbdadm of drbd-utils 9, which reads it as for the kernel
 /// module that it is told of.
+@Tag("tools")
 class DrbdResourceFileTest {
   private static final Path DRBDADM = Path.of("/usr/sbin/drbdadm");
 
@@ -26,9 +27,7 @@ class DrbdResourceFileTest {
 
   @BeforeAll
   static void needsDrbdUtils() {
-    assumeTrue(
-        Files.isExecutable(DRBDADM),
-        "skipped: there is no " + DRBDADM + "; the package drbd-utils has it");
+    assertThat(DRBDADM).as("install drbd-utils").isExecutable();
   }
 
   private static PlanInput input(DrbdSeries series) {

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// dnf 4.14, where they were called like this.
 class RehearsalTest {
   @TempDir private Path bin;
+  @TempDir private Path apt;
 
   /// What alice says, in English; `satisfied` where all would work.
   private String said(PlatformName platform) throws Exception {
@@ -44,7 +45,8 @@ class RehearsalTest {
             probe
                 .script()
                 .replaceAll("/sys/class/dmi/id|/run/cloud-init", bin + "/id")
-                .replace("/etc/yum.repos.d", bin.toString());
+                .replace("/etc/yum.repos.d", bin.toString())
+                .replaceAll("/etc/apt/sources.list.d|/var/lib/apt/lists", apt.toString());
         LocalShell.Result result = StageFixture.run("sh", bin, Run.script(script));
         answers.put(
             probe.name(),

@@ -22,7 +22,6 @@ import javafx.scene.image.WritableImage;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
-import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// Pictures of views in both languages, both themes and three sizes, into `target/screenshots`, to
@@ -74,7 +73,7 @@ public final class Picturing {
   ///
   /// @param views by their names; each is made on the window's thread
   public static void of(Map<String, Callable<Shown>> views) throws Exception {
-    FxToolkit.registerPrimaryStage();
+    TestToolkit.start();
     for (Map.Entry<String, Callable<Shown>> view : views.entrySet()) {
       of(view.getKey(), get(view.getValue()));
     }

@@ -49,13 +49,17 @@ public final class FutagoWindow {
   ///
   /// @param file the cluster to open in it
   public static void run(WindowContext context, Optional<Path> file) {
-    // JavaFX on the class path works, and says on every start that it should not be there.
-    JAVAFX_LOG.setFilter(record -> !record.getMessage().startsWith("Unsupported JavaFX config"));
+    hideClassPathWarning();
     Program.context = context;
     Program.file = file;
     // The first JSON read takes as long as JavaFX needs to start, and neither waits for the other.
     Program.settings = CompletableFuture.supplyAsync(SettingsFile.of(context)::read);
     Application.launch(Program.class);
+  }
+
+  /// JavaFX works from the class path, but warns about it on every start.
+  public static void hideClassPathWarning() {
+    JAVAFX_LOG.setFilter(record -> !record.getMessage().startsWith("Unsupported JavaFX config"));
   }
 
   /// @param stage where

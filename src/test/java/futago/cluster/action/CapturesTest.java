@@ -2,6 +2,7 @@ package futago.cluster.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.build.UtcTimeZone;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.reading.Captures;
 import futago.cluster.reading.Example;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// part: each is a file that begins with what the nodes say, as {@link Situation} has it. `mvn -q
 /// test -Dtest=CapturesTest -Dfutago.golden=write` takes a change over, and fills a new file that
 /// has only these lines.
+@ExtendWith(UtcTimeZone.class)
 class CapturesTest {
   private static final Path DIRECTORY = Path.of("src/test/resources/cluster/golden");
 
@@ -100,9 +103,7 @@ class CapturesTest {
             .toList();
     add("Actions now", telling.actions(more), lines);
     add("After an action", telling.verdicts(), lines);
-    // Times are in the time zone of whoever runs this.
-    return String.join("\n", lines).replaceAll("(?<![\\d:T])\\d\\d:\\d\\d(?![:\\d])", "HH:MM")
-        + "\n";
+    return String.join("\n", lines) + "\n";
   }
 
   private static void add(String title, List<String> part, List<String> lines) {

@@ -1,7 +1,6 @@
 package futago.cluster.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import futago.command.Template;
 import futago.platform.DrbdSeries;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// a CIB in a file. What would need a kernel module or a running cluster is played: `drbdsetup`,
 /// `crmadmin` and `crm_node`.
 @Timeout(60)
+@Tag("tools")
 class DrbdHandlerTest {
   private static final Path HANDLERS = Path.of("/usr/lib/drbd");
   private static final Path CIBADMIN = Path.of("/usr/sbin/cibadmin");
@@ -72,9 +73,8 @@ class DrbdHandlerTest {
 
   @BeforeAll
   static void needsBothPackages() {
-    assumeTrue(
-        Files.exists(HANDLERS.resolve("crm-fence-peer.9.sh")) && Files.isExecutable(CIBADMIN),
-        "skipped: needs the scripts of drbd-utils and " + CIBADMIN + " of pacemaker-cli-utils");
+    assertThat(HANDLERS.resolve("crm-fence-peer.9.sh")).as("install drbd-utils").exists();
+    assertThat(CIBADMIN).as("install pacemaker-cli-utils").isExecutable();
   }
 
   @BeforeEach

@@ -143,7 +143,9 @@ class LinkCutTest {
   @Test
   void withoutThePacketFilterNothingIsCutAndThePackageIsNamed() throws Exception {
     for (String program : List.of("sh", "cat", "kill", "rm", "sleep", "nohup")) {
-      Files.createSymbolicLink(directory.resolve(program), Path.of("/usr/bin").resolve(program));
+      Path wrapper = directory.resolve(program);
+      Files.writeString(wrapper, "#!/bin/sh\nexec /usr/bin/%s \"$@\"\n".formatted(program));
+      assertThat(wrapper.toFile().setExecutable(true)).isTrue();
     }
     var builder = new ProcessBuilder(cut(LinkCut.Filter.NFT).cut().argv());
     builder.environment().put("PATH", directory.toString());

@@ -2,6 +2,7 @@ package futago.cluster.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.build.UtcTimeZone;
 import futago.text.Texts;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -9,9 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What is said first of a cluster in all its states, as somebody sees them who watches: the table
 /// `now.txt`. `-Dfutago.golden=write` takes a change over.
+@ExtendWith(UtcTimeZone.class)
 class HeadlineTest {
   @Test
   void isSaidAsInTheTable() throws Exception {
@@ -29,8 +32,7 @@ class HeadlineTest {
         said(ClusterHealth.of(look.get().status(), past).now(), lines);
       }
     }
-    // Times are in the time zone of whoever runs this.
-    String text = String.join("\n", lines).replaceAll("\\d\\d(:\\d\\d:\\d\\d)", "HH$1") + "\n";
+    String text = String.join("\n", lines) + "\n";
     if ("write".equals(System.getProperty("futago.golden"))) {
       Files.writeString(Look.TABLE, text);
     }

@@ -11,6 +11,7 @@ import java.security.KeyPair;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// A real server whose key an authority has signed: it is trusted where the real `ssh` trusts it.
 @Timeout(120)
+@Tag("tools")
 class HostCertificateTest {
   private static final KeyPair USER_KEY = TestKeys.ed25519();
 

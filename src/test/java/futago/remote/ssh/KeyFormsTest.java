@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import net.schmizz.sshj.SSHClient;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ class KeyFormsTest {
 
   private Process agent;
 
+  @Tag("tools")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -66,6 +68,7 @@ class KeyFormsTest {
   }
 
   /// What `openssl` makes of a key of its own.
+  @Tag("tools")
   @ParameterizedTest
   @CsvSource({
     "rsa, rsa -traditional, rsa -traditional -aes256",
@@ -102,6 +105,7 @@ class KeyFormsTest {
     assertThat(IdentityFile.read(CLIENT, home.resolve(name)).identity()).contains(OF_PUTTY);
   }
 
+  @Tag("tools")
   @Test
   void savedByAnEditorOfWindows() throws Exception {
     new Programs(home).run("ssh-keygen -q -t ed25519 -f key -N @".split(" "));
@@ -144,6 +148,7 @@ class KeyFormsTest {
     AGENT
   }
 
+  @Tag("tools")
   @ParameterizedTest
   @CsvSource({
     "ed25519, FILE, BESIDE",

@@ -1,7 +1,5 @@
 package futago.remote.ssh;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,21 +14,22 @@ import java.time.Instant;
 import java.util.List;
 
 /// The `sshd` of this machine, on a port of loopback, with a configuration of its own; it lets in
-/// the user who runs the tests. Tests are skipped where there is none.
+/// the user who runs the tests. Tests that use it belong to the group `tools`.
 record OpenSshServer(Process process, int port) implements AutoCloseable {
   private static final List<Path> PROGRAMS =
       List.of(Path.of("/usr/sbin/sshd"), Path.of("/usr/bin/sshd"), Path.of("/usr/local/sbin/sshd"));
   private static final Duration LONGEST_START = Duration.ofSeconds(20);
 
-  /// Starts it, or skips the test.
+  /// Starts it and waits until it listens.
   ///
   /// @param settings lines for its configuration besides
   static OpenSshServer start(Path directory, KeyPair hostKey, KeyPair userKey, String... settings)
       throws Exception {
-    Path program = PROGRAMS.stream().filter(Files::isExecutable).findFirst().orElse(null);
-    if (program == null) {
-      return abort("there is no sshd on this machine");
-    }
+    Path program =
+        PROGRAMS.stream()
+            .filter(Files::isExecutable)
+            .findFirst()
+            .orElseThrow(() -> new AssertionError("sshd is missing: install openssh-server"));
     Path key = TestKeys.save(hostKey, directory.resolve("host_key"), null);
     Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
     PublishedKey user = TestKeys.published(userKey);
@@ -65,7 +64,7 @@ record OpenSshServer(Process process, int port) implements AutoCloseable {
     while (!server.listens()) {
       if (!process.isAlive() || Instant.now().isAfter(deadline)) {
         server.close();
-        return abort("sshd does not start here: " + Files.readString(log));
+        throw new AssertionError("sshd did not start: " + Files.readString(log));
       }
       Thread.sleep(50);
     }

@@ -1,7 +1,6 @@
 package futago.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,10 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What Futago reads in a configuration is what the real `ssh` says of it.
+@Tag("tools")
 class OpenSshSettingsTest {
   private static final List<String> HOSTS = List.of("db1", "db2", "gate", "web.example");
   private static final List<String> NAMES =
@@ -43,7 +44,7 @@ class OpenSshSettingsTest {
   @Test
   void isWhatFutagoReads() throws Exception {
     Path config = directory.resolve("config");
-    assumeTrue(OpenSshSettings.of(List.of(), "db1").isPresent(), "no ssh here");
+    assertThat(OpenSshSettings.of(List.of(), "db1")).as("install openssh-client").isPresent();
     for (int round = 0; round < 25; round++) {
       // One that includes itself is refused by ssh.
       String included = blocks(2).replaceAll("  Include .*", "");

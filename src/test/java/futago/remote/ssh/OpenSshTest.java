@@ -2,7 +2,6 @@ package futago.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import futago.command.Content;
 import futago.command.Run;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The same as with the server in this process, where OpenSSH may behave differently.
 @Timeout(180)
+@Tag("tools")
 class OpenSshTest {
   private static final KeyPair HOST_KEY = TestKeys.ed25519();
   private static final KeyPair USER_KEY = TestKeys.ed25519();
@@ -44,14 +44,7 @@ class OpenSshTest {
     client = new TestClient(home).as(System.getProperty("user.name"));
     client.knowing(server.port(), HOST_KEY);
     TestKeys.save(USER_KEY, client.usualKey(), null);
-    try {
-      node = client.connect(server.port());
-    } catch (RemoteException e) {
-      if (e.kind() == RemoteException.Kind.AUTHENTICATION_FAILED) {
-        abort("sshd lets nobody in here: " + e.what());
-      }
-      throw e;
-    }
+    node = client.connect(server.port());
   }
 
   @AfterAll
@@ -100,7 +93,6 @@ class OpenSshTest {
     ProcessHandle.of(left).ifPresent(ProcessHandle::destroy);
   }
 
-  @Tag("slow")
   @Test
   void endsCommandsAndKeepsRoomForOthers() throws Exception {
     List<String> kinds =

@@ -1,7 +1,6 @@
 package futago.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Programs of this machine, run in a directory. Tests are skipped where there is none.
+/// Programs of this machine, run in a directory. A missing program fails the test.
 ///
 /// @param environment variables besides
 record Programs(Path directory, Map<String, String> environment) {
@@ -34,12 +33,7 @@ record Programs(Path directory, Map<String, String> environment) {
     List<String> line = Stream.of(words).map(word -> word.equals("@") ? "" : word).toList();
     var program = new ProcessBuilder(line).directory(directory.toFile()).redirectErrorStream(true);
     program.environment().putAll(environment);
-    Process process;
-    try {
-      process = program.redirectOutput(said().toFile()).start();
-    } catch (IOException missing) {
-      return abort("there is no " + words[0]);
-    }
+    Process process = program.redirectOutput(said().toFile()).start();
     process.getOutputStream().close();
     return process.waitFor();
   }

@@ -25,15 +25,23 @@ class WorldTimelineTest {
   @Test
   void eventsHappenInTheirOrderWhileTheMonitorIsHeld() throws Exception {
     List<String> happened = new CopyOnWriteArrayList<>();
-    var over = new CountDownLatch(1);
+    var over = new CountDownLatch(2);
+    Runnable first =
+        () -> {
+          happened.add("first");
+          over.countDown();
+        };
+    Runnable second =
+        () -> {
+          happened.add("second " + Thread.holdsLock(timeline));
+          over.countDown();
+        };
     // Events come one at a time: none can be quicker than what this one does.
     timeline.after(
         Duration.ZERO,
         () -> {
-          timeline.after(Duration.ofSeconds(90), over::countDown);
-          timeline.after(
-              Duration.ofSeconds(60), () -> happened.add("second " + Thread.holdsLock(timeline)));
-          timeline.after(Duration.ofSeconds(1), () -> happened.add("first"));
+          timeline.after(Duration.ofSeconds(90), second);
+          timeline.after(Duration.ofSeconds(1), first);
         });
     assertThat(over.await(30, TimeUnit.SECONDS)).isTrue();
 

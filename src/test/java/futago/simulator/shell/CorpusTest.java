@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Scripts that this machine's own shells and the simulated ones must take alike: what they print
 /// on standard output, and their status. `%% dash` before a script says that it is for dash alone.
@@ -51,5 +53,18 @@ class CorpusTest {
 
     assertThat(outcome).as(snippet + "\n--- " + simulated.errors()).isEqualTo(judge);
     assertThat(simulated.machine().unknownCommands()).isEmpty();
+  }
+
+  /// The simulated shell runs as root, so the real one must too.
+  @Tag("tools")
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "id -u; id -un; id -g; id -gn",
+        "chown root:root . && echo ok; touch f; chown root f; chown :root f; chown 0:0 f;"
+            + " stat -c '%U:%G' f; chown nosuchuser f 2>/dev/null; echo $?"
+      })
+  void isTakenAlikeAsRoot(String snippet) throws Exception {
+    isTakenAlike(Dialect.DASH, snippet);
   }
 }

@@ -8,6 +8,7 @@ import futago.remote.CommandResult;
 import futago.remote.OutputListener;
 import futago.remote.RemoteNode;
 import futago.remote.ScriptedNode;
+import futago.ui.TestToolkit;
 import futago.ui.ask.Dialogs;
 import futago.ui.ask.Overlay;
 import futago.ui.look.Language;
@@ -26,7 +27,6 @@ import javafx.scene.layout.StackPane;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// What the card for backups has the nodes do, and only after which answers.
@@ -38,7 +38,7 @@ class BackupViewTest {
 
   @BeforeEach
   void theCard(@TempDir Path state) throws Exception {
-    FxToolkit.registerPrimaryStage();
+    TestToolkit.start();
     Map<String, RemoteNode> nodes = Map.of("alice", alice, "bob", bob);
     model =
         new BackupModel(

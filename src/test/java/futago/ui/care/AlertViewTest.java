@@ -7,6 +7,7 @@ import futago.remote.CommandResult;
 import futago.remote.ScriptedNode;
 import futago.spec.ClusterSpec;
 import futago.stage.alert.AlertExample;
+import futago.ui.TestToolkit;
 import futago.ui.look.Language;
 import java.util.Locale;
 import java.util.concurrent.Executor;
@@ -16,7 +17,6 @@ import javafx.application.Platform;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
-import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// The test of the alerts asks whether it has come, where it can have.
@@ -41,7 +41,7 @@ class AlertViewTest {
 
   @Test
   void aNoLeadsToWhereOneLooks() throws Exception {
-    FxToolkit.registerPrimaryStage();
+    TestToolkit.start();
     AlertModel model = model(AlertExample.spec(AlertExample.MAIL_AND_SLACK), Platform::runLater);
     AlertView view =
         WaitForAsyncUtils.waitForAsyncFx(

@@ -7,6 +7,7 @@ import futago.remote.RemoteException;
 import futago.site.NodeConnector;
 import futago.text.Message;
 import futago.ui.Picturing;
+import futago.ui.TestToolkit;
 import futago.ui.look.FileQuestions;
 import futago.ui.run.NodePaneModel;
 import futago.ui.run.Runs;
@@ -32,7 +33,6 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
 import org.testfx.api.FxRobot;
-import org.testfx.api.FxToolkit;
 import org.testfx.robot.MouseRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
@@ -100,7 +100,7 @@ final class TestWindow extends WindowParts implements AutoCloseable {
 
   /// @param width 0 for where it was the last time
   static TestWindow open(WindowContext context, int width, int height) throws Exception {
-    FxToolkit.registerPrimaryStage();
+    TestToolkit.start();
     // What a thread of another test, a server's say, said while it ended is not this window's.
     WaitForAsyncUtils.clearExceptions();
     TestWindow window =

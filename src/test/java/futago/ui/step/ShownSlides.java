@@ -2,6 +2,7 @@ package futago.ui.step;
 
 import futago.slide.EveryPlan;
 import futago.spec.PlatformName;
+import futago.ui.TestToolkit;
 import futago.ui.look.Language;
 import futago.ui.look.Parts;
 import futago.ui.look.Sheets;
@@ -10,7 +11,6 @@ import java.util.concurrent.Callable;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
-import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// The slides of a platform's example in the room that the smallest window or a projector gives
@@ -18,7 +18,7 @@ import org.testfx.util.WaitForAsyncUtils;
 record ShownSlides(SlideModel model, StackPane root) {
   /// @param looks style classes of the root, separated by spaces
   static ShownSlides of(PlatformName platform, Locale locale, String looks) throws Exception {
-    FxToolkit.registerPrimaryStage();
+    TestToolkit.start();
     return ask(
         () -> {
           var language = new Language(locale);
