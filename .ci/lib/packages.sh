@@ -1,0 +1,52 @@
+# shellcheck shell=bash
+# Installs the Debian packages that a part of CI needs.
+
+# install_packages PACKAGE...: installs those that are missing. Their services start neither now nor at boot.
+install_packages() {
+  local policy=/usr/sbin/policy-rc.d package missing=() services service status=0
+  for package; do
+    [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
+  done
+  [ ${#missing[@]} != 0 ] || return 0
+  if [ ! -e "${logs:?}/apt-updated" ]; then
+    apt-get -q update >/dev/null
+    touch "$logs/apt-updated"
+  fi
+
+  services=$(printf '%s\n' /etc/init.d/*)
+  if [ -e "$policy" ]; then
+    policy=
+  else
+    printf '#!/bin/sh\nexit 101\n' >"$policy"
+    chmod 755 "$policy"
+  fi
+  DEBIAN_FRONTEND=noninteractive apt-get -q -y --no-install-recommends -o DPkg::Lock::Timeout=600 \
+    install "${missing[@]}" >/dev/null || status=$?
+  [ -z "$policy" ] || rm "$policy"
+  for service in /etc/init.d/*; do
+    grep -qxF "$service" <<<"$services" || update-rc.d "${service##*/}" disable >/dev/null 2>&1 || true
+  done
+  return "$status"
+}
+
+# Installs what the build needs, and the programs that tests of many groups call.
+install_common_packages() {
+  install_packages maven libgtk-3-0 openssh-server openssh-client openssl curl iproute2 e2fsprogs \
+    drbd-utils pacemaker-cli-utils
+  # The tests start their own sshd. This directory normally comes from the package's service.
+  mkdir -p /run/sshd
+  compgen -G '/usr/lib/jvm/*25*' >/dev/null || install_packages openjdk-25-jdk-headless || {
+    echo "This Debian has no package with a JDK 25. Install one under /usr/lib/jvm first." >&2
+    return 1
+  }
+}
+
+# Installs Corosync, Pacemaker and PostgreSQL for tests that run them on this machine's kernel.
+install_cluster_packages() {
+  install_packages corosync pacemaker crmsh resource-agents psmisc iputils-ping postgresql-15 kmod nftables
+}
+
+# Installs what docs/lab.md lists.
+install_lab_packages() {
+  install_packages qemu-system-x86 qemu-utils mmdebstrap debian-archive-keyring openipmi uidmap slirp4netns
+}

@@ -1,0 +1,68 @@
+# shellcheck shell=bash
+# Runs the parts of .ci/run and .ci/full. A part is a line `part NAME DESCRIPTION` and a function part_NAME.
+
+part_names=()
+declare -A part_descriptions
+
+part() {
+  part_names+=("$1")
+  part_descriptions[$1]=$2
+}
+
+list_parts() {
+  local name
+  for name in "${part_names[@]}"; do
+    printf '  %-12s %s\n' "$name" "${part_descriptions[$name]}"
+  done
+}
+
+# run_parts stop|continue [NAME...]: runs the named parts, or all, and prints a summary. The first argument says
+# what happens after a part fails.
+run_parts() {
+  local after_failure=$1 part unknown=() summary=() failed=0 began status result
+  shift
+  for part; do
+    case $part in
+      --list | --help | -h)
+        echo "Usage: $0 [NAME...]    Without a name, all of these run:"
+        list_parts
+        return 0
+        ;;
+    esac
+    [[ -n $part && -v part_descriptions[$part] ]] || unknown+=("'$part'")
+  done
+  if [ ${#unknown[@]} != 0 ]; then
+    { echo "$0: unknown name: ${unknown[*]}. Choose from:" && list_parts; } >&2
+    return 2
+  fi
+  [ $# != 0 ] || set -- "${part_names[@]}"
+
+  # Tests that need a display start their own.
+  unset DISPLAY
+  logs=$(mktemp -d)
+  export FUTAGO_CI_TOTALS=$logs/totals
+  : >"$FUTAGO_CI_TOTALS"
+  for part; do
+    began=$SECONDS result="not run"
+    if [ "$failed" = 0 ] || [ "$after_failure" = continue ]; then
+      printf '\n=== %s: %s (%s)\n' "$part" "${part_descriptions[$part]}" "$(date +%T)"
+      # Not inside `if` or `||`: there Bash would ignore the part's `set -e`.
+      set +e
+      (
+        set -e
+        "part_$part"
+      )
+      status=$?
+      set -e
+      result=passed
+      [ "$status" = 0 ] || result=FAILED failed=1
+    fi
+    summary+=("$(printf '%-8s %5d s  %s' "$result" $((SECONDS - began)) "$part")")
+  done
+
+  printf '\n=== Summary after %d min; logs are in %s\n' $(((SECONDS + 30) / 60)) "$logs"
+  printf '%s\n' "${summary[@]}"
+  awk -F '[:,]' '{ run += $2; failed += $4 + $6; skipped += $8 }
+    END { if (NR) printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped }' "$FUTAGO_CI_TOTALS"
+  return "$failed"
+}

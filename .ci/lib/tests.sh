@@ -1,0 +1,77 @@
+# shellcheck shell=bash
+# Builds the project and runs groups of tests for .ci/run and .ci/full.
+source .ci/lib/packages.sh
+source .ci/lib/results.sh
+
+# A command that Maven is started through, if any.
+maven_prefix=()
+
+# maven ARGUMENTS...: runs Maven and shows its progress. The full output is in $logs/$part.log.
+maven() {
+  local log=${logs:?}/${part:?}.log status=0
+  [ ! -e "$log" ] || mv --backup=numbered "$log" "$log.earlier"
+  echo "mvn $*" | tee "$log"
+  "${maven_prefix[@]}" mvn -B -ntp "$@" >>"$log" 2>&1 &
+  local pid=$!
+  tail -n +2 -f --pid="$pid" "$log" | grep -E --line-buffered '^\[lab |Tests run:|BUILD|ERROR|FAIL' || true
+  wait "$pid" || status=$?
+  if [ "$status" != 0 ]; then
+    echo "--- the last lines of $log"
+    tail -n 120 "$log"
+  fi
+  return "$status"
+}
+
+# build_with ARGUMENTS...: compiles all sources and makes target/futago.
+build_with() {
+  install_common_packages
+  maven -DskipTests "$@"
+  touch "$logs/built"
+}
+
+# Builds unless this CI run already has.
+build() {
+  [ -e "$logs/built" ] || build_with package
+}
+
+# run_tests GROUP [OPTIONS...]: runs the tests with that JUnit tag, without compiling again.
+run_tests() {
+  local status=0
+  build
+  rm -rf target/surefire-reports
+  maven toolchains:select-jdk-toolchain surefire:test -Dfutago.groups="$1" "${@:2}" || status=$?
+  check_test_results "$logs/$part.log" target/surefire-reports
+  return "$status"
+}
+
+# parallel_tests GROUP [OPTIONS...]: the same, three classes at once. For tests that mostly wait or start processes.
+parallel_tests() {
+  run_tests "$@" -DforkCount=3 -Dfutago.jvm=-XX:TieredStopAtLevel=1
+}
+
+# display_tests GROUP: runs the group's GUI tests on an X server, with the JavaFX version that is shipped.
+display_tests() {
+  build
+  install_packages xvfb xauth fonts-noto-cjk
+  # -r turns key repeat off: a busy machine may release a key late.
+  local maven_prefix=(xvfb-run -a -s "-screen 0 1920x1200x24 -r")
+  run_tests "$1" -Dtest='futago.ui.**.*Test' -Dfutago.jvm=-XX:TieredStopAtLevel=1
+}
+
+# lab_tests GROUP LAB [OPTIONS...]: runs tests in the practice lab, on the Debian release $FUTAGO_LAB_SUITE.
+# LAB is the name that the tests give their lab. It is shut down when the part ends, even if it is interrupted.
+lab_tests() {
+  install_lab_packages
+  lab_name=$2
+  trap 'target/futago/bin/futago lab down --name "$lab_name" >/dev/null 2>&1 || true' EXIT
+  run_tests "$1" -Dfutago.lab.suite="${FUTAGO_LAB_SUITE:-bookworm}" "${@:3}"
+}
+
+# test_deb SUITE: builds the .deb, then installs, runs and removes it on a minimal Debian of that release.
+test_deb() {
+  build
+  install_packages binutils unzip xvfb xauth xdotool mmdebstrap
+  # Compression would take a minute more.
+  DPKG_DEB_COMPRESSOR_TYPE=none jpackage/packages.sh deb
+  .ci/bare-debian target/packages/futago_*.deb "$1"
+}
