@@ -7,6 +7,7 @@ import futago.cli.context.RemoteFailures;
 import futago.cli.context.Trouble;
 import futago.engine.NoSuchStepException;
 import futago.lab.LabException;
+import futago.log.DebugLog;
 import futago.remote.RemoteException;
 import futago.stage.Survey;
 import futago.text.Message;
@@ -71,11 +72,20 @@ record CommandFailures(Cli cli) implements IParameterExceptionHandler, IExecutio
   /// Says it.
   ///
   /// @return the exit status
-  int fail(Exception failure) {
+  int fail(Throwable failure) {
     return cli.fail(asFailure(failure));
   }
 
-  private static CliFailure asFailure(Exception failure) {
+  /// Reports an uncaught exception of a background thread. The command continues.
+  void internalError(Throwable error) {
+    cli.fail(asInternalError(error));
+  }
+
+  private static CliFailure asInternalError(Throwable error) {
+    return new CliFailure(ExitStatus.FAILED, List.of(Trouble.of(DebugLog.internalError(error))));
+  }
+
+  private static CliFailure asFailure(Throwable failure) {
     return switch (failure) {
       case CliFailure expected -> expected;
       case RemoteException remote -> RemoteFailures.of(remote);
@@ -91,13 +101,7 @@ record CommandFailures(Cli cli) implements IParameterExceptionHandler, IExecutio
       case InvalidPathException name ->
           new CliFailure(ExitStatus.BAD_INPUT, "cli.failure.path", name.getInput());
       case IOException io -> new CliFailure(ExitStatus.FAILED, "cli.failure.io", io.toString());
-      default -> new CliFailure(ExitStatus.FAILED, "cli.failure.unexpected", trace(failure));
+      default -> asInternalError(failure);
     };
-  }
-
-  /// An error in Futago itself: the place is what a bug report needs.
-  private static String trace(Exception failure) {
-    StackTraceElement[] places = failure.getStackTrace();
-    return places.length == 0 ? failure.toString() : failure + " at " + places[0];
   }
 }

@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// What has to be known of a command line before picocli reads it: the language and the colours of
-/// its help and its complaints, and whether picocli is wanted at all.
+/// its help and its complaints, the debug log, and whether picocli is wanted at all.
 ///
 /// @param words the command line
 record FirstWords(List<String> words) {
   static final String LANGUAGE = "--lang";
   static final String NO_COLOUR = "--no-color";
+  static final String DEBUG = "--debug";
 
   /// No command has such a name.
   private static final Pattern FILE = Pattern.compile("(?i).+\\.(json|futago)");
@@ -32,6 +33,11 @@ record FirstWords(List<String> words) {
     return Optional.empty();
   }
 
+  /// Whether `--debug` is given. After `--` it belongs to another program, as in `lab exec`.
+  boolean debug() {
+    return words.stream().takeWhile(word -> !word.equals("--")).anyMatch(DEBUG::equals);
+  }
+
   Style style(CliContext context) {
     boolean wanted =
         context.screen().isPresent()
@@ -41,7 +47,7 @@ record FirstWords(List<String> words) {
     return wanted ? Style.COLOURED : Style.PLAIN;
   }
 
-  /// The cluster's file that a double click names: with no word beside it but the two above.
+  /// The cluster's file that a double click names: with no word beside it but the global options.
   Optional<String> file() {
     List<String> left = withoutThese();
     return left.size() == 1 && FILE.matcher(left.getFirst()).matches()
@@ -60,7 +66,8 @@ record FirstWords(List<String> words) {
     if (language >= 0 && language + 1 < left.size()) {
       left.subList(language, language + 2).clear();
     }
-    left.removeIf(word -> word.equals(NO_COLOUR) || word.startsWith(LANGUAGE + "="));
+    left.removeIf(
+        word -> word.equals(NO_COLOUR) || word.equals(DEBUG) || word.startsWith(LANGUAGE + "="));
     return left;
   }
 }

@@ -23,6 +23,8 @@ import futago.cli.lab.LabCommand;
 import futago.cli.progress.Style;
 import futago.cli.shell.CompletionCommand;
 import futago.cli.shell.ManualCommand;
+import futago.log.DebugLog;
+import futago.site.FutagoVersion;
 import futago.text.Message;
 import futago.text.Texts;
 import java.io.File;
@@ -70,10 +72,40 @@ public final class FutagoCommand implements Callable<Integer> {
     int status =
         language.isPresent() && !LANGUAGES.contains(language.get())
             ? cli.fail(new CliFailure(ExitStatus.BAD_INPUT, "cli.language.unknown", language.get()))
-            : execute(cli, arguments);
+            : executeWithLog(cli, words);
     context.out().flush();
     context.err().flush();
     return status;
+  }
+
+  private static int executeWithLog(Cli cli, FirstWords words) {
+    var failures = new CommandFailures(cli);
+    Thread.UncaughtExceptionHandler previous = Thread.getDefaultUncaughtExceptionHandler();
+    try (var log =
+        DebugLog.open(cli.context()::stateDirectory, () -> describe(words), cli.context().err())) {
+      Thread.setDefaultUncaughtExceptionHandler((_, error) -> failures.internalError(error));
+      if (words.debug()) {
+        cli.err(cli.texts().say(log.beVerbose()));
+      }
+      int status;
+      try {
+        status = execute(cli, words.words().toArray(String[]::new));
+      } catch (RuntimeException | Error e) {
+        status = failures.fail(e);
+      }
+      if (status != ExitStatus.DONE && !words.debug()) {
+        log.connectionFailures().ifPresent(file -> cli.tell("log.connection", file.toString()));
+      }
+      return status;
+    } finally {
+      Thread.setDefaultUncaughtExceptionHandler(previous);
+    }
+  }
+
+  /// The version and the command. The arguments are left out: one might be a mistyped password.
+  private static String describe(FirstWords words) {
+    return FutagoVersion.text()
+        + words.command().filter(commands()::containsKey).map(name -> ", " + name).orElse("");
   }
 
   /// The window needs none of the command line, and making that takes a fifth of the time until the
@@ -87,11 +119,7 @@ public final class FutagoCommand implements Callable<Integer> {
     if (arguments.length > 0 && file.isEmpty()) {
       return commandLine(cli, words.command()).execute(arguments);
     }
-    try {
-      return open(cli, file);
-    } catch (RuntimeException e) {
-      return new CommandFailures(cli).fail(e);
-    }
+    return open(cli, file);
   }
 
   private static int open(Cli cli, Optional<String> file) {
@@ -165,6 +193,7 @@ public final class FutagoCommand implements Callable<Integer> {
     return List.of(
         option("lang", FirstWords.LANGUAGE).paramLabel("en|ja").type(String.class).build(),
         option("no-color", FirstWords.NO_COLOUR).build(),
+        option("debug", FirstWords.DEBUG).build(),
         option("help", "-h", "--help").usageHelp(true).build(),
         OptionSpec.builder("-V", "--version").descriptionKey("version").versionHelp(true).build());
   }

@@ -6,6 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.function.Consumer;
 
 /// A password or key. It prints as a mask wherever it is printed by accident; the only way to the
 /// value is {@link #reveal()}, which the SSH edge calls when it writes to a remote standard input.
@@ -13,10 +14,19 @@ public final class Secret {
   /// What stands in for a secret on slides, in scripts, journals and reports.
   public static final String MASK = "********";
 
+  private static volatile Consumer<Secret> observer = _ -> {};
+
   private final byte[] value;
 
   private Secret(byte[] value) {
     this.value = value;
+    observer.accept(this);
+  }
+
+  /// Reports every secret that is created from now on, so that the debug log can mask it. Replaces
+  /// the previous observer.
+  public static void reportTo(Consumer<Secret> newObserver) {
+    observer = newObserver;
   }
 
   /// A secret that a person typed.

@@ -21,7 +21,7 @@ public record Folders(Map<String, String> environment, Path home) {
     return futago("XDG_CONFIG_HOME", ".config");
   }
 
-  /// Journals and results, a folder for each cluster.
+  /// The debug log, and a folder of journals and results for each cluster.
   public Path state() {
     return futago("XDG_STATE_HOME", ".local/state");
   }

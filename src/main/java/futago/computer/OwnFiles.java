@@ -25,6 +25,13 @@ public final class OwnFiles {
     Files.createFile(file, rights(file, "rw-------"));
   }
 
+  /// Makes an existing file readable and writable only by the user.
+  public static void restrict(Path file) throws IOException {
+    if (hasRights(file)) {
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    }
+  }
+
   /// Writes a file, whole or not at all, in the place of what is there.
   ///
   /// @param script whether it can be run

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cli.context.ExitStatus;
+import futago.command.Shell;
+import futago.remote.RemoteNode;
 import futago.remote.ssh.SshConnector;
 import futago.remote.ssh.SshFiles;
 import futago.remote.ssh.TestKeys;
@@ -14,6 +16,7 @@ import futago.simulator.machine.Faults;
 import futago.simulator.machine.FileEntry;
 import futago.simulator.machine.Machine;
 import futago.simulator.machine.Passwords;
+import futago.site.NodeConnector;
 import futago.spec.PlatformName;
 import futago.spec.SpecWriter;
 import java.io.IOException;
@@ -22,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +41,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every secret there is, through every command, in success and failure: it is looked for in all
-/// that comes out (standard output and error, the state directory with its journals, exported
-/// scripts and reports, temporary files), in every file of both nodes and in the command line of
-/// every process on them. Nowhere may it be.
+/// that comes out (standard output and error, the state directory with its journals and debug log,
+/// exported scripts and reports, temporary files), in every file of both nodes and in the command
+/// line of every process on them. Nowhere may it be.
 @Timeout(600)
 class SecretsTest {
   private static final Canary LOGIN =
@@ -122,7 +126,8 @@ class SecretsTest {
   }
 
   private TestCli.Result run(String... words) {
-    TestCli.Result result = cli.run(words);
+    TestCli.Result result =
+        cli.run(Stream.concat(Stream.of(words), Stream.of("--debug")).toArray(String[]::new));
     said.add(String.join(" ", words) + "\n" + result.out() + result.err());
     return result;
   }
@@ -162,8 +167,15 @@ class SecretsTest {
     done("report", spec, "--out", reports + ".html", "--markdown", reports + ".md");
     run("apply", POSTGRES.value().substring(1));
     run("remove", spec, "--yes");
+    internalError();
     wrongPasswords();
 
+    Path log = home.resolve("state/futago/debug.0.log");
+    assertThat(log)
+        .content()
+        .contains("SSH_MSG_KEXINIT", "initdb", "bob: connection failed", "leaked ********")
+        .containsPattern("alice: exit status 0 after [0-9]+ ms");
+    assertThat(log.resolveSibling("debug.1.log")).as("no entry is rotated away").doesNotExist();
     assertThat(simulation.unknownCommands()).isEmpty();
     assertThat(commandLines).hasSizeGreaterThan(500).anyMatch(line -> line.contains("initdb"));
     List<String> leaks = new ArrayList<>();
@@ -197,6 +209,24 @@ class SecretsTest {
       assertThat(result.out()).contains("FATAL: it was ********");
       simulation.faults("alice").remove(fault);
     }
+  }
+
+  /// A bug that puts bob's secrets into exception messages, plain, quoted and encoded.
+  private void internalError() {
+    NodeConnector real = cli.connector;
+    cli.connector =
+        (node, credentials, hostKeys) -> {
+          RemoteNode connected = real.connect(node, credentials, hostKeys);
+          if (!node.name().equals("bob")) {
+            return connected;
+          }
+          connected.close();
+          String encoded = Base64.getEncoder().encodeToString(PHRASE.value().getBytes(UTF_8));
+          throw new IllegalStateException(
+              "leaked " + SUDO.value(), new IOException(Shell.quote(SUDO.value()) + encoded));
+        };
+    assertThat(run("check", spec).err()).contains("Internal error", "leaked ********");
+    cli.connector = real;
   }
 
   private void wrongPasswords() {

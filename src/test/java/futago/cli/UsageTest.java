@@ -64,7 +64,7 @@ class UsageTest {
         };
     TestCli.Result result = cli.run();
     assertThat(result.status()).isEqualTo(ExitStatus.FAILED);
-    assertThat(result.err()).contains("no toolkit").contains("UsageTest");
+    assertThat(result.err()).contains("no toolkit").contains("debug.0.log");
   }
 
   @ParameterizedTest

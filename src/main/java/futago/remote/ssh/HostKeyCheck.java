@@ -1,5 +1,6 @@
 package futago.remote.ssh;
 
+import futago.log.DebugLog;
 import futago.remote.ssh.KnownHosts.Mark;
 import futago.text.Message;
 import java.security.PublicKey;
@@ -32,6 +33,12 @@ final class HostKeyCheck implements HostKeyVerifier {
             .map(shown -> HostKeyVerdict.of(recorded, shown, objection.isEmpty()))
             .orElseGet(() -> HostKeyVerdict.of(recorded, PublishedKey.of(key)));
     verdict = Optional.of(judged);
+    PublishedKey offered =
+        certificate.map(HostCertificate::key).orElseGet(() -> PublishedKey.of(key));
+    DebugLog.note(
+        "Host key of %s: %s (%s)"
+            .formatted(
+                KnownHosts.nameOf(host, port), offered.shown(), judged.getClass().getSimpleName()));
     return judged instanceof HostKeyVerdict.Known;
   }
 

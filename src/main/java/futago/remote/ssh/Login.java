@@ -1,6 +1,7 @@
 package futago.remote.ssh;
 
 import futago.command.Secret;
+import futago.log.DebugLog;
 import futago.remote.RemoteException;
 import java.io.IOException;
 import java.security.PublicKey;
@@ -247,9 +248,19 @@ final class Login {
 
   private boolean authenticate(AuthMethod method, int longest)
       throws UserAuthException, TransportException {
-    return client
-        .getUserAuth()
-        .authenticate(target.user(), (Service) client.getConnection(), method, longest);
+    String name = method.getName();
+    String key = name.equals("publickey") ? " " + tried.getLast() : "";
+    DebugLog.note(node + ": trying authentication method " + name + key);
+    boolean accepted =
+        client
+            .getUserAuth()
+            .authenticate(target.user(), (Service) client.getConnection(), method, longest);
+    DebugLog.note(
+        node
+            + (accepted
+                ? ": authenticated"
+                : ": not authenticated; the server offers " + allowed()));
+    return accepted;
   }
 
   /// @return false, for the next attempt

@@ -32,6 +32,7 @@ final class SshClients {
   private static Config load() {
     SecurityUtils.isBouncyCastleRegistered();
     var config = new DefaultConfig();
+    config.setLoggerFactory(new SshjLog());
     config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
     config.setKeyAlgorithms(HostKeyAlgorithms.all());
     // HostKeyCheck does, by the name that the host is recorded under.

@@ -1,16 +1,19 @@
 package futago.remote.ssh;
 
+import futago.log.DebugLog;
 import futago.remote.RemoteException;
 import futago.remote.RemoteException.Kind;
 import futago.remote.RemoteNode;
 import futago.spec.NodeSpec;
 import futago.text.Message;
+import futago.text.Texts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
@@ -70,6 +73,7 @@ public final class SshConnector {
       connected.becomeRoot(new SudoProbe(node.name(), target, remembered));
       return connected;
     } catch (RemoteException e) {
+      logFailure(e);
       connected.close();
       throw e;
     } catch (InterruptedException e) {
@@ -142,9 +146,15 @@ public final class SshConnector {
       hop(hops, node, target, credentials, policy);
       return new Link(hops);
     } catch (RemoteException e) {
+      logFailure(e);
       hops.reversed().forEach(Link::disconnectQuietly);
       throw e;
     }
+  }
+
+  private static void logFailure(RemoteException failure) {
+    String reason = Texts.in(Locale.ENGLISH).say(failure.what());
+    DebugLog.connectionFailed(failure.node() + ": connection failed: " + reason, failure);
   }
 
   /// Goes one host further and logs in there.
@@ -168,6 +178,8 @@ public final class SshConnector {
   private SSHClient greet(List<SSHClient> hops, String node, SshTarget target, HostKeyPolicy policy)
       throws RemoteException {
     while (true) {
+      String route = hops.isEmpty() ? "" : " through a jump host";
+      DebugLog.note(node + ": connecting to " + target.login() + route);
       var check = new HostKeyCheck(target.known().host(), gate.recorded(node, target, policy));
       SSHClient client = clients.create(check, target.command());
       IOException failed;

@@ -2,6 +2,7 @@ package futago.remote.ssh;
 
 import futago.command.Run;
 import futago.command.Shell;
+import futago.log.DebugLog;
 import futago.remote.CommandResult;
 import futago.remote.Forward;
 import futago.remote.OutputListener;
@@ -10,6 +11,7 @@ import futago.remote.RemoteException.Kind;
 import futago.remote.RemoteNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
@@ -29,6 +31,8 @@ final class SshNode implements RemoteNode {
   /// Includes connecting again. Longer than any single wait in there: who still waits then is stuck
   /// on a connection whose other end is gone.
   private static final Duration LONGEST_START = Duration.ofSeconds(90);
+
+  private static final int LONGEST_LOGGED_SCRIPT = 1000;
 
   private final String name;
   private final String user;
@@ -85,14 +89,42 @@ final class SshNode implements RemoteNode {
     String id = UUID.randomUUID().toString();
     Execution execution = execution(run, id, as, output, !runsCommands);
     slots.acquire();
+    long start = System.nanoTime();
+    String outcome = "no exit status";
     try {
       execution.begin(this::openSession);
       CommandResult result = result(execution, run, id, as);
       runsCommands = true;
+      outcome = "exit status " + result.status();
       return result;
+    } catch (RemoteException e) {
+      outcome = e.kind().toString();
+      if (e.kind() == Kind.CONNECTION_LOST && !closed) {
+        DebugLog.connectionFailed(name + ": connection lost", e);
+      }
+      throw e;
     } finally {
       slots.release();
+      logCommand(run, outcome, Duration.ofNanos(System.nanoTime() - start));
     }
+  }
+
+  /// Leaves out the command's input and output, which can contain secrets.
+  private void logCommand(Run run, String outcome, Duration duration) {
+    if (DebugLog.isVerbose()) {
+      DebugLog.note(
+          "%s: %s after %s ms, as %s: %s"
+              .formatted(name, outcome, duration.toMillis(), run.user(), abbreviated(run)));
+    }
+  }
+
+  /// Omits a long script, which would push its arguments beyond the end of the log line.
+  private static String abbreviated(Run run) {
+    var argv = new ArrayList<>(run.argv());
+    if (run.isScript() && argv.get(2).length() > LONGEST_LOGGED_SCRIPT) {
+      argv.set(2, "[script of " + argv.get(2).lines().count() + " lines]");
+    }
+    return Shell.quote(argv);
   }
 
   private static Execution execution(

@@ -39,6 +39,7 @@ public final class FutagoWindow {
     public void start(Stage stage) {
       var frame = new Frame(context, settings.join(), Platform::runLater);
       new FutagoWindow(stage, frame).show();
+      Thread.setDefaultUncaughtExceptionHandler(new InternalErrorDialog(frame, Platform::runLater));
       frame.preparation().begin();
       FileOpening.fromDesktop(frame);
       file.ifPresent(frame::open);

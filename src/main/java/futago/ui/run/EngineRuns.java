@@ -6,10 +6,10 @@ import futago.engine.NoSuchStepException;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
 import futago.engine.Runner;
+import futago.log.DebugLog;
 import futago.remote.RemoteNode;
 import futago.text.Message;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
@@ -65,9 +65,8 @@ public record EngineRuns(
         runner.run();
       }
       journal.ifPresent(Journal::close);
-    } catch (UncheckedIOException | IllegalStateException e) {
-      Throwable cause = e.getCause() == null ? e : e.getCause();
-      trouble = Optional.of(Message.of("ui.run.broke", cause.toString()));
+    } catch (RuntimeException | Error e) {
+      trouble = Optional.of(DebugLog.internalError(e));
     } finally {
       ended.accept(trouble);
     }
