@@ -70,9 +70,9 @@ final class LogFile implements AutoCloseable {
     String pattern = directory.resolve(name).toString().replace("%", "%%") + ".%g.log";
     handler =
         new FileHandler(pattern, LIMIT_BYTES, GENERATIONS, true) {
-          /// Called for each file that is opened, before anything is written to it.
+          // Called for each file that is opened, before anything is written to it.
           @Override
-          protected void setOutputStream(OutputStream out) {
+          protected synchronized void setOutputStream(OutputStream out) {
             try {
               OwnFiles.restrict(path);
             } catch (IOException e) {
