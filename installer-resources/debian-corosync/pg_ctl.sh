@@ -1,19 +1,75 @@
-#!/bin/sh
+#!/bin/bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# Pacemaker's agent for PostgreSQL does not wait when it starts the server (-W), and then asks until that answers,
-# also if it has died meanwhile. With -w a server that dies is a failed start, and Pacemaker tries the other node.
-# Recovery from a crash may take long: the time is a little less than that of "op start".
-# Nor does it wait when it stops the server: it looks at once, too early, and then a second later. With -w it has
-# stopped by then, or the agent goes on waiting as ever.
-case " $* " in
-*" start ")
-  {{program}} "$@" -w -t 3500 || exit
-  # It serves. Should it die before the agent has seen that, the agent would ask for an hour: so it is started again.
+# The pg_ctl that Pacemaker's PostgreSQL agent runs. On its own the agent does not notice a server that dies while it
+# starts, and it never sends SIGKILL to one that does not stop.
+# shellcheck source=installer-resources/debian-corosync/postgres-processes.sh
+. "${0%/*}/postgres-processes.sh"
+
+readonly PG_CTL='{{program}}'
+# Crash recovery can take long. This is a little less than the timeout of "op start".
+readonly START_SECONDS=3500
+# A shutdown checkpoint that takes longer is abandoned, well within the timeout of "op stop".
+readonly SHUTDOWN_SAMPLES=80
+readonly FULL_DISK_KIB='{{fullDiskKiB}}'
+
+disk_is_full() {
+  local blocks size
+  read -r blocks size < <(stat -f -c '%a %S' .) && ((blocks * size / 1024 < FULL_DISK_KIB))
+}
+
+start_server() {
+  # Sessions that outlived their postmaster hold the shared memory, and the new server would refuse to start.
+  kill_server && "$PG_CTL" "$@" -w -t "$START_SECONDS"
+}
+
+# If the server dies before the agent has seen it accept a query, the agent would poll for an hour.
+restart_until_agent_is_done() {
   while pgrep -f '/heartbeat/pgsql start$' && sleep 0.1; do
-    kill -0 "$(head -n 1 postmaster.pid)" || {{program}} "$@" -w -t 3500 || sleep 5
-  done >/dev/null 2>&1 &
-  exit
-  ;;
-*" stop "*) set -- "$@" -w -t 5 ;;
+    kill -0 "$(head -n 1 postmaster.pid)" || start_server "$@" || sleep 5
+  done
+}
+
+start() {
+  if start_server "$@"; then
+    restart_until_agent_is_done "$@" >/dev/null 2>&1 &
+    return 0
+  fi
+  if disk_is_full; then
+    echo "PostgreSQL cannot start: the data disk is full" >&2
+    # The peer's copy is just as full. futago-guard needs a moment to prevent the failover.
+    sleep 10
+  fi
+  return 1
+}
+
+# Waits for a slow shutdown for as long as the server is working on it.
+await_shutdown() {
+  local sample
+  for ((sample = 0; sample < SHUTDOWN_SAMPLES; sample++)); do
+    postmaster_is_alive || return 0
+    # shellcheck disable=SC2119
+    sample_activity
+    ! server_is_hung || return 1
+    timeout 1 tail --pid="$postmaster" -s 0.1 -f /dev/null
+  done
+  return 1
+}
+
+stop() {
+  local hung=
+  { read -r hung <"$HUNG_MARK"; } 2>/dev/null
+  if [ "$hung" != "$postmaster" ]; then
+    # Without -w the agent would check too early, and then only a second later.
+    if "$PG_CTL" "$@" -w -t 2 2>/dev/null || await_shutdown; then
+      return 0
+    fi
+  fi
+  echo "PostgreSQL does not respond: sending SIGKILL" >&2
+  kill_server
+}
+
+case " $* " in
+  *" start ") start "$@" ;;
+  *" stop "*) stop "$@" ;;
+  *) exec "$PG_CTL" "$@" ;;
 esac
-exec {{program}} "$@"

@@ -1,15 +1,127 @@
-#!/bin/sh
+#!/bin/bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# Pacemaker's agent for PostgreSQL asks by psql whether it serves. When it has answered, this one stays for 10 s more
-# and fails as soon as PostgreSQL dies: so Pacemaker hears of it at once, and need not ask every second.
-{{program}} "$@" || exit
-# An answer to a single question is waited for, and so is the first of many.
-steady=/var/run/postgresql/futago-steady
-[ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] || exec rm -f "$steady"
-rm "$steady" 2>/dev/null || exec touch "$steady"
-server=$(head -n 1 postmaster.pid)
-if timeout 10 tail --pid="$server" -s 0.1 -f /dev/null; then
-  # One that was stopped has taken its file along.
-  [ "$(head -n 1 postmaster.pid 2>/dev/null)" != "$server" ] || { echo "PostgreSQL has died" >&2; exit 2; }
+# The psql that Pacemaker's PostgreSQL agent runs as its monitor. It fails if the server has died, rejects the query or
+# is hung. It does not fail for a server that is busy, out of connections or in crash recovery: a restart would only
+# make that worse. A recurring monitor stays for 10 s more, so that Pacemaker learns of a crash immediately.
+# shellcheck source=installer-resources/debian-corosync/postgres-processes.sh
+. "${0%/*}/postgres-processes.sh"
+
+readonly PSQL='{{program}}'
+# One attempt on a busy server ends after this many one-second samples, well within the monitor's timeout.
+readonly BUSY_AFTER_SAMPLES=15
+# A server that is active but answers no query for this many seconds has failed nevertheless.
+readonly BUSY_LIMIT=300
+readonly RECOVERY_LIMIT=3600
+# Holds the postmaster's process ID and the uptime at which it stopped answering.
+readonly UNANSWERED_MARK=$RUN_DIRECTORY/futago-unanswered
+# Exists between two runs of the recurring monitor.
+readonly STEADY_MARK=$RUN_DIRECTORY/futago-steady
+readonly CONNECTION_FAILED=2
+
+fail() {
+  echo "$1" >&2
+  exit "$CONNECTION_FAILED"
+}
+
+fail_as_hung() {
+  echo "$postmaster" >"$HUNG_MARK"
+  fail "$1"
+}
+
+# Ends this run without a failure, unless the server has not answered for more than $1 seconds.
+tolerate_for() {
+  local now pid since
+  IFS=. read -r now _ </proc/uptime
+  if ! { read -r pid since <"$UNANSWERED_MARK"; } 2>/dev/null || [ "$pid" != "$postmaster" ]; then
+    since=$now
+    echo "$postmaster $since" >"$UNANSWERED_MARK"
+  fi
+  ((now - since <= $1)) || fail_as_hung "PostgreSQL has answered no query for $((now - since)) s"
+  exit 0
+}
+
+# Runs the query and sets answer and status. The status is empty if the server was busy throughout.
+run_query() {
+  local output client sample part descendants
+  answer='' status=''
+  exec {output}< <(
+    "$PSQL" -X -w "$@" 2>&1
+    printf '\n%d\0' $?
+  )
+  client=$!
+  for ((sample = 0; sample < BUSY_AFTER_SAMPLES; sample++)); do
+    if IFS= read -r -d '' -t 1 -u "$output" part; then
+      answer+=$part
+      status=${answer##*$'\n'} answer=${answer%$'\n'*}
+      break
+    fi
+    answer+=$part
+    mapfile -t descendants < <(pgrep -P "$client")
+    sample_activity "$client" "${descendants[@]}"
+    if server_is_hung || ! postmaster_is_alive; then
+      break
+    fi
+  done
+  [ -n "$status" ] || pkill -KILL -P "$client"
+  exec {output}<&-
+}
+
+# The message depends on lc_messages, so the processes are counted too.
+is_out_of_connections() {
+  local limit
+  [[ $answer != *'too many clients'* ]] || return 0
+  limit=$("${PSQL%/*}/postgres" -D . -C max_connections 2>/dev/null) && (($(server_processes | wc -l) > limit))
+}
+
+# After a session has crashed, the postmaster replays the WAL by itself and rejects connections meanwhile.
+is_recovering() {
+  "${PSQL%/*}/pg_isready" -q -t 5 -h "$RUN_DIRECTORY"
+  (($? == 1))
+}
+
+# Returns if the server has answered the query; exits otherwise.
+check_server() {
+  local attempt retried=false
+  for ((attempt = 0; attempt < BUSY_AFTER_SAMPLES; attempt++)); do
+    run_query "$@"
+    [ "$status" != 0 ] || return 0
+    postmaster_is_alive || fail "PostgreSQL has died"
+    ! server_is_hung || fail_as_hung "PostgreSQL is hung: no answer and no activity for $HUNG_AFTER_SAMPLES s"
+    [ -n "$status" ] || tolerate_for "$BUSY_LIMIT"
+    if is_recovering; then
+      sample_activity
+    elif is_out_of_connections; then
+      echo "PostgreSQL is out of connections" >&2
+      rm -f "$UNANSWERED_MARK"
+      exit 0
+    elif $retried; then
+      fail "$answer"
+    else
+      # A short recovery might have ended just now.
+      retried=true
+      continue
+    fi
+    timeout 1 tail --pid="$postmaster" -s 0.1 -f /dev/null
+  done
+  tolerate_for "$RECOVERY_LIMIT"
+}
+
+# Fails as soon as the postmaster dies within the next 5 s. After a clean stop, postmaster.pid is gone.
+watch_postmaster() {
+  if timeout 5 tail --pid="$postmaster" -s 0.1 -f /dev/null; then
+    [ "$(head -n 1 postmaster.pid 2>/dev/null)" != "$postmaster" ] || fail "PostgreSQL has died"
+    exit 0
+  fi
+}
+
+check_server "$@"
+if [ -e "$HUNG_MARK" ] || [ -e "$UNANSWERED_MARK" ]; then
+  rm -f "$HUNG_MARK" "$UNANSWERED_MARK"
 fi
-touch "$steady"
+# Pacemaker waits for the result of a single check, and for the first result of a recurring monitor.
+[ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] || exec rm -f "$STEADY_MARK"
+rm "$STEADY_MARK" 2>/dev/null || exec touch "$STEADY_MARK"
+watch_postmaster
+check_server "$@"
+watch_postmaster
+: >"$STEADY_MARK"

@@ -44,8 +44,11 @@ public final class ResourceNames {
   /// The `psql` by which it asks PostgreSQL, likewise.
   public static final String LOOKER = DrbdTools.OUR_HANDLERS + "/psql";
 
-  /// Both.
-  public static final List<String> OWN_PROGRAMS = List.of(STARTER, LOOKER);
+  /// The shell functions that both wrappers use.
+  public static final String PROCESS_FUNCTIONS = DrbdTools.OUR_HANDLERS + "/postgres-processes.sh";
+
+  /// All three files.
+  public static final List<String> OWN_PROGRAMS = List.of(STARTER, LOOKER, PROCESS_FUNCTIONS);
 
   private ResourceNames() {}
 }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /// @param witness a third machine with a vote, where there is one
 /// @param backup where its backups go, if it has any
 /// @param alerts who learns that it needs a person
+/// @param failover when it fails over, and how long that may take
 public record ClusterSpec(
     String name,
     List<NodeSpec> nodes,
@@ -29,7 +30,8 @@ public record ClusterSpec(
     El6Spec el6,
     Optional<WitnessSpec> witness,
     Optional<BackupSpec> backup,
-    AlertsSpec alerts) {
+    AlertsSpec alerts,
+    FailoverSpec failover) {
   public ClusterSpec {
     nodes = List.copyOf(nodes);
   }
@@ -67,7 +69,8 @@ public record ClusterSpec(
         el6,
         Optional.empty(),
         Optional.empty(),
-        AlertsSpec.NONE);
+        AlertsSpec.NONE,
+        FailoverSpec.DEFAULT);
   }
 
   /// The same cluster with two votes.
@@ -83,7 +86,8 @@ public record ClusterSpec(
         el6,
         Optional.empty(),
         backup,
-        alerts);
+        alerts,
+        failover);
   }
 
   /// All machines that Futago works on: both nodes, and the witness where it is to be set up.
@@ -147,6 +151,11 @@ public record ClusterSpec(
   /// Whether a second network joins the nodes, over which DRBD replicates.
   public boolean hasSecondNetwork() {
     return nodes.stream().allMatch(node -> node.replication().isPresent());
+  }
+
+  /// Whether a node can lose the client network and still communicate with its peer.
+  public boolean hasSeparateClientNetwork() {
+    return hasSecondNetwork() || !clientsShareNetwork();
   }
 
   /// Whether each node can be switched off by the other.

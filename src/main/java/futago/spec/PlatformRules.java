@@ -41,6 +41,7 @@ public final class PlatformRules {
       fourAlone("virtualIp.address", spec.virtualIp().address(), platform, problems);
       notThere("backup", spec.backup().isPresent(), platform, problems);
       notThere("alerts", !spec.alerts().ways().isEmpty(), platform, problems);
+      notThere("failover", !spec.failover().equals(FailoverSpec.DEFAULT), platform, problems);
       notThere("witness", spec.witness().isPresent(), platform, problems);
     } else {
       El6Spec el6 = spec.el6();

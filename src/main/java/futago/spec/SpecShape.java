@@ -25,7 +25,7 @@ final class SpecShape {
             document,
             problems,
             "name nodes virtualIp drbd postgresql pacemaker platform sources heartbeat selinux"
-                + " witness backup alerts language prometheus");
+                + " witness backup alerts language prometheus failover");
     String name = fields.required("name", "pgha", NameRules.CLUSTER);
     List<NodeSpec> nodes =
         fields
@@ -48,7 +48,8 @@ final class SpecShape {
         El6Shape.read(fields),
         witness(fields),
         BackupShape.read(fields),
-        AlertShape.read(fields));
+        AlertShape.read(fields),
+        FailoverShape.read(fields));
   }
 
   private static NodeSpec node(Fields fields) {

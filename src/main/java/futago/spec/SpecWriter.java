@@ -32,6 +32,7 @@ public final class SpecWriter {
     }
     spec.witness().ifPresent(witness -> write(witness, root.putObject("witness")));
     spec.backup().ifPresent(backup -> BackupShape.write(backup, root.putObject("backup")));
+    FailoverShape.write(spec.failover(), root);
     AlertShape.write(spec.alerts(), root);
     El6Writer.write(spec.el6(), root);
     return writer().writeValueAsString(root) + "\n";

@@ -181,7 +181,8 @@ public final class Simulation implements SimulatedHosts {
                     new WitnessSpec(
                         witness.address(), witness.host().map(host -> loginTo(host.name())))),
         wanted.backup(),
-        wanted.alerts());
+        wanted.alerts(),
+        wanted.failover());
   }
 
   @Override

@@ -27,6 +27,8 @@ import futago.slide.RunWords;
 import futago.spec.AccessSpec;
 import futago.spec.Advice;
 import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import futago.stage.pacemaker.PingTargets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +69,11 @@ public final class CheckCommand implements Callable<Integer> {
       cli.out("");
       cli.out(cli.texts().say(advice.survives()));
       cli.out(cli.texts().say(advice.next()));
+      for (NodeSpec node : spec.nodes()) {
+        new PingTargets(spec)
+            .check(site.nodes().get(node.name()))
+            .ifPresent(result -> cli.out(cli.texts().say(result)));
+      }
       AccessSpec access = spec.postgresql().access();
       if (access.superuser().isEmpty()) {
         String role = access.owner().isPresent() ? "" : "\"database\": \"app\", ";

@@ -48,7 +48,13 @@ public enum Drill {
   /// The file system cannot be unmounted, so its node is switched off.
   STOP_FAILS("stop-fails", Place.MOVES, Service.BREAKS, Effect.SERVED_AGAIN, 5, false),
   /// The witness cannot be reached.
-  WITNESS_GONE("witness-gone", Place.STAYS, Service.GOES_ON, Effect.WITNESS_MISSED, 20, false);
+  WITNESS_GONE("witness-gone", Place.STAYS, Service.GOES_ON, Effect.WITNESS_MISSED, 20, false),
+  /// PostgreSQL and all its child processes are frozen.
+  HANG("hang", Place.STAYS, Service.BREAKS, Effect.SERVED_AGAIN, 5, false),
+  /// The active node stops answering clients and ping, and still communicates with its peer.
+  CLIENT_PORT("client-port", Place.MOVES, Service.BREAKS, Effect.MOVED, 5, false),
+  /// The active node loses its data disk.
+  FAILED_DISK("failed-disk", Place.MOVES, Service.BREAKS, Effect.MOVED, 5, true);
 
   private final String id;
   private final Place place;
@@ -103,7 +109,7 @@ public enum Drill {
   /// show it once the restart has worked, and remembers it all the same.
   boolean isCounted() {
     return switch (this) {
-      case KILL, KILL_TWICE, VIRTUAL_IP, UNMOUNT -> true;
+      case KILL, KILL_TWICE, VIRTUAL_IP, UNMOUNT, HANG -> true;
       default -> false;
     };
   }
@@ -136,9 +142,22 @@ public enum Drill {
     };
   }
 
-  /// All that suit a cluster.
+  /// Whether it needs `futago-guard` and the monitor's hang detection, which neither simulated
+  /// nodes nor CentOS 6 have.
+  boolean needsGuard() {
+    return this == HANG || this == CLIENT_PORT || this == FAILED_DISK;
+  }
+
+  /// The drills that `all` runs. It leaves out those that a cluster built by an older release would
+  /// fail.
   public static List<Drill> suiting(ClusterSpec spec) {
+    return suitingRealNodes(spec).stream().filter(drill -> !drill.needsGuard()).toList();
+  }
+
+  /// All drills that suit a cluster on real nodes.
+  public static List<Drill> suitingRealNodes(ClusterSpec spec) {
     return Arrays.stream(values())
+        .filter(drill -> drill != CLIENT_PORT || spec.hasSeparateClientNetwork())
         .filter(drill -> drill.suits(spec.hasPowerSwitches(), spec.witness().isPresent()))
         .toList();
   }

@@ -60,6 +60,21 @@ public final class DrillRunner {
                   Message.of("cluster.finding.unfenced", String.join(", ", status.unfenced())),
                   Message.of("cluster.finding.unfenced.cure"))));
     }
+    if (drill.needsGuard()
+        && (ground.simulated() || status.platform().filter(PlatformName::hasCorosync).isEmpty())) {
+      return new DrillPlan.Refused(
+          List.of(
+              new Finding(
+                  Message.of("drill.refused.no-guard"),
+                  Message.of("drill.refused.no-guard.cure"))));
+    }
+    if (drill == Drill.CLIENT_PORT && !ground.spec().hasSeparateClientNetwork()) {
+      return new DrillPlan.Refused(
+          List.of(
+              new Finding(
+                  Message.of("drill.refused.one-network"),
+                  Message.of("drill.refused.one-network.cure"))));
+    }
     boolean switches = hasPowerSwitches(status);
     if (!drill.suits(switches, status.witness().isPresent())) {
       return new DrillPlan.Refused(

@@ -9,6 +9,8 @@ enum Effect {
   SERVED,
   /// It was without a database, and is served again.
   SERVED_AGAIN,
+  /// The former standby accepts connections.
+  MOVED,
   /// The cluster goes on without the node that had the database.
   ACTIVE_GONE,
   /// The cluster goes on without the other one.
@@ -27,6 +29,7 @@ enum Effect {
     return switch (this) {
       case SERVED -> rows.served() && status.groupOn().isPresent();
       case SERVED_AGAIN -> rows.servedAgain() && status.groupOn().isPresent();
+      case MOVED -> rows.served() && status.groupOn().filter(plan.standby()::equals).isPresent();
       case ACTIVE_GONE -> misses(status, plan.active());
       case STANDBY_GONE -> misses(status, plan.standby());
       case REPLICATION_CUT ->

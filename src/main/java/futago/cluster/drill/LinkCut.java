@@ -69,6 +69,23 @@ record LinkCut(Filter filter, String peer, String protocol, String port) {
             fi
             """,
         Filter.MEND_NFT),
+    /// Ping, and connections to one port.
+    NFT_CLIENTS(
+        "nft",
+        "nftables",
+        DROP
+            + """
+            if nft add table inet futago_drill 2>/dev/null; then
+              nft add chain inet futago_drill cut '{ type filter hook input priority -300 ; }' &&
+              nft add rule inet futago_drill cut icmp type '{ echo-request, echo-reply }' drop &&
+              nft add rule inet futago_drill cut icmpv6 type '{ echo-request, echo-reply }' drop &&
+              nft add rule inet futago_drill cut "$2" dport "$3" drop
+            else
+              drop ip_proto icmp
+              drop ip_proto "$2" dst_port "$3"
+            fi
+            """,
+        "nft delete table inet futago_drill; " + Filter.MEND_NFT),
     /// Either of the two, where an address is one of IPv6.
     NFT_SIX(
         "nft",

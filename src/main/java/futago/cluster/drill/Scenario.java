@@ -70,7 +70,15 @@ record Scenario(
   ///
   /// @param move the plan of a switchover
   List<DrillStep> harm(Drill drill, ActionPlan.Ready move) {
+    var faults = new PartialFaults(spec);
     return switch (drill) {
+      case HANG -> List.of(onActive(faults.freezePostgresql()));
+      case FAILED_DISK -> List.of(onActive(faults.detachDisk()));
+      case CLIENT_PORT ->
+          List.of(
+              commands(standby, faults.requireNetworkWatch()),
+              onActive(faults.requireNetworkWatch()),
+              onActive(faults.clientPort().cut()));
       case SWITCHOVER -> List.of(new Move(move));
       case KILL -> List.of(onActive(kill()));
       case KILL_TWICE ->
@@ -100,9 +108,20 @@ record Scenario(
 
   /// What takes it back, where it does not pass by itself.
   List<DrillStep> heal(Drill drill) {
+    var faults = new PartialFaults(spec);
     return switch (drill) {
-      case SWITCHOVER, KILL, KILL_TWICE, VIRTUAL_IP, UNMOUNT, REBOOT_BOTH, FENCE, STOP_FAILS ->
+      case SWITCHOVER,
+          KILL,
+          KILL_TWICE,
+          VIRTUAL_IP,
+          UNMOUNT,
+          REBOOT_BOTH,
+          FENCE,
+          STOP_FAILS,
+          HANG ->
           List.of();
+      case FAILED_DISK -> List.of(onActive(faults.attachDisk()));
+      case CLIENT_PORT -> List.of(onActive(faults.clientPort().mend()));
       case WITNESS_GONE ->
           List.of(commands(standby, witness().mend()), commands(active, witness().mend()));
       // One of them may have lost its power, and with it the cut.

@@ -27,8 +27,8 @@ import java.util.Map;
 /// - it notices more, and sooner;
 /// - `load-threshold`: by itself Pacemaker does one thing after the other where the load is above
 ///   80 % of the processors, which a busy database has just when a failover must not take longer;
-/// - a `pg_ctl` of ours, with which a server that dies at its start is a failed start at once, and
-///   a `psql` of ours, with which Pacemaker hears at once of one that dies later.
+/// - a `pg_ctl` wrapper that reports a failed start immediately and kills a server that does not
+///   stop, and a `psql` wrapper that detects a dead or hung server.
 record Configuration(PlanInput input) {
   Entry step() {
     String file = Names.resources(input.platform());
@@ -37,6 +37,9 @@ record Configuration(PlanInput input) {
       return Entry.of("pacemaker.configuration")
           .asks(namesAnInterface(file))
           .runs(
+              WriteFile.text(
+                  ResourceNames.PROCESS_FUNCTIONS,
+                  input.configuration("postgres-processes.sh", Map.of())),
               own(ResourceNames.STARTER, "pg_ctl"),
               own(ResourceNames.LOOKER, "psql"),
               configuration);
@@ -59,7 +62,10 @@ record Configuration(PlanInput input) {
   private WriteFile own(String path, String program) {
     return WriteFile.text(
             path,
-            input.configuration(program + ".sh", Map.of("program", input.postgresql(program))))
+            input.configuration(
+                program + ".sh",
+                Map.of(
+                    "program", input.postgresql(program), "fullDiskKiB", GuardFiles.FULL_DISK_KIB)))
         .with(FileMode.EXECUTABLE);
   }
 

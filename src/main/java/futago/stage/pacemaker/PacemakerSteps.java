@@ -61,8 +61,15 @@ public final class PacemakerSteps {
 
   /// The steps in order.
   public List<Step> inOrder() {
+    var guard = new GuardSteps(input);
     return Entry.inOrder(
-        dropSwitches(), new Configuration(input).step(), handOver(), load(), waitForGroup());
+        dropSwitches(),
+        new Configuration(input).step(),
+        handOver(),
+        load(),
+        guard.program(),
+        guard.service(),
+        waitForGroup());
   }
 
   /// Takes the power switches out of a cluster that is to live without them, while the database

@@ -10,6 +10,7 @@ import futago.command.Shell;
 import futago.command.WaitFor;
 import futago.engine.Step;
 import futago.engine.Target;
+import futago.spec.PlatformName;
 import futago.stage.Entry;
 import futago.stage.Names;
 import futago.stage.PlanInput;
@@ -19,6 +20,7 @@ import futago.text.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The database on the mounted DRBD device, started once by hand to see that it works. What
 /// Pacemaker has taken over already is not for these steps any more.
@@ -61,6 +63,7 @@ public final class PostgresqlSteps {
     return Entry.inOrder(
         initialise(),
         settings(),
+        recoveryTarget(),
         encryption(),
         clients(),
         start(),
@@ -113,7 +116,7 @@ public final class PostgresqlSteps {
             "-c",
             """
             %s || { echo "nothing is mounted at %s: no database was made" >&2; exit 1; }
-            %s%s %s -D %s -E UTF8 --locale=C%s\
+            %s%s %s -D %s -E UTF8 --locale=C%s%s\
             """
                 .formatted(
                     Questions.isMounted(Shell.quote(mount)),
@@ -122,6 +125,8 @@ public final class PostgresqlSteps {
                     input.postgresql("initdb"),
                     (open ? "-A " : "--auth-local=peer --auth-host=") + method,
                     Shell.quote(data),
+                    // DRBD replicates corruption faithfully; data checksums detect it.
+                    input.platform().name().hasCorosync() ? " -k" : "",
                     open ? " --pwfile=/dev/stdin" : ""));
     return open ? run.withInput(new Content.Confidential(input.secrets().postgres().line())) : run;
   }
@@ -138,6 +143,33 @@ public final class PostgresqlSteps {
         setting("logging_collector", "off"),
         setting("syslog_facility", "'LOCAL0'"),
         setting("log_line_prefix", "'%h '"));
+  }
+
+  /// The owner's own `max_wal_size` stays, unless `cluster.json` sets a recovery target.
+  private Entry recoveryTarget() {
+    var target = new RecoveryTarget(input.spec().failover(), data);
+    return Entry.of("postgresql.recovery-target")
+        .plannedIf(input.platform().name().hasCorosync())
+        .on(Target.ACT)
+        .asks(Questions.resources(), cluster, target.editedByOwner(), target.overridden())
+        .doneWhen(this::isElsewhere)
+        .doneWhen(
+            seen ->
+                !target.isSetByUser()
+                    && (seen.yes(target.editedByOwner()) || seen.yes(target.overridden())))
+        .judged(
+            seen ->
+                seen.yes(target.overridden())
+                    ? seen.refused("stage.conflict.wal-size-overridden")
+                    : Optional.empty())
+        .runs(edited("postgresql.conf", target.settings(canUseSyncfs())));
+  }
+
+  /// PostgreSQL has had it since 14. Linux reports its errors since 5.8, and Enterprise Linux 8 has
+  /// an older kernel.
+  private boolean canUseSyncfs() {
+    return input.platform().name() != PlatformName.EL_COROSYNC
+        && Double.parseDouble(input.spec().postgresql().version()) >= 14;
   }
 
   /// Has the database speak with clients by TLS. The slides do not, and the talk's PostgreSQL would

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javafx.application.Platform;
@@ -53,6 +54,7 @@ final class ClusterPlace {
   private final ProbeTarget target;
   private final ProbeModel probe;
   private final DrillModel drills;
+  private final List<Drill> offeredDrills;
   private final BackupModel backups;
   private final AlertModel alerts;
   private final ReportSaver report;
@@ -106,6 +108,7 @@ final class ClusterPlace {
                     now instanceof DrillModel.Stand.Running running
                         ? Optional.of(Message.of("cluster.now.drill", running.drill().title()))
                         : Optional.empty()));
+    this.offeredDrills = ground.simulated() ? Drill.suiting(spec) : Drill.suitingRealNodes(spec);
     this.ways =
         new ClusterView.Ways(
             this::report,
@@ -155,8 +158,7 @@ final class ClusterPlace {
   /// Its drills, to put into the window.
   DrillView drillView() {
     if (drillView.isEmpty()) {
-      drillView =
-          Optional.of(new DrillView(drills, Drill.suiting(spec), language, clock.getZone()));
+      drillView = Optional.of(new DrillView(drills, offeredDrills, language, clock.getZone()));
     }
     return drillView.get();
   }

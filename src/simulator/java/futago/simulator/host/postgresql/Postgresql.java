@@ -59,7 +59,7 @@ public final class Postgresql {
     Request.install(
         machine,
         version.programs() + "/initdb",
-        "A:L:D:E:l:P: auth-host=A auth-local=L locale=l pwfile=P",
+        "A:L:D:E:kl:P: auth-host=A auth-local=L locale=l pwfile=P",
         request -> ServerPrograms.initdb(request, version));
     Request.install(machine, version.programs() + "/pg_ctl", "D:wt:m:l:", ServerPrograms::control);
   }

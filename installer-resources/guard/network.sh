@@ -1,0 +1,94 @@
+# shellcheck shell=bash
+# Written by Futago, the same on both nodes. To undo: futago remove.
+# Whether this node is connected to the client network, and whether the active node has lost it.
+
+readonly NETWORK_ATTRIBUTE=futago-network
+# A better connected node has a higher rank.
+readonly -A NETWORK_RANK=([no-carrier]=1 [silent]=2 [no-targets]=2 [reachable]=3)
+
+network=unwatched
+interface=
+gateways=()
+targets=()
+last_answered=
+
+# A network manager removes addresses and routes while the link is down, so the last known ones are kept.
+find_ping_targets() {
+  local found name address family=-4
+  [ "$WATCH_NETWORK" = true ] || return 0
+  [[ $VIRTUAL_IP != *:* ]] || family=-6
+  if read -r _ name _ < <(ip -o address show to "$VIRTUAL_IP/$PREFIX"); then
+    interface=${name%@*}
+  fi
+  if [ "$PING_GATEWAY" = true ] && [ -n "$interface" ]; then
+    found=()
+    while read -r _ name address _; do
+      [ "$name" != via ] || found+=("$address")
+    done < <(ip "$family" route show default dev "$interface" 2>/dev/null)
+    ((${#found[@]} == 0)) || gateways=("${found[@]}")
+  fi
+  read -r -a targets <<<"${gateways[*]} $PING_TARGETS"
+}
+
+# The timeout also covers the lookup of a host name.
+answers_ping() {
+  timeout 2 ping -n -q -c 2 -i 0.3 -w 1 -I "$interface" "$1" 2>/dev/null | grep -q ' [1-9][0-9]* received'
+}
+
+# One ping per round is enough while the target that answered last still does.
+any_target_answers() {
+  local target
+  if [ -n "$last_answered" ] && timeout 2 ping -n -q -c 1 -W 1 -I "$interface" "$last_answered" >/dev/null 2>&1; then
+    return 0
+  fi
+  read -r last_answered < <(
+    for target in "${targets[@]}"; do
+      { answers_ping "$target" && echo "$target"; } &
+    done
+    wait
+  )
+}
+
+check_network() {
+  local previous=$network carrier=0
+  [ -n "$interface" ] || return 0
+  { read -r carrier <"/sys/class/net/$interface/carrier"; } 2>/dev/null
+  if [ "$carrier" != 1 ]; then
+    network=no-carrier
+  elif ((${#targets[@]} == 0)); then
+    network=no-targets
+  elif any_target_answers; then
+    network=reachable
+  else
+    network=silent
+  fi
+  [ "$network" = "$previous" ] || log "Client network on $interface: $network (ping targets: ${targets[*]:-none})"
+}
+
+# A private attribute reaches the peer without changing the CIB.
+publish_network() {
+  [ "$network" = unwatched ] ||
+    pacemaker attrd_updater --private --name "$NETWORK_ATTRIBUTE" --update "$network" >/dev/null 2>&1
+}
+
+# Prints the rank that the peer reports; nothing if it reports none.
+peer_network_rank() {
+  local answer
+  answer=$(pacemaker attrd_updater --query --name "$NETWORK_ATTRIBUTE" --node "$PEER" 2>/dev/null)
+  [[ ! $answer =~ value=\"([a-z-]+)\" ]] || echo "${NETWORK_RANK[${BASH_REMATCH[1]}]}"
+}
+
+is_worse_connected_than_peer() {
+  local rank
+  [ "$network" != unwatched ] && rank=$(peer_network_rank) && ((${NETWORK_RANK[$network]} < ${rank:-0}))
+}
+
+# Needs two independent signs: the virtual IP does not answer here, and the peer reports worse connectivity than
+# this node has. If both nodes lose their targets, or regain them at different moments, one of the two is missing.
+peer_has_lost_network() {
+  local rank
+  case $network in unwatched | no-carrier) return 1 ;; esac
+  ! timeout 2 ping -n -q -c 1 -W 1 -I "$interface" "$VIRTUAL_IP" >/dev/null 2>&1 || return 1
+  rank=$(peer_network_rank)
+  [ -n "$rank" ] && ((rank < ${NETWORK_RANK[$network]}))
+}

@@ -1,0 +1,28 @@
+# shellcheck shell=bash
+# Written by Futago, the same on both nodes. To undo: futago remove.
+# What the guard does on its own node. All of it still works after the system disk has failed.
+
+# The prefix is the syslog priority "warning", see sd-daemon(3).
+log() {
+  echo "<4>$*"
+}
+
+# Nothing is ever written to this pipe. Waiting on it needs no program from the system disk.
+exec {timer}<> <(:)
+
+pause() {
+  read -r -t "$1" -u "$timer" _
+}
+
+# Reboots immediately. An orderly shutdown would wait for the very thing that is stuck, and the peer has every
+# committed transaction.
+reboot_for_failover() {
+  log "Rebooting so that $PEER can take over: $1"
+  # Once opened, the watchdog resets the machine even if the kernel fails to reboot. It might be in use already.
+  [ -c /dev/watchdog ] || timeout 2 modprobe -q softdog
+  [ ! -c /dev/watchdog ] || { echo >/dev/watchdog; } 2>/dev/null
+  # Gives the message a chance to reach the disk.
+  { sleep 0.3 && sync -f /var/log; } &
+  pause 1
+  echo b >/proc/sysrq-trigger
+}

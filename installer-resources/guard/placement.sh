@@ -1,0 +1,113 @@
+# shellcheck shell=bash
+# Written by Futago, the same on both nodes. To undo: futago remove.
+# Decides where the database runs by temporarily banning it from the peer. The standby does so to take over, and the
+# active node to keep a database whose disk is full. Resource stickiness keeps the database in place afterwards.
+
+readonly BANS="//rsc_location[starts-with(@id, 'futago-guard-')]"
+# A fault must be seen in this many rounds in a row.
+readonly CONFIRMING_ROUNDS=3
+# A takeover that has not finished after about 10 minutes is abandoned.
+readonly TAKEOVER_ROUNDS=300
+# After a takeover, this node waits before the next one. With a failed disk the peer still accepts connections, so
+# a takeover that keeps failing must not interrupt it often.
+readonly -A HOLD_DOWN_ROUNDS=([network]=15 [disk]=300)
+
+ban_reason=
+ban_round=0
+faulty_rounds=0
+declare -A next_takeover_round=([network]=0 [disk]=0)
+
+ban_constraint() {
+  echo "<rsc_location id=\"futago-guard-$NODE\" rsc=\"group_pgsql\" node=\"$PEER\" score=\"-INFINITY\"/>"
+}
+
+create_ban() {
+  pacemaker cibadmin --modify --allow-create --scope constraints --xml-text "$(ban_constraint)"
+}
+
+delete_ban_of() {
+  pacemaker cibadmin --delete --xml-text "<rsc_location id=\"futago-guard-$1\"/>" 2>/dev/null
+}
+
+ban_peer() {
+  ban_reason=$1 ban_round=$round
+  create_ban
+}
+
+lift_ban() {
+  [ -n "$ban_reason" ] || return 0
+  log "$PEER may run the database again"
+  ban_reason=
+  delete_ban_of "$NODE"
+}
+
+# Prints why this node, as an up-to-date standby, would be the better place for the database.
+takeover_reason() {
+  [ "$role $disk $connection $peer_role" = 'Secondary UpToDate Connected Primary' ] || return 0
+  if peer_has_lost_network; then
+    echo network
+  elif peer_has_lost_disk && ! is_worse_connected_than_peer; then
+    echo disk
+  fi
+}
+
+fault_is_unconfirmed() {
+  ((faulty_rounds > 0 && faulty_rounds < CONFIRMING_ROUNDS))
+}
+
+consider_takeover() {
+  local reason
+  reason=$(takeover_reason)
+  if [ -z "$reason" ]; then
+    faulty_rounds=0
+    return
+  fi
+  faulty_rounds=$((faulty_rounds + 1))
+  ((faulty_rounds >= CONFIRMING_ROUNDS && round >= ${next_takeover_round[$reason]})) || return 0
+  if would_run_here_with "$(ban_constraint)"; then
+    log "Taking over the database: $PEER has lost its $reason"
+    next_takeover_round[$reason]=$((round + ${HOLD_DOWN_ROUNDS[$reason]}))
+    ban_peer "$reason"
+  else
+    ((faulty_rounds > CONFIRMING_ROUNDS)) ||
+      log "$PEER has lost its $reason, but Pacemaker would not start the database on $NODE"
+    next_takeover_round[$reason]=$((round + SLOW_ROUNDS))
+  fi
+}
+
+takeover_is_over() {
+  [ "$connection" != Connected ] || ((round - ban_round >= TAKEOVER_ROUNDS)) ||
+    { ((round - ban_round >= CONFIRMING_ROUNDS)) && cluster_is_idle; }
+}
+
+# Without its own disk this node must give the database up, full or not.
+must_keep_database() {
+  [ "$role $disk $connection" = 'Primary UpToDate Connected' ] && data_disk_is_full
+}
+
+decide_placement() {
+  case $ban_reason in
+    '')
+      if must_keep_database; then
+        log "The data disk is full. The database stays on $NODE, because the copy on $PEER is just as full"
+        ban_peer full-disk
+      else
+        consider_takeover
+      fi
+      ;;
+    full-disk) must_keep_database || lift_ban ;;
+    *) ! takeover_is_over || lift_ban ;;
+  esac
+}
+
+# Repairs what a crash or a failed command has left. A ban must never outlive the node that wanted it.
+reconcile_bans() {
+  if [ -n "$ban_reason" ]; then
+    create_ban
+  elif cib_has "//rsc_location[@id='futago-guard-$NODE']"; then
+    delete_ban_of "$NODE"
+  fi
+  if [ "$connection" != Connected ] && cib_has "//rsc_location[@id='futago-guard-$PEER']"; then
+    delete_ban_of "$PEER"
+  fi
+}

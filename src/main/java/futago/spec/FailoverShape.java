@@ -1,0 +1,55 @@
+package futago.spec;
+
+import futago.text.Message;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Reads, checks and writes the `failover` section of `cluster.json`.
+final class FailoverShape {
+  private static final String PING_TARGETS = "failover.pingTargets";
+  private static final int MAX_PING_TARGETS = 10;
+  private static final IntRange RECOVERY_SECONDS = new IntRange(1, 600, "spec.failover.seconds");
+
+  private FailoverShape() {}
+
+  static FailoverSpec read(Fields spec) {
+    Fields fields = spec.optionalSection("failover", "pingTargets recoverySeconds");
+    List<String> targets =
+        fields.has("pingTargets")
+            ? fields.several("pingTargets", NetworkRules.ADDRESS).stream()
+                .map(Ip::plain)
+                .distinct()
+                .toList()
+            : List.of();
+    if (targets.size() > MAX_PING_TARGETS) {
+      fields.refuse(
+          "pingTargets", Message.of("spec.failover.too-many", targets.size(), MAX_PING_TARGETS));
+    }
+    return new FailoverSpec(targets, fields.number("recoverySeconds", RECOVERY_SECONDS));
+  }
+
+  /// A node always reaches itself, so an address of the cluster proves nothing about the network.
+  static void check(ClusterSpec spec, Problems problems) {
+    List<String> own =
+        Stream.concat(
+                Stream.of(spec.virtualIp().address()),
+                spec.nodes().stream()
+                    .flatMap(node -> Stream.of(node.address(), node.replicationAddress())))
+            .toList();
+    spec.failover().pingTargets().stream()
+        .filter(own::contains)
+        .forEach(target -> problems.add(PING_TARGETS, Message.of("spec.failover.own", target)));
+  }
+
+  static void write(FailoverSpec failover, ObjectNode root) {
+    if (failover.equals(FailoverSpec.DEFAULT)) {
+      return;
+    }
+    ObjectNode json = root.putObject("failover");
+    if (!failover.pingTargets().isEmpty()) {
+      failover.pingTargets().forEach(json.putArray("pingTargets")::add);
+    }
+    failover.recoverySeconds().ifPresent(seconds -> json.put("recoverySeconds", seconds));
+  }
+}

@@ -1,0 +1,79 @@
+package futago.stage.pacemaker;
+
+import futago.command.Template;
+import futago.command.WriteFile;
+import futago.spec.BackupPlace;
+import futago.spec.ClusterSpec;
+import futago.spec.WitnessSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// The files of `futago-guard`, the service that handles the faults that Pacemaker cannot see.
+public record GuardFiles(ClusterSpec spec) {
+  static final String SERVICE = "futago-guard";
+  static final String DIRECTORY = "/usr/local/lib/" + SERVICE;
+  static final String UNIT = "/etc/systemd/system/" + SERVICE + ".service";
+
+  /// With less than two WAL segments available, PostgreSQL might crash or fail to start.
+  static final int FULL_DISK_KIB = 32 * 1024;
+
+  /// The program comes last, so that it never starts without its parts.
+  private static final List<String> SCRIPTS =
+      List.of(
+          "settings", "node", "pacemaker", "network", "storage", "placement", "failures", SERVICE);
+
+  /// Where the files are on a node.
+  static List<String> paths() {
+    return Stream.concat(SCRIPTS.stream().map(GuardFiles::path), Stream.of(UNIT)).toList();
+  }
+
+  private static String path(String script) {
+    return DIRECTORY + "/" + script + ".sh";
+  }
+
+  /// The scripts and the systemd unit.
+  public List<WriteFile> files() {
+    var files = new ArrayList<WriteFile>();
+    SCRIPTS.forEach(script -> files.add(WriteFile.text(path(script), script(script))));
+    files.add(
+        WriteFile.text(
+            UNIT,
+            Template.fill("guard/" + SERVICE + ".service", Map.of("program", path(SERVICE)))));
+    return files;
+  }
+
+  /// The text of one of the scripts.
+  String script(String name) {
+    return Template.fill(
+        "guard/" + name + ".sh",
+        Map.ofEntries(
+            Map.entry("firstNode", spec.act().name()),
+            Map.entry("secondNode", spec.sby().name()),
+            Map.entry("resource", spec.drbd().resource()),
+            Map.entry("device", spec.drbd().device()),
+            Map.entry("mount", spec.drbd().mount()),
+            Map.entry("fullDiskKiB", FULL_DISK_KIB),
+            Map.entry("virtualIp", spec.virtualIp().address()),
+            Map.entry("prefix", spec.virtualIp().prefix()),
+            Map.entry("watchNetwork", spec.hasSeparateClientNetwork()),
+            Map.entry("pingGateway", spec.failover().pingTargets().isEmpty()),
+            Map.entry("pingTargets", String.join(" ", pingTargets()))));
+  }
+
+  /// The targets that are known beforehand; each node finds its gateway itself. An S3 service is no
+  /// target, because it is not part of the local network.
+  private List<String> pingTargets() {
+    if (!spec.failover().pingTargets().isEmpty()) {
+      return spec.failover().pingTargets();
+    }
+    Stream<String> backupHost =
+        spec.backup().flatMap(backup -> BackupPlace.parse(backup.to())).stream()
+            .filter(place -> place.kind().bySsh())
+            .map(BackupPlace::host);
+    return Stream.concat(spec.witness().map(WitnessSpec::address).stream(), backupHost)
+        .distinct()
+        .toList();
+  }
+}

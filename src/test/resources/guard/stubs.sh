@@ -1,0 +1,37 @@
+# shellcheck shell=bash disable=SC2034
+# Stands in for the programs that futago-guard runs on the standby bob. A test sets these variables, runs rounds, and
+# reads what the guard did from the output.
+readonly NODE=bob PEER=alice ROUND_SECONDS=2 SLOW_ROUNDS=5
+own_role=Secondary own_disk=UpToDate link=Connected other_role=Primary other_disk=UpToDate
+own_network=reachable other_network=reachable virtual_ip_answers=true scheduler_agrees=true idle=true full=false
+round=0 interface=eth0
+
+timeout() {
+  while [[ $1 =~ ^(-s|KILL|[0-9]+)$ ]]; do shift; done
+  "$@"
+}
+
+drbdsetup() {
+  printf 'exists %s\n' "resource name:pgsql role:$own_role suspended:no" \
+    "connection name:pgsql peer-node-id:0 conn-name:peer connection:$link role:$other_role" \
+    "device name:pgsql volume:0 minor:0 disk:$own_disk" \
+    "peer-device name:pgsql peer-node-id:0 conn-name:peer volume:0 replication:Established peer-disk:$other_disk" -
+}
+
+ping() { $virtual_ip_answers; }
+attrd_updater() { echo "name=\"futago-network\" host=\"alice\" value=\"$other_network\""; }
+would_run_here_with() { $scheduler_agrees; }
+cluster_is_idle() { $idle; }
+data_disk_is_full() { $full; }
+create_ban() { echo "ban in round $((round + 1))"; }
+delete_ban_of() { echo "lift in round $((round + 1))"; }
+log() { :; }
+
+rounds() {
+  local last=$((round + $1))
+  for (( ; round < last; round++)); do
+    read_drbd_state
+    network=$own_network
+    decide_placement
+  done
+}
