@@ -1,24 +1,28 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.say;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.endtoend.Outages.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Prints how long a writing client is without its database, with Futago and with its peers as far
-/// as their packages are installed: `-Dfutago.failover.runs=N` of each failure, 7 if nothing is
-/// said; `-Dfutago.failover.only=NAME` of one product, `-Dfutago.failover.failures=FREEZE` of one
-/// failure, which is in no other run.
+/// Measures a writing client's downtime with Futago and with the peers that are installed. Options:
+/// - `-Dfutago.failover.runs=N`: runs of each failure, 7 by default;
+/// - `-Dfutago.failover.only=NAME`: one product;
+/// - `-Dfutago.failover.failures=HANG,CLIENT_PORT`: other failures than the usual three;
+/// - `-Dfutago.failover.load=PT45S`: runs `pgbench` for that long before each failure.
 @Tag("benchmark")
 class FailoverBenchmark {
   /// A product: what it is called, the program that tells whether it is installed, and how it is
@@ -32,6 +36,8 @@ class FailoverBenchmark {
           new Entry("pg_auto_failover", "/usr/bin/pg_autoctl", AutoFailover::new));
 
   private final int runs = Integer.getInteger("futago.failover.runs", 7);
+
+  private final Duration load = Duration.parse(System.getProperty("futago.failover.load", "PT0S"));
 
   @TempDir private Path directory;
 
@@ -47,9 +53,7 @@ class FailoverBenchmark {
       }
       say(table.getLast());
     }
-    System.out.println(
-        "| s, median (shortest to longest) | switchover | power-off | kill -9 | rows, lost |");
-    System.out.println("|---|---|---|---|---|");
+    System.out.println("Seconds, median (shortest to longest): " + failures() + "; rows, lost");
     table.forEach(System.out::println);
   }
 
@@ -58,11 +62,15 @@ class FailoverBenchmark {
       Contender contender = entry.made().apply(hosts);
       contender.build();
       contender.awaitWhole();
+      var pgbench = new Pgbench(hosts, contender);
+      if (load.isPositive()) {
+        pgbench.initialize();
+      }
       Map<Failure, List<Long>> outages = new LinkedHashMap<>();
       try (var measured = new Outages(hosts, contender, directory)) {
         for (Failure failure : failures()) {
           for (int run = 0; run < runs; run++) {
-            long outage = measured.after(failure).toMillis();
+            long outage = measure(measured, pgbench, failure).toMillis();
             say("%s, %s: %d ms".formatted(entry.name(), failure, outage));
             outages.computeIfAbsent(failure, _ -> new ArrayList<>()).add(outage);
           }
@@ -80,9 +88,25 @@ class FailoverBenchmark {
     }
   }
 
+  /// The load is still running when the failure strikes.
+  private Duration measure(Outages outages, Pgbench pgbench, Failure failure) throws Exception {
+    if (!load.isPositive()) {
+      return outages.after(failure);
+    }
+    Process running = pgbench.start(load.plusSeconds(15));
+    try {
+      assertThat(running.waitFor(load)).as("pgbench ended early").isFalse();
+      return outages.after(failure);
+    } finally {
+      running.destroyForcibly();
+    }
+  }
+
   private static List<Failure> failures() {
     String only = System.getProperty("futago.failover.failures");
-    return only == null ? Failure.USUAL : List.of(Failure.valueOf(only));
+    return only == null
+        ? Failure.USUAL
+        : Stream.of(only.split(",", -1)).map(Failure::valueOf).toList();
   }
 
   private static String cell(List<Long> outages) {

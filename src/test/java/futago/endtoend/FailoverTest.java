@@ -8,6 +8,7 @@ import futago.endtoend.Outages.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
@@ -51,7 +52,7 @@ class FailoverTest {
   @Test
   void whatFailsIsServedAgainWithEveryRow() throws Exception {
     try (var outages = new Outages(hosts, futago, directory)) {
-      for (Failure failure : Failure.USUAL) {
+      for (Failure failure : EnumSet.complementOf(EnumSet.of(Failure.FREEZE))) {
         Duration outage = outages.after(failure);
         say(failure + ": nothing served for " + outage.toMillis() + " ms");
         assertThat(outage).as(failure.toString()).isLessThan(LONG);

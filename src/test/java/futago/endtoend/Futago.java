@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 /// real Corosync, Pacemaker, agents and PostgreSQL do the rest. DRBD is a stand-in.
 final class Futago implements Contender {
   private static final Duration START = Duration.ofMinutes(2);
+  private static final String GUARD = "/usr/local/lib/futago-guard";
   private static final String AGENT = "/usr/lib/ocf/resource.d/linbit/drbd";
 
   private final TwoHosts hosts;
@@ -77,6 +78,12 @@ final class Futago implements Contender {
     apply("messaging", "messaging.corosync", "messaging.key");
     hosts.host("alice").sh("mount /dev/drbd0 /mnt/pgsql-data");
     apply("postgresql", "postgresql.initdb", "postgresql.settings", "postgresql.clients");
+    apply("postgresql", "postgresql.recovery-target");
+    apply("pacemaker", "pacemaker.guard");
+    for (String host : hosts.on()) {
+      // These hosts have one cable; see TwoHosts.breakClientPort.
+      hosts.host(host).sh("sed -i \"/WATCH_NETWORK/s/false/true/\" " + GUARD + "/settings.sh");
+    }
     hosts.host("alice").sh("umount /mnt/pgsql-data");
     for (String host : hosts.on()) {
       boot(host);
@@ -120,6 +127,14 @@ final class Futago implements Contender {
     return hosts.host(host).run(Run.as("postgres", "psql", "-XAtc", "SELECT 1")).status() == 0;
   }
 
+  /// Runs a statement as the superuser on the active host.
+  String sql(String statement) throws Exception {
+    KernelNode.Result result =
+        hosts.host(active()).run(Run.as("postgres", "psql", "-XAtc", statement));
+    assertThat(result.status()).as(result.output()).isZero();
+    return result.answer().strip();
+  }
+
   /// The process of the PostgreSQL that serves, and when it was started.
   String server() throws Exception {
     return hosts.host(active()).sh("sed -n '1p;3p' " + dataDirectory() + "/postmaster.pid");
@@ -132,6 +147,11 @@ final class Futago implements Contender {
         .sh(
             "mkdir -p /var/log/pacemaker; corosync && { setsid pacemakerd </dev/null >/dev/null"
                 + " 2>&1 & }");
+    hosts
+        .host(host)
+        .sh(
+            "mkdir -p /run/futago-guard; setsid bash %s/futago-guard.sh </dev/null >>/var/log/guard.log 2>&1 &"
+                .formatted(GUARD));
   }
 
   @Override
@@ -157,7 +177,7 @@ final class Futago implements Contender {
     return hosts
         .host(hosts.on().getLast())
         .sh(
-            "crm_mon -1 -r -f; grep -E ' (warning|error|notice): ' /var/log/pacemaker/pacemaker.log"
+            "crm_mon -1 -r -f; cat /var/log/guard.log; grep -E ' (warning|error|notice): ' /var/log/pacemaker/pacemaker.log"
                 + " | tail -n 60");
   }
 

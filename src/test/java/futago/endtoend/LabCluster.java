@@ -87,7 +87,17 @@ final class LabCluster {
 
   Result futagoWith(Map<String, String> environment, String... arguments)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(COMMAND.toString()));
+    return run(COMMAND, environment, arguments);
+  }
+
+  /// Runs the `futago` command of another release.
+  Result release(Path program, String... arguments) throws IOException, InterruptedException {
+    return run(program, PASSWORDS, arguments);
+  }
+
+  private Result run(Path program, Map<String, String> environment, String... arguments)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(List.of(arguments));
     Instant start = Instant.now();
     Result result = local(environment, lab.insideCommand(command));

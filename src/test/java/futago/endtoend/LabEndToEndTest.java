@@ -230,8 +230,21 @@ class LabEndToEndTest {
     looks.awaitWhole(Duration.ofMinutes(5));
   }
 
+  /// The rest of the matrix is in `FaultMatrixLabTest`.
   @Test
   @Order(9)
+  void aHungServerAndADeadClientPortAreSurvived() throws Exception {
+    cluster.mustOnBoth("ip route add default via 192.168.137.1 dev eth0 metric 900");
+    cluster.protect(List.of(LabProtection.NETWORK));
+    cluster.succeeds("apply");
+    looks.awaitWhole(Duration.ofMinutes(5));
+
+    new FaultTrial(cluster, MatrixCell.named("postgres-frozen/active")).run();
+    new FaultTrial(cluster, MatrixCell.named("client-port-silent/active")).run();
+  }
+
+  @Test
+  @Order(10)
   void removeTakesItDownAndKeepsTheData() throws Exception {
     looks.sql("CREATE TABLE kept AS SELECT 42 AS answer");
 
@@ -292,7 +305,7 @@ class LabEndToEndTest {
 
   /// Without the stage that tries everything out: the first `apply` had it.
   @Test
-  @Order(10)
+  @Order(11)
   void applyOnTheUsedNodesFindsTheDataAgain() throws Exception {
     cluster.succeeds("apply", "--until", "pacemaker");
 

@@ -30,8 +30,13 @@ record LabLooks(LabCluster cluster) {
 
   /// Whether both nodes serve with the same data, and either may take over.
   boolean isWhole() throws Exception {
+    return isWholeOn("alice");
+  }
+
+  /// Whether the given node reports that.
+  boolean isWholeOn(String node) throws Exception {
     String seen =
-        cluster.on("alice", "crm_mon -1 -r; cat /proc/drbd; cibadmin --query --scope constraints");
+        cluster.on(node, "crm_mon -1 -r; cat /proc/drbd; cibadmin --query --scope constraints");
     return seen.contains("Online: [ alice bob ]")
         && seen.matches("(?s).*filesystem\\s.*Started.*ipaddr\\s.*Started.*pgsql\\s.*Started.*")
         && seen.matches("(?s).*Promoted: \\[ \\w+ \\].*Unpromoted: \\[ \\w+ \\].*")

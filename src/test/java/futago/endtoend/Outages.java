@@ -27,7 +27,11 @@ final class Outages implements AutoCloseable {
     /// PostgreSQL is killed, at any moment between two looks.
     KILL,
     /// Corosync stands still for 2, 5 and 10 s by turns. Mostly nobody notices.
-    FREEZE;
+    FREEZE,
+    /// PostgreSQL and all its children stand still, at any moment between two checks.
+    HANG,
+    /// The switch port for clients drops all packets, and the hosts still communicate.
+    CLIENT_PORT;
 
     static final List<Failure> USUAL = List.of(SWITCHOVER, POWER_OFF, KILL);
   }
@@ -64,7 +68,7 @@ final class Outages implements AutoCloseable {
   /// @return how long no row was acknowledged
   Duration after(Failure failure) throws Exception {
     String active = contender.active();
-    if (failure == Failure.KILL) {
+    if (failure == Failure.KILL || failure == Failure.HANG) {
       TimeUnit.MILLISECONDS.sleep(random.nextInt(10_000));
     }
     Instant moment = Instant.now();
@@ -75,6 +79,8 @@ final class Outages implements AutoCloseable {
           hosts
               .host(active)
               .sh("kill -9 $(head -n 1 %s/postmaster.pid)".formatted(contender.dataDirectory()));
+      case HANG -> hosts.host(active).sh("pkill -STOP -x postgres");
+      case CLIENT_PORT -> hosts.breakClientPort(active);
       case FREEZE ->
           hosts
               .host(active)
@@ -91,6 +97,10 @@ final class Outages implements AutoCloseable {
     if (failure == Failure.POWER_OFF) {
       hosts.powerOn(active);
       contender.boot(active);
+    } else if (failure == Failure.HANG) {
+      hosts.host(active).sh("pkill -CONT -x postgres || true");
+    } else if (failure == Failure.CLIENT_PORT) {
+      hosts.repairClientPort();
     }
     contender.awaitWhole();
     return outage.orElseThrow();

@@ -85,6 +85,29 @@ final class TwoHosts implements AutoCloseable {
     host.sh(
         "ip addr add %s/24 brd + dev eth0; ip addr add %s/64 dev eth0 nodad; ip link set eth0 up"
             .formatted(address, inSix(address)));
+    host.sh("ip route add default via 192.168.137.1");
+  }
+
+  /// Silently drops everything on a host's switch port except Corosync's messages, which stand for
+  /// a replication cable.
+  void breakClientPort(String name) throws IOException, InterruptedException {
+    network.sh(
+        """
+        nft -f - <<END
+        table bridge port {
+          chain from {
+            type filter hook prerouting priority 0
+            iifname %1$s meta protocol ip udp dport 5405 accept
+            iifname %1$s meta protocol ip drop
+          }
+        }
+        END
+        """
+            .formatted(name));
+  }
+
+  void repairClientPort() throws IOException, InterruptedException {
+    network.sh("nft delete table bridge port");
   }
 
   /// A file of the tests' own for these hosts.

@@ -1,0 +1,53 @@
+package futago.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The standard write load, run from the clients' network: scale 40 with 8 clients.
+record Pgbench(TwoHosts hosts, Contender contender) {
+  private static final Pattern THROUGHPUT = Pattern.compile("(?m)^tps = ([0-9.]+)");
+
+  /// Creates the tables.
+  void initialize() throws Exception {
+    finish(start("--initialize", "--scale=40", "--quiet"));
+  }
+
+  /// Runs the load to its end and returns the transactions per second.
+  double run(Duration duration) throws Exception {
+    String output = finish(start(duration));
+    Matcher throughput = THROUGHPUT.matcher(output);
+    assertThat(throughput.find()).as(output).isTrue();
+    return Double.parseDouble(throughput.group(1));
+  }
+
+  /// Starts the load. It ends early when the server goes away.
+  Process start(Duration duration) throws IOException {
+    return start("--no-vacuum", "--client=8", "--jobs=2", "--time=" + duration.toSeconds());
+  }
+
+  private Process start(String... options) throws IOException {
+    var command = new ArrayList<>(List.of("/usr/lib/postgresql/15/bin/pgbench"));
+    command.addAll(List.of(options));
+    command.add(
+        "host=%s user=postgres dbname=postgres target_session_attrs=read-write sslmode=disable"
+            .formatted(contender.address()));
+    var builder = new ProcessBuilder(hosts.network().inNetwork(command)).redirectErrorStream(true);
+    builder.environment().put("PGPASSWORD", Outages.PASSWORD);
+    return builder.start();
+  }
+
+  private static String finish(Process process) throws Exception {
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(process.exitValue()).as(output).isZero();
+    return output;
+  }
+}
