@@ -7,8 +7,8 @@
 . "${0%/*}/postgres-processes.sh"
 
 readonly PSQL='{{program}}'
-# One attempt on a busy server ends after this many one-second samples, well within the monitor's timeout.
-readonly BUSY_AFTER_SAMPLES=15
+# One check of a busy or recovering server ends after this many seconds, well within the monitor's timeout.
+readonly CHECK_SECONDS=15
 # A server that is active but answers no query for this many seconds has failed nevertheless.
 readonly BUSY_LIMIT=300
 readonly RECOVERY_LIMIT=3600
@@ -28,10 +28,20 @@ fail_as_hung() {
   fail "$1"
 }
 
+# Sets now. Unlike the time of day, the uptime never jumps.
+read_uptime() {
+  IFS=. read -r now _ </proc/uptime
+}
+
+has_time_left() {
+  read_uptime
+  ((now < deadline))
+}
+
 # Ends this run without a failure, unless the server has not answered for more than $1 seconds.
 tolerate_for() {
-  local now pid since
-  IFS=. read -r now _ </proc/uptime
+  local pid since
+  read_uptime
   if ! { read -r pid since <"$UNANSWERED_MARK"; } 2>/dev/null || [ "$pid" != "$postmaster" ]; then
     since=$now
     echo "$postmaster $since" >"$UNANSWERED_MARK"
@@ -42,14 +52,14 @@ tolerate_for() {
 
 # Runs the query and sets answer and status. The status is empty if the server was busy throughout.
 run_query() {
-  local output client sample part descendants
+  local output client part descendants
   answer='' status=''
   exec {output}< <(
     "$PSQL" -X -w "$@" 2>&1
     printf '\n%d\0' $?
   )
   client=$!
-  for ((sample = 0; sample < BUSY_AFTER_SAMPLES; sample++)); do
+  while true; do
     if IFS= read -r -d '' -t 1 -u "$output" part; then
       answer+=$part
       status=${answer##*$'\n'} answer=${answer%$'\n'*}
@@ -58,7 +68,7 @@ run_query() {
     answer+=$part
     mapfile -t descendants < <(pgrep -P "$client")
     sample_activity "$client" "${descendants[@]}"
-    if server_is_hung || ! postmaster_is_alive; then
+    if server_is_hung || ! postmaster_is_alive || { ((idle_samples == 0)) && ! has_time_left; }; then
       break
     fi
   done
@@ -75,20 +85,26 @@ is_out_of_connections() {
 
 # After a session has crashed, the postmaster replays the WAL by itself and rejects connections meanwhile.
 is_recovering() {
+  # A smart shutdown rejects connections too, for as long as any session stays open.
+  ! grep -q '^stopping' postmaster.pid || return 1
   "${PSQL%/*}/pg_isready" -q -t 5 -h "$RUN_DIRECTORY"
   (($? == 1))
 }
 
 # Returns if the server has answered the query; exits otherwise.
 check_server() {
-  local attempt retried=false
-  for ((attempt = 0; attempt < BUSY_AFTER_SAMPLES; attempt++)); do
+  local deadline retried=false recovering=false
+  read_uptime
+  deadline=$((now + CHECK_SECONDS))
+  while has_time_left; do
     run_query "$@"
     [ "$status" != 0 ] || return 0
     postmaster_is_alive || fail "PostgreSQL has died"
     ! server_is_hung || fail_as_hung "PostgreSQL is hung: no answer and no activity for $HUNG_AFTER_SAMPLES s"
-    [ -n "$status" ] || tolerate_for "$BUSY_LIMIT"
-    if is_recovering; then
+    if [ -z "$status" ]; then
+      break
+    elif is_recovering; then
+      recovering=true
       sample_activity
     elif is_out_of_connections; then
       echo "PostgreSQL is out of connections" >&2
@@ -103,7 +119,10 @@ check_server() {
     fi
     timeout 1 tail --pid="$postmaster" -s 0.1 -f /dev/null
   done
-  tolerate_for "$RECOVERY_LIMIT"
+  if $recovering; then
+    tolerate_for "$RECOVERY_LIMIT"
+  fi
+  tolerate_for "$BUSY_LIMIT"
 }
 
 # Fails as soon as the postmaster dies within the next 5 s. After a clean stop, postmaster.pid is gone.

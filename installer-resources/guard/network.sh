@@ -11,10 +11,11 @@ interface=
 gateways=()
 targets=()
 last_answered=
+was_reachable=false
 
 # A network manager removes addresses and routes while the link is down, so the last known ones are kept.
 find_ping_targets() {
-  local found name address family=-4
+  local found name route family=-4
   [ "$WATCH_NETWORK" = true ] || return 0
   [[ $VIRTUAL_IP != *:* ]] || family=-6
   if read -r _ name _ < <(ip -o address show to "$VIRTUAL_IP/$PREFIX"); then
@@ -22,8 +23,8 @@ find_ping_targets() {
   fi
   if [ "$PING_GATEWAY" = true ] && [ -n "$interface" ]; then
     found=()
-    while read -r _ name address _; do
-      [ "$name" != via ] || found+=("$address")
+    while read -r route; do
+      [[ ! $route =~ \ via\ (inet6\ )?([^ ]+) ]] || found+=("${BASH_REMATCH[2]}")
     done < <(ip "$family" route show default dev "$interface" 2>/dev/null)
     ((${#found[@]} == 0)) || gateways=("${found[@]}")
   fi
@@ -58,7 +59,7 @@ check_network() {
   elif ((${#targets[@]} == 0)); then
     network=no-targets
   elif any_target_answers; then
-    network=reachable
+    network=reachable was_reachable=true
   else
     network=silent
   fi
@@ -88,6 +89,8 @@ is_worse_connected_than_peer() {
 peer_has_lost_network() {
   local rank
   case $network in unwatched | no-carrier) return 1 ;; esac
+  # Carrier alone counts only if the targets have never answered. Otherwise this node is cut off too.
+  [ "$network $was_reachable" != 'silent true' ] || return 1
   ! timeout 2 ping -n -q -c 1 -W 1 -I "$interface" "$VIRTUAL_IP" >/dev/null 2>&1 || return 1
   rank=$(peer_network_rank)
   [ -n "$rank" ] && ((rank < ${NETWORK_RANK[$network]}))

@@ -19,10 +19,11 @@ cib_lacks() {
   (($? == NO_SUCH_OBJECT))
 }
 
-# Succeeds only if it is certain that the boolean cluster property is not switched on.
+# Succeeds only if it is certain that the cluster property is off. crm_mon reports the effective value; the CIB might
+# hold one whose rule has expired.
 property_is_off() {
-  cib_lacks "//crm_config//nvpair[@name='$1' and contains(' true yes on y 1 ',
-    concat(' ', translate(@value, 'TRUEYSON', 'trueyson'), ' '))]"
+  local off="<cluster_options[^>]* $1=\"false\""
+  [[ $(pacemaker crm_mon --output-as=xml --include=none,options 2>/dev/null) =~ $off ]]
 }
 
 cluster_is_idle() {

@@ -24,6 +24,11 @@ kill_daemon() {
   xargs kill -KILL <<<"$pids" || true
 }
 
+# A smart shutdown: open sessions continue, and new ones are rejected.
+terminate_postmaster() {
+  kill -TERM "$(head -n 1 "$DATA/data/postmaster.pid")"
+}
+
 freeze_daemon() {
   processes_of "$1" >/run/frozen
   xargs kill -STOP </run/frozen || true

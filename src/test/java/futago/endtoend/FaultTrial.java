@@ -20,7 +20,7 @@ record FaultTrial(LabCluster cluster, MatrixCell cell) {
   private static final Duration HEALING = Duration.ofMinutes(10);
   private static final String SERVER = "sed -n '1p;3p' /mnt/pgsql-data/data/postmaster.pid";
 
-  /// @return the longest time for which the client could not write
+  /// Returns the longest time for which the client could not write.
   Duration run() throws Exception {
     var looks = new LabLooks(cluster);
     String active = looks.active();
@@ -58,6 +58,10 @@ record FaultTrial(LabCluster cluster, MatrixCell cell) {
     awaitMoment("the fault has been observed", injected.plus(cell.observed()));
     switch (cell.outcome()) {
       case AVAILABLE, UNDISTURBED -> awaitWrites(client);
+      case RESTART -> {
+        await("the server is replaced", RECOVERY, () -> !cluster.on(active, SERVER).equals(server));
+        awaitWrites(client);
+      }
       case FAILOVER -> {
         String peer = TwoHosts.peerOf(active);
         await("PostgreSQL runs on " + peer, RECOVERY, () -> runsPostgresql(peer));

@@ -23,6 +23,8 @@ record MatrixCell(
   enum Outcome {
     /// The client can write, on either node.
     AVAILABLE,
+    /// The client can write to a new PostgreSQL process, on either node.
+    RESTART,
     /// The client can write, and the database has moved to the peer.
     FAILOVER,
     /// The client can write, and PostgreSQL has not been restarted.
@@ -59,9 +61,11 @@ record MatrixCell(
     var cells = new Cells();
     long seconds = SELF_REMOVING.toSeconds();
     cells.fault("postgres-frozen", "freeze_daemon postgres", "thaw_daemon", 15);
-    cells.active(Outcome.AVAILABLE);
+    cells.active(Outcome.RESTART);
     cells.fault("postgres-killed", "kill_daemon postgres", "", 5);
-    cells.active(Outcome.AVAILABLE);
+    cells.active(Outcome.RESTART);
+    cells.fault("postgres-terminated", "terminate_postmaster", "", 20);
+    cells.active(Outcome.RESTART);
     cells.fault("client-port-silent", SWITCH_PORT, SWITCH_PORT, 20);
     cells.active(Outcome.FAILOVER).standby(Outcome.UNDISTURBED);
     cells.fault("data-disk-full", "fill_data_disk", "free_data_disk", 45);

@@ -43,10 +43,10 @@ record RecoveryTarget(FailoverSpec failover, String data) {
         "wal-size-edited",
         """
         [ -e %1$s ] || exit 1
-        while read -r key equals value comment; do
+        while read -r key equals value comment || [ -n "$key" ]; do
           case "$key $equals $value $comment" in
             'max_wal_size = 1GB ' | "max_wal_size = $value # Futago set $value") ;;
-            max_wal_size[\\ =]*) exit 0 ;;
+            [Mm][Aa][Xx]_[Ww][Aa][Ll]_[Ss][Ii][Zz][Ee][\\ =]*) exit 0 ;;
           esac
         done <%1$s || exit 2
         exit 1

@@ -1,0 +1,39 @@
+package futago.stage.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.command.LocalShell;
+import futago.command.Run;
+import futago.spec.FailoverSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RecoveryTargetTest {
+  @TempDir private Path data;
+
+  /// The line is the file's last and has no line break, as some editors save it.
+  @ParameterizedTest
+  @CsvSource({
+    "max_wal_size = 1GB, false",
+    "#max_wal_size = 8GB, false",
+    "max_wal_size = 128MB # Futago set 128MB, false",
+    "max_wal_size = 512MB # Futago set 128MB, true",
+    "max_wal_size = 1GB # on purpose, true",
+    "max_wal_size = 8GB, true",
+    "max_wal_size=8GB, true",
+    "MAX_WAL_SIZE 8GB, true"
+  })
+  void recognizesTheOwnersValue(String line, boolean edited) throws IOException {
+    Files.writeString(data.resolve("postgresql.conf"), "port = 5432\n" + line);
+    var target = new RecoveryTarget(FailoverSpec.DEFAULT, data.toString());
+
+    int status =
+        new LocalShell("sh", data).run(Run.script(target.editedByOwner().script())).status();
+
+    assertThat(status).isEqualTo(edited ? 0 : 1);
+  }
+}
