@@ -32,6 +32,8 @@ resource {{resource}} {
     # A silent node is missed after 3.5 s, not 10.5 s; "timeout" has to be the shorter one of the two.
     ping-int 3;
     timeout 25;
+    # For "drbdadm verify", which futago-storage runs every month.
+    verify-alg sha256;
 {{/waits}}
     # Whoever calls has to prove that it knows the secret. Its line, from {{key}}, follows this one.
     cram-hmac-alg sha256;

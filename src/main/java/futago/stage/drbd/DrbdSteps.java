@@ -56,7 +56,8 @@ public final class DrbdSteps {
         fileSystem(),
         mountPoint(),
         mounted(),
-        new Reconnection(input).step());
+        new Reconnection(input).step(),
+        new StorageSteps(input).step());
   }
 
   /// The scripts that DRBD calls when it has lost the other node, before its own fencing handlers.

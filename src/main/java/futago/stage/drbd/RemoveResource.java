@@ -68,6 +68,7 @@ public final class RemoveResource {
     String resource = input.spec().drbd().resource();
     String mount = input.spec().drbd().mount();
     List<Action> actions = new ArrayList<>();
+    actions.addAll(new StorageSteps(input).undo());
     actions.addAll(new Reconnection(input).undo());
     actions.add(Questions.unmount(mount));
     actions.add(Replication.down(resource));

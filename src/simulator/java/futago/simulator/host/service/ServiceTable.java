@@ -17,7 +17,6 @@ import java.util.TreeSet;
 public final class ServiceTable implements MachineServices {
   static final String WANTED = "/etc/systemd/system/multi-user.target.wants/%s.service";
 
-  private static final String OWN_UNIT = "/etc/systemd/system/%s.service";
   private static final String UNIT =
       "s /usr/lib/systemd/system/%1$s.service 0644 root:root [Unit]\nDescription=%1$s";
   private static final String SCRIPT =
@@ -70,7 +69,7 @@ public final class ServiceTable implements MachineServices {
 
   @Override
   public synchronized Optional<Service> find(String name) {
-    String unit = OWN_UNIT.formatted(name);
+    String unit = ownUnit(name);
     boolean hasUnit = systemd && machine.files().exists(unit);
     if (hasUnit) {
       services.computeIfAbsent(name, _ -> new UnitFileService(machine, unit));
@@ -78,6 +77,11 @@ public final class ServiceTable implements MachineServices {
       services.remove(name);
     }
     return Optional.ofNullable(services.get(name));
+  }
+
+  /// A timer only counts as running; it never fires.
+  private static String ownUnit(String name) {
+    return "/etc/systemd/system/" + (name.endsWith(".timer") ? name : name + ".service");
   }
 
   boolean runs(String name) {
@@ -115,7 +119,7 @@ public final class ServiceTable implements MachineServices {
 
   /// Where the unit of a service lies.
   String unitFile(String name) {
-    String own = OWN_UNIT.formatted(name);
+    String own = ownUnit(name);
     return machine.files().exists(own) ? own : "/lib/systemd/system/" + name + ".service";
   }
 

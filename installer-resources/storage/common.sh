@@ -1,0 +1,44 @@
+# shellcheck shell=bash
+# Written by Futago. Helpers that the other parts share.
+
+# emit CODE [VALUE...] prints one result.
+emit() {
+  local IFS=$'\t'
+  printf '%s\n' "$*"
+}
+
+# fail CAUSE [DETAIL] reports a failure and exits.
+fail() {
+  local detail=${2:--}
+  emit failed "$1" "${detail//[[:cntrl:]]/ }"
+  exit 1
+}
+
+is_mounted() {
+  [[ $'\n'$(</proc/mounts) == *$'\n'"$DEVICE $MOUNT "* ]]
+}
+
+# Enters the data disk, so that an unmount cannot redirect a write to the root file system.
+# This keeps the mount busy: call it in a subshell that ends quickly.
+enter_data_disk() {
+  is_mounted && cd "$MOUNT" && [ "$(stat -c %d .)" != "$(stat -c %d ..)" ]
+}
+
+# Prints the bytes that postgres can still write.
+available_bytes() {
+  local blocks
+  blocks=$(stat -f -c '%a * %S' "$MOUNT") && echo $((blocks))
+}
+
+# Runs a command as postgres. Unlike su and runuser, setpriv logs no PAM session.
+as_postgres() {
+  setpriv --reuid=postgres --regid=postgres --init-groups "$@"
+}
+
+# query SECONDS DATABASE SQL prints the rows, and is not logged by PostgreSQL.
+query() {
+  local options='-c log_statement=none -c log_duration=off -c log_min_duration_statement=-1'
+  options+=' -c log_disconnections=off -c search_path=pg_catalog'
+  PGDATABASE=$2 PGOPTIONS=$options PGCLIENTENCODING=UTF8 as_postgres timeout -k 1 "$1" \
+    "$PG_BIN/psql" -XAtqw -F $'\t' -h /var/run/postgresql -p "$PG_PORT" -U postgres -c "$3" </dev/null
+}

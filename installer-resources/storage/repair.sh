@@ -1,0 +1,50 @@
+# shellcheck shell=bash
+# Written by Futago. Overwrites the blocks that differ on the standby node with the active node's.
+
+SAVED_BLOCKS=/var/lib/futago-storage
+RECONNECT_SECONDS=120
+
+# On the standby node: copies the areas that are about to be overwritten, one file per area,
+# named by its first 512-byte sector. Reads "SECTOR SECTORS" lines.
+do_save_blocks() {
+  local ranges disk directory start sectors bytes=0 free
+  ranges=$(cat)
+  [[ $(drbdadm role "$RESOURCE") == Secondary* ]] || fail not-active
+  while read -r start sectors; do bytes=$((bytes + sectors * 512)); done <<<"$ranges"
+  directory=$SAVED_BLOCKS/overwritten-$(date -u +%Y%m%dT%H%M%SZ)
+  disk=$(drbdadm sh-ll-dev "$RESOURCE") || fail not-saved "$SAVED_BLOCKS"
+  free=$(mkdir -p "$directory" && stat -f -c '%a * %S' "$directory") || fail not-saved "$SAVED_BLOCKS"
+  ((2 * bytes < free)) || fail not-saved "$SAVED_BLOCKS"
+  while read -r start sectors; do
+    dd if="$disk" of="$directory/$start" bs=1M iflag=direct,skip_bytes,count_bytes conv=fsync status=none \
+      skip=$((start * 512)) count=$((sectors * 512)) || fail not-saved "$SAVED_BLOCKS"
+  done <<<"$ranges"
+  emit saved "$bytes" "$directory"
+}
+
+# DRBD 8.4 copies the marked blocks when the nodes reconnect. DRBD 9 might only forget the marks
+# then, so it is told to copy them.
+start_resync() {
+  if grep -q '^version: 9' /proc/drbd; then
+    drbdadm -W--reset-bitmap=no invalidate-remote "$RESOURCE"
+  else
+    # futago-reconnect might connect first.
+    drbdadm disconnect "$RESOURCE" && { drbdadm connect "$RESOURCE" || [ "$(drbdadm cstate "$RESOURCE")" != StandAlone ]; }
+  fi
+}
+
+# On the active node.
+do_resync() {
+  local said deadline=$((SECONDS + RECONNECT_SECONDS))
+  is_mounted || fail not-active
+  is_at_rest || fail not-at-rest
+  said=$(start_resync 2>&1) || fail not-resynced "$said"
+  until is_at_rest && [ "$(out_of_sync_kib)" = 0 ]; do
+    if [[ $(drbdsetup events2 --now "$RESOURCE") == *replication:SyncSource* ]]; then
+      deadline=$((SECONDS + RECONNECT_SECONDS))
+    fi
+    ((SECONDS < deadline)) || fail not-resynced "$(drbdadm cstate "$RESOURCE")"
+    sleep 1
+  done
+  emit resynced
+}

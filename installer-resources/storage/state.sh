@@ -1,0 +1,20 @@
+# shellcheck shell=bash
+# Written by Futago. What "futago status" reads on the active node. Nothing here writes.
+
+QUERY_SECONDS=2
+
+# Prints the WAL that crash recovery would replay now. PostgreSQL logs every connection
+# that it rejects while it starts or stops, so it is only queried when it is ready.
+replay_bytes() {
+  grep -qs '^ready' "$MOUNT/data/postmaster.pid" &&
+    query "$QUERY_SECONDS" postgres \
+      'SELECT pg_wal_lsn_diff(pg_current_wal_lsn(), redo_lsn) FROM pg_control_checkpoint()' 2>/dev/null
+}
+
+do_state() {
+  local bytes
+  is_mounted || return 0
+  emit reserve "$(reserve_state)"
+  last_verification | grep '^verified'
+  if bytes=$(replay_bytes); then emit replay "$bytes"; fi
+}

@@ -1,0 +1,60 @@
+package futago.platform;
+
+import futago.command.Content;
+import futago.command.Run;
+import futago.command.Shell;
+import futago.command.Template;
+import futago.spec.ClusterSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The node program that looks after the data disk (`installer-resources/storage`): its files, and
+/// how it is called.
+public record StorageProgram(ClusterSpec spec, Platform platform) {
+  public static final String PATH = "/usr/local/sbin/futago-storage";
+  public static final String PARTS_DIRECTORY = "/usr/local/lib/futago-storage";
+  public static final String MAIN = "futago-storage.sh";
+
+  /// The files that the main script loads.
+  public static final List<String> PARTS =
+      Stream.of("settings common reserve room usage state verify checksums repair".split(" "))
+          .map(part -> part + ".sh")
+          .toList();
+
+  /// The data disk counts as full when fewer bytes than this are available to postgres: two WAL
+  /// segments.
+  public static final long FULL_BYTES = 32L << 20;
+
+  /// The text of one of the program's files.
+  public String text(String file) {
+    return Template.fill(
+        "storage/" + file,
+        Map.of(
+            "resource", Shell.quote(spec.drbd().resource()),
+            "device", Shell.quote(spec.drbd().device()),
+            "mount", Shell.quote(spec.drbd().mount()),
+            "programs", Shell.quote(platform.postgresqlPrograms(spec.postgresql().version())),
+            "port", spec.postgresql().port(),
+            "full", FULL_BYTES));
+  }
+
+  /// Calls the installed program. A node without it reports the failure `not-installed`.
+  public static Run call(String verb) {
+    return Run.script(
+        "[ -x \"$1\" ] || { printf 'failed\\tnot-installed\\t-\\n'; exit 1; }; exec \"$@\"",
+        PATH,
+        verb);
+  }
+
+  /// Calls the program even if it is not installed, by sending it along. A cluster of an older
+  /// release cannot finish an upgrade while its disk is full.
+  public Run callAnywhere(String verb, String argument) {
+    String whole =
+        Stream.concat(PARTS.stream(), Stream.of(MAIN))
+            .map(this::text)
+            .collect(Collectors.joining());
+    return Run.asRoot("bash", "-s", "--", verb, argument).withInput(new Content.Text(whole));
+  }
+}
