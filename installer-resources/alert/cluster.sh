@@ -57,7 +57,7 @@ look_here() {
   link=$(timeout 20 drbdadm cstate "$resource" 2>/dev/null) && disk=$(timeout 20 drbdadm dstate "$resource") || link=Unconfigured disk=
   case $link/$disk in
   Unconfigured/*) serious 33 "cluster.finding.drbd-down" "$me" "$resource" ;;
-  */Diskless/* | */Failed/*) serious 37 "cluster.finding.drbd-disk" "$me" "${disk%/*}" ;;
+  */Diskless/* | */Failed/*) serious 37 "storage.disk-failed" "$me" "${disk%/*}" "$resource" ;;
   StandAlone/*) serious 35 "cluster.finding.drbd-stand-alone" "$me" "$resource" ;;
   SyncTarget/* | Connected/Inconsistent/UpToDate) serious 32 "cluster.finding.drbd-syncing" "$me" ;;
   Connected/UpToDate/* | SyncSource/* | Verify?/*) ;;

@@ -50,10 +50,22 @@ backups() {
   fi
 }
 
+# The replicated file system: whether it is full, and whether a verification found differences between its two disks.
+data_disk() {
+  local blocks kib
+  if blocks=$(stat -f -c '%a * %S' "$mount") && [[ $blocks == *' * '* ]] && ((blocks < {{full}})); then
+    found data 45 "storage.full" "$((blocks >> 20)) MiB"
+  else
+    disk data "$mount"
+  fi
+  [ -x {{storage}} ] && kib=$({{storage}} differences) && [[ $kib =~ ^[0-9]+$ ]] || return 0
+  if ((kib)); then found differences 30 "storage.differs" "$kib"; else found differences 0; fi
+}
+
 look_data() {
   disk "root-$me" /
   [ "$(stat -f -c %i /)" = "$(stat -f -c %i /var/lib)" ] || disk "var-$me" /var/lib
-  ! is_here || disk data "$mount"
+  ! is_here || data_disk
   backups
 }
 

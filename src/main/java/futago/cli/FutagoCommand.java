@@ -14,6 +14,7 @@ import futago.cli.cluster.BackupsCommand;
 import futago.cli.cluster.ProbeCommand;
 import futago.cli.cluster.ReportCommand;
 import futago.cli.cluster.StatusCommand;
+import futago.cli.cluster.VerifyDisksCommand;
 import futago.cli.context.Cli;
 import futago.cli.context.CliContext;
 import futago.cli.context.CliFailure;
@@ -142,6 +143,7 @@ public final class FutagoCommand implements Callable<Integer> {
     all.put("apply", ApplyCommand::new);
     all.put("status", StatusCommand::new);
     all.putAll(ActionCommands.all());
+    all.put("verify-disks", VerifyDisksCommand::new);
     all.put("probe", ProbeCommand::new);
     all.put("drill", DrillCommand::new);
     all.put("backup", BackupCommand::new);

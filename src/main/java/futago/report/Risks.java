@@ -60,9 +60,11 @@ final class Risks {
                 "report.risk.image", "report.risk.image.cure", node.name(), image.image()));
       }
     }
-    risks.add(
-        Risk.warning(
-            "report.risk.unverified", "report.risk.unverified.cure", spec.drbd().resource()));
+    if (!platform.hasCorosync()) {
+      risks.add(
+          Risk.warning(
+              "report.risk.unverified", "report.risk.unverified.cure", spec.drbd().resource()));
+    }
     risks.add(Risk.warning("report.risk.no-failback", "report.risk.no-failback.cure", act, sby));
     // Among those that are equally grave, the order above.
     risks.sort(Comparator.comparing(Risk::tone).reversed());

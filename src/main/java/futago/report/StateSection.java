@@ -3,7 +3,9 @@ package futago.report;
 import futago.cluster.health.AlertWords;
 import futago.cluster.health.BackupWords;
 import futago.cluster.health.ClusterHealth;
+import futago.cluster.health.FailoverEstimate;
 import futago.cluster.health.NodeHealth;
+import futago.cluster.health.StorageWords;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdDevice;
 import futago.engine.RunOutcome;
@@ -44,6 +46,9 @@ final class StateSection {
     blocks.add(new Picture(new ClusterDrawing(source.spec(), status, health, say)));
     blocks.addAll(attention(health, say));
     blocks.add(replication(health, say));
+    if (status.dataDisk().isPresent()) {
+      blocks.add(dataDisk(status, say));
+    }
     status
         .backups()
         .ifPresent(
@@ -75,6 +80,15 @@ final class StateSection {
                     new Code(
                         Optional.of(say.of("report.state.text", view.seenFrom())), view.text())));
     return blocks;
+  }
+
+  private static Callout dataDisk(ClusterStatus status, ReportTexts say) {
+    return new Callout(
+        Emphasis.PLAIN,
+        FailoverEstimate.of(status)
+            .map(estimate -> say.of(estimate.words()))
+            .orElseGet(() -> say.of("storage.heading")),
+        StorageWords.of(status, say.zone()).stream().map(say::of).collect(Collectors.joining(" ")));
   }
 
   private static List<Callout> attention(ClusterHealth health, ReportTexts say) {

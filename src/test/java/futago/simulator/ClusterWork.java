@@ -108,7 +108,7 @@ record ClusterWork(SimulatedCluster cluster, Secret switches) {
       case ActionPlan.NothingToDo(Message said) -> TEXTS.say(said) + "\n";
       case ActionPlan.Ready ready ->
           switch (cluster.carryOut(ready)) {
-            case ActionResult.Done(_, Message said, _) -> TEXTS.say(said) + "\n";
+            case ActionResult.Done(_, Message said, _, _) -> TEXTS.say(said) + "\n";
             case ActionResult.Refused(_, Finding why, _, _) -> refused(Stream.of(words(why)));
             case ActionResult.Failed(_, Finding why, _) -> refused(Stream.of(words(why)));
           };

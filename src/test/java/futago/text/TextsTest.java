@@ -54,7 +54,7 @@ class TextsTest {
           "\\b(?:Message\\.of|StepState\\.missing|texts\\.say)\\(\\s*" + LITERAL.pattern());
 
   /// What to do about a finding, or about trouble with a node, has its key with `.cure` appended.
-  private static final String CURE = "((?:alerts|backups|cluster|remote)\\..*)\\.cure";
+  private static final String CURE = "((?:alerts|backups|cluster|remote|storage)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
       Pattern.compile(

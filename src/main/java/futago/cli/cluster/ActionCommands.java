@@ -5,6 +5,7 @@ import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
 import futago.cluster.action.ActionRequest.Cleanup;
 import futago.cluster.action.ActionRequest.Maintenance;
+import futago.cluster.action.ActionRequest.MakeRoom;
 import futago.cluster.action.ActionRequest.Online;
 import futago.cluster.action.ActionRequest.Reconnect;
 import futago.cluster.action.ActionRequest.Repair;
@@ -55,6 +56,7 @@ public final class ActionCommands {
                 word("on|off", "on-off", "1", Wanted.class),
                 wanted -> new Maintenance(wanted.equals(Optional.of("on")))));
     all.put("reconnect", cli -> command(cli, Optional.empty(), _ -> new Reconnect()));
+    all.put("make-room", cli -> command(cli, Optional.empty(), _ -> new MakeRoom()));
     all.put(
         "repair",
         cli ->

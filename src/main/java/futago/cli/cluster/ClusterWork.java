@@ -142,6 +142,7 @@ public final class ClusterWork {
                 "cli.cluster.done",
                 cli.texts().say(done.said()),
                 "%.1f".formatted(done.took().toMillis() / 1000.0)));
+        done.report().forEach(line -> cli.out(cli.texts().say(line)));
         yield ExitStatus.DONE;
       }
       case ActionResult.Refused refused -> throw failure(ExitStatus.REFUSED, refused.why());
@@ -149,7 +150,7 @@ public final class ClusterWork {
     };
   }
 
-  private static CliFailure failure(int status, Finding why) {
+  static CliFailure failure(int status, Finding why) {
     return new CliFailure(status, List.of(Trouble.of(why.what(), why.cure())));
   }
 }

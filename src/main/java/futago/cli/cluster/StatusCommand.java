@@ -6,12 +6,12 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.cluster.health.ClusterHealth;
+import futago.cluster.health.FailoverEstimate;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.cluster.reading.ClusterWatch;
 import futago.spec.ClusterSpec;
-import futago.spec.PlatformName;
 import futago.text.TerminalText;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -91,8 +91,7 @@ public final class StatusCommand implements Callable<Integer> {
     if (!json
         && spec.backup().isEmpty()
         && status.groupOn().isPresent()
-        && status.service().builtByFutago()
-        && status.platform().filter(PlatformName::hasCorosync).isPresent()) {
+        && status.isManagedWithCorosync()) {
       cli.out("");
       cli.out(cli.text("cli.backup.none"));
     }
@@ -125,6 +124,8 @@ public final class StatusCommand implements Callable<Integer> {
             .put("whole", health.whole())
             .put("replication", health.replication().state().name());
     judged.set("nodes", mapper.valueToTree(health.nodes()));
+    FailoverEstimate.of(status)
+        .ifPresent(estimate -> judged.put("failoverEstimateSeconds", estimate.seconds()));
     if (health.foreign()) {
       judged.put("where", cli.texts().say(health.where()));
     }

@@ -32,6 +32,10 @@ public sealed interface ActionRequest {
   /// Connect DRBD again where it has been told, or has decided, not to be.
   record Reconnect() implements ActionRequest {}
 
+  /// Release the reserve space of a full data disk, start PostgreSQL, and report what occupies the
+  /// disk.
+  record MakeRoom() implements ActionRequest {}
+
   /// End a split brain: what one node has written since the two parted is thrown away.
   ///
   /// @param victim that node

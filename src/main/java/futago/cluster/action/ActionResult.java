@@ -4,6 +4,7 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.text.Message;
 import java.time.Duration;
+import java.util.List;
 
 /// What came of an action that was carried out.
 public sealed interface ActionResult {
@@ -17,8 +18,14 @@ public sealed interface ActionResult {
   ///
   /// @param took from the first command to the last one's end
   /// @param said what was done and where the database runs now
+  /// @param report what the action found out, line by line; empty for most actions
   /// @param after the cluster afterwards
-  record Done(Duration took, Message said, ClusterStatus after) implements ActionResult {}
+  record Done(Duration took, Message said, List<Message> report, ClusterStatus after)
+      implements ActionResult {
+    public Done {
+      report = List.copyOf(report);
+    }
+  }
 
   /// Nothing was done: somebody else is at work on the node.
   ///

@@ -2,6 +2,7 @@ package futago.cluster.action;
 
 import futago.cluster.action.ActionRequest.Cleanup;
 import futago.cluster.action.ActionRequest.Maintenance;
+import futago.cluster.action.ActionRequest.MakeRoom;
 import futago.cluster.action.ActionRequest.Online;
 import futago.cluster.action.ActionRequest.Reconnect;
 import futago.cluster.action.ActionRequest.Repair;
@@ -30,7 +31,7 @@ final class ActionVerdict {
     return switch (plan.request()) {
       case Reconnect _ -> missedConnection(after);
       case Repair repair -> missedRepair(repair, after).or(() -> elsewhere(plan, after));
-      case Switchover _, ServeOldData _ -> unless(plan, after, _ -> true, "");
+      case Switchover _, ServeOldData _, MakeRoom _ -> unless(plan, after, _ -> true, "");
       case Standby standby ->
           unless(
               plan,
@@ -128,6 +129,7 @@ final class ActionVerdict {
               maintenance.on() ? "cluster.done.maintenance" : "cluster.done.maintenance-off",
               where);
       case Reconnect _ -> Message.of("cluster.done.reconnect", where);
+      case MakeRoom _ -> Message.of("storage.room.done", where);
       case Repair repair -> Message.of("cluster.done.repair", repair.victim(), where);
       case ServeOldData _ -> Message.of("cluster.done.serve", where);
     };

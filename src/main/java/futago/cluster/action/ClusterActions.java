@@ -11,9 +11,11 @@ import futago.cluster.reading.SideReader;
 import futago.remote.LockHolder;
 import futago.remote.NodeLock;
 import futago.remote.NodeLocks;
+import futago.remote.OutputListener;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
+import futago.text.Message;
 import futago.text.TerminalText;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -143,6 +146,11 @@ public final class ClusterActions {
       throws InterruptedException {
     Instant start = clock.instant();
     Optional<Finding> failure = Optional.empty();
+    // futago-storage prints codes, which are translated when it has finished.
+    boolean coded = plan.request() instanceof ActionRequest.MakeRoom;
+    var codes = new CopyOnWriteArrayList<String>();
+    OutputListener output =
+        coded ? (_, line) -> codes.add(line) : (_, line) -> listener.line(TerminalText.clean(line));
     var lost = new AtomicReference<>(Thread.currentThread());
     var locks =
         new NodeLocks(
@@ -166,10 +174,7 @@ public final class ClusterActions {
       locks.replaced().forEach(replaced -> listener.noticed(replaced.said()));
       try {
         for (ActionPlan.Work work : plan.work()) {
-          runner.run(
-              work.commands(),
-              nodes.get(work.node()),
-              (_, line) -> listener.line(TerminalText.clean(line)));
+          runner.run(work.commands(), nodes.get(work.node()), output);
         }
       } finally {
         lost.set(null);
@@ -184,16 +189,20 @@ public final class ClusterActions {
                   e.result().status(),
                   e.result().error().strip()));
     } catch (ActionFailedException e) {
-      failure = Optional.of(e.why());
+      failure =
+          new StorageOutput(codes)
+              .failure(plan.work().getFirst().node())
+              .or(() -> Optional.of(e.why()));
     } catch (RemoteException e) {
       failure = Optional.of(new Finding(e.what(), e.cure()));
     }
     Duration took = Duration.between(start, clock.instant());
     ClusterStatus after = reader.read();
     Optional<Finding> trouble = failure.or(() -> ActionVerdict.missed(plan, after));
+    List<Message> report = coded ? new RoomReport(new StorageOutput(codes)).lines() : List.of();
     return trouble.isPresent()
         ? new Failed(took, trouble.get(), after)
-        : new Done(took, ActionVerdict.said(plan.request(), after), after);
+        : new Done(took, ActionVerdict.said(plan.request(), after), report, after);
   }
 
   /// For whoever finds the node locked.
@@ -205,6 +214,7 @@ public final class ClusterActions {
       case ActionRequest.Cleanup _ -> "cleanup";
       case ActionRequest.Maintenance _ -> "maintenance";
       case ActionRequest.Reconnect _ -> "reconnect";
+      case ActionRequest.MakeRoom _ -> "make-room";
       case ActionRequest.Repair repair -> "repair " + repair.victim();
       case ActionRequest.ServeOldData serve -> "serve-old-data " + serve.node();
     };

@@ -5,6 +5,7 @@ import futago.cluster.action.ActionPlan.Ready;
 import futago.cluster.action.ActionPlan.Work;
 import futago.cluster.action.ActionRequest.Cleanup;
 import futago.cluster.action.ActionRequest.Maintenance;
+import futago.cluster.action.ActionRequest.MakeRoom;
 import futago.cluster.action.ActionRequest.Online;
 import futago.cluster.action.ActionRequest.Reconnect;
 import futago.cluster.action.ActionRequest.Repair;
@@ -52,6 +53,7 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
       case Cleanup cleanup -> cleanup(cleanup);
       case Maintenance maintenance -> maintenance(maintenance);
       case Reconnect reconnect -> drbd.reconnect(reconnect);
+      case MakeRoom room -> new RoomPlanner(status, preconditions, commands).makeRoom(room);
       case Repair repair -> drbd.repair(repair);
       case ServeOldData serve -> new ServePlanner(status, preconditions, commands).serve(serve);
     };

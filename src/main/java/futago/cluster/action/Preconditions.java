@@ -2,6 +2,7 @@ package futago.cluster.action;
 
 import futago.cluster.health.OldDataFindings;
 import futago.cluster.health.PromotionFindings;
+import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DataFence;
 import futago.cluster.model.DrbdConnection;
@@ -165,6 +166,10 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
     }
     if (status.splitBrain()) {
       throw new ActionRefusedException("cluster.refused.split-brain");
+    }
+    Optional<Finding> failedDisk = StorageFindings.failedDisk(name, status);
+    if (failedDisk.isPresent()) {
+      throw new ActionRefusedException(failedDisk.get());
     }
     if (OldDataFindings.explains(status) && status.oldData().orElseThrow().node().equals(name)) {
       throw ActionRefusedException.of(OldDataFindings.ofNode(status), mayConnect());

@@ -74,6 +74,8 @@ public record ClusterHealth(
   private static boolean isWhole(ClusterStatus status) {
     return status.nothingIsMissing()
         && !status.splitBrain()
+        && !StorageFindings.isFull(status)
+        && GuardFindings.ofLostClients(status).isEmpty()
         && status.virtualIpOn().equals(status.groupOn())
         && status
             .known()
@@ -93,12 +95,19 @@ public record ClusterHealth(
       return OverallHealth.UNKNOWN;
     }
     if (status.groupOn().isEmpty()) {
-      return status.known().filter(view -> isMoving(view, busy)).isPresent()
+      return !StorageFindings.isFull(status)
+              && status.known().filter(view -> isMoving(view, busy)).isPresent()
           ? OverallHealth.MOVING
           : OverallHealth.DOWN;
     }
+    if (GuardFindings.hasLostClients(status.groupOn().get(), status)) {
+      return OverallHealth.DOWN;
+    }
     if (well) {
       return OverallHealth.GOOD;
+    }
+    if (!GuardFindings.ofLostClients(status).isEmpty()) {
+      return OverallHealth.NOT_REDUNDANT;
     }
     return !status.hasDrbd() || nodes.stream().allMatch(node -> node.copy().counts())
         ? OverallHealth.ATTENTION

@@ -58,7 +58,9 @@ final class DrbdFindings {
     // While data arrives the disk is not UpToDate, and that is as it should be.
     if (device.connection() == DrbdConnection.SYNC_TARGET) {
       findings.add(Finding.of("cluster.finding.drbd-syncing", node));
-    } else if (device.disk() != DrbdDisk.UP_TO_DATE && !(explained && isSound(device.disk()))) {
+    } else if (device.disk() != DrbdDisk.UP_TO_DATE
+        && !(explained && isSound(device.disk()))
+        && StorageFindings.failedDisk(node, status).isEmpty()) {
       findings.add(Finding.of("cluster.finding.drbd-disk", node, device.disk().toString()));
     }
   }

@@ -40,6 +40,8 @@ public final class Findings {
       List<String> nodes = status.nodes().stream().map(NodeReport::node).toList();
       findings.add(Finding.of("cluster.finding.partitioned", hand.lookAtLinks(nodes)));
     }
+    findings.addAll(StorageFindings.ofFaults(status));
+    findings.addAll(GuardFindings.ofLostClients(status));
     Optional<LeftAlone> left = LeftAlone.of(status);
     left.ifPresent(each -> findings.add(each.finding(status)));
     for (NodeReport report : status.nodes()) {
@@ -64,6 +66,8 @@ public final class Findings {
     LinkHealth.finding(status).ifPresent(findings::add);
     findings.addAll(OldDataFindings.of(status));
     findings.addAll(DrbdFindings.of(status));
+    findings.addAll(StorageFindings.ofRisks(status));
+    findings.addAll(GuardFindings.ofMonitoring(status));
     return List.copyOf(findings);
   }
 

@@ -8,7 +8,7 @@ public enum OverallHealth {
   SPLIT_BRAIN(Tone.BAD),
   /// There is no cluster to be asked.
   UNKNOWN(Tone.WARN),
-  /// The database does not run.
+  /// The database does not run, or its node has lost the client network.
   DOWN(Tone.BAD),
   /// The database is on its way up, or to the other node.
   MOVING(Tone.BUSY),

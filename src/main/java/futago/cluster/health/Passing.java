@@ -60,6 +60,7 @@ record Passing(ClusterStatus status, Past past) {
     }
     if (status.splitBrain()
         || status.partitioned()
+        || StorageFindings.isFull(status)
         || status.pacemaker().filter(PacemakerView::maintenanceMode).isPresent()) {
       return Optional.empty();
     }

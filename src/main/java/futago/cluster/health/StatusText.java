@@ -70,6 +70,7 @@ public record StatusText(Function<Message, String> say, ZoneId zone) {
       lines.add("DRBD " + status.drbdResource());
       health.nodes().forEach(node -> lines.add("  " + node.name() + ": " + drbd(node)));
     }
+    dataDisk(status, lines);
     status.known().ifPresent(view -> resources(view, status, lines));
     status
         .backups()
@@ -102,6 +103,15 @@ public record StatusText(Function<Message, String> say, ZoneId zone) {
       lines.add("    " + TerminalText.clean(say.apply(finding.cure())));
     }
     return lines;
+  }
+
+  private void dataDisk(ClusterStatus status, List<String> lines) {
+    if (status.dataDisk().isPresent()) {
+      lines.add("");
+      lines.add(say("storage.heading"));
+      StorageWords.of(status, zone).forEach(line -> lines.add("  " + say.apply(line)));
+      FailoverEstimate.of(status).ifPresent(time -> lines.add("  " + say.apply(time.words())));
+    }
   }
 
   private void witness(WitnessVote witness, List<String> lines) {

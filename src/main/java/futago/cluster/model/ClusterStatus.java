@@ -1,5 +1,6 @@
 package futago.cluster.model;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import futago.spec.PlatformName;
 import java.time.Instant;
 import java.util.List;
@@ -71,6 +72,20 @@ public record ClusterStatus(
         || pacemaker.stream()
             .flatMap(PacemakerView::primitives)
             .anyMatch(each -> each.agent().endsWith(":drbd"));
+  }
+
+  /// Whether Futago built the cluster with Corosync, so that it can have Futago's node programs.
+  @JsonIgnore
+  public boolean isManagedWithCorosync() {
+    return service().builtByFutago() && platform.filter(PlatformName::hasCorosync).isPresent();
+  }
+
+  /// The replicated file system; empty if no node reports it as mounted.
+  public Optional<DataDisk> dataDisk() {
+    return nodes.stream()
+        .filter(_ -> isManagedWithCorosync())
+        .flatMap(report -> report.dataDisk().stream())
+        .findFirst();
   }
 
   /// Whether a node could be reached.

@@ -25,6 +25,11 @@ public record DrbdDevice(
     return new DrbdDevice(connection, peerRole, role, peerDisk, disk, resync, outOfSyncKib);
   }
 
+  /// Whether DRBD has detached this node's disk, as it does after an I/O error.
+  public boolean hasLostDisk() {
+    return disk == DrbdDisk.DISKLESS || disk == DrbdDisk.FAILED;
+  }
+
   /// Whether both nodes have the same data, and talk to each other.
   public boolean isSameOnBoth() {
     return connection.established()

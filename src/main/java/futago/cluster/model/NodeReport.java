@@ -1,5 +1,6 @@
 package futago.cluster.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,8 @@ import java.util.Optional;
 /// @param pacemaker whether Pacemaker runs there
 /// @param drbd the DRBD device there; empty while it is down
 /// @param links the networks between the nodes, where there are two and Corosync runs
+/// @param dataDisk the replicated file system, if this node has mounted it
+/// @param guard what `futago-guard` reports, if the node has it
 public record NodeReport(
     String node,
     boolean answered,
@@ -19,7 +22,9 @@ public record NodeReport(
     Optional<Finding> trouble,
     PacemakerService pacemaker,
     Optional<DrbdDevice> drbd,
-    List<NetworkLink> links) {
+    List<NetworkLink> links,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DataDisk> dataDisk,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<GuardReport> guard) {
   public NodeReport {
     links = List.copyOf(links);
   }
@@ -31,13 +36,24 @@ public record NodeReport(
 
   /// A node that could not be asked.
   public static NodeReport silent(String node, boolean gone, Finding trouble) {
+    return unread(node, false, gone, trouble);
+  }
+
+  /// A node that answered, but whose answer is incomplete.
+  public static NodeReport unreadable(String node, Finding trouble) {
+    return unread(node, true, false, trouble);
+  }
+
+  private static NodeReport unread(String node, boolean answered, boolean gone, Finding trouble) {
     return new NodeReport(
         node,
-        false,
+        answered,
         gone,
         Optional.of(trouble),
         PacemakerService.UNKNOWN,
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 }

@@ -54,6 +54,7 @@ final class StatusQuestions {
 
   private final String address;
   private final DrbdQuestions drbd;
+  private final Probe dataDisk;
   private final List<Probe> witness;
 
   /// Backups and alerts, where there are to be some.
@@ -71,6 +72,7 @@ final class StatusQuestions {
   StatusQuestions(ClusterSpec spec) {
     this.address = spec.virtualIp().address();
     this.drbd = new DrbdQuestions(spec.drbd());
+    this.dataDisk = DataDiskQuestion.probe(spec.drbd());
     this.links = spec.hasSecondNetwork() ? List.of(LinkStatus.PROBE) : List.of();
     this.witness = WitnessQuestion.of(spec);
     this.care =
@@ -81,7 +83,7 @@ final class StatusQuestions {
   List<Probe> everything() {
     return Stream.of(
             Stream.of(XML, TEXT_WITH_ATTRIBUTES, CONSTRAINTS, NodeLock.HELD),
-            Stream.of(ConfiguredResources.PROBE, MAINTENANCE),
+            Stream.of(ConfiguredResources.PROBE, MAINTENANCE, dataDisk, GuardQuestion.PROBE),
             drbd.everything().stream(),
             links.stream(),
             witness.stream(),
@@ -101,7 +103,7 @@ final class StatusQuestions {
   List<Probe> details(Manner known) {
     Stream<Probe> pacemaker =
         known.xml()
-            ? Stream.of(TEXT, CONSTRAINTS, NodeLock.HELD)
+            ? Stream.of(TEXT, CONSTRAINTS, NodeLock.HELD, dataDisk, GuardQuestion.PROBE)
             : Stream.of(CONSTRAINTS, NodeLock.HELD, ConfiguredResources.PROBE, MAINTENANCE);
     return Stream.of(pacemaker, drbd.details().stream(), links.stream(), witness.stream())
         .flatMap(each -> each)
@@ -131,16 +133,8 @@ final class StatusQuestions {
 
   /// What it means that an answer is not complete.
   static NodeAnswer cut(String node) {
-    Finding cut = Finding.of("cluster.unreadable-answer", node);
     return NodeAnswer.none(
-        new NodeReport(
-            node,
-            true,
-            false,
-            Optional.of(cut),
-            PacemakerService.UNKNOWN,
-            Optional.empty(),
-            List.of()));
+        NodeReport.unreadable(node, Finding.of("cluster.unreadable-answer", node)));
   }
 
   /// What a node answered.
@@ -186,7 +180,9 @@ final class StatusQuestions {
             trouble,
             service,
             device,
-            links.isEmpty() ? List.of() : LinkStatus.of(facts)),
+            links.isEmpty() ? List.of() : LinkStatus.of(facts),
+            DataDiskQuestion.parse(facts.of(dataDisk).output()),
+            GuardQuestion.parse(facts.of(GuardQuestion.PROBE).output())),
         view,
         configured(facts).address(view.map(PacemakerView::service).orElse(Service.OURS).address()),
         drbd.generations(facts),

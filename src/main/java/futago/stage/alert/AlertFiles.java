@@ -8,6 +8,7 @@ import futago.platform.AlertProgram;
 import futago.platform.BackupCause;
 import futago.platform.BackupProgram;
 import futago.platform.ManualCommands;
+import futago.platform.StorageProgram;
 import futago.spec.AlertWay;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
@@ -43,7 +44,7 @@ public record AlertFiles(ClusterSpec spec) {
           .toList();
 
   private static final Pattern KEY =
-      Pattern.compile("[\"' ](?=[abc])((?:alerts|backups|cluster)\\.[a-z.-]+)[\"' ]");
+      Pattern.compile("[\"' ](?=[abcs])((?:alerts|backups|cluster|storage)\\.[a-z.-]+)[\"' ]");
 
   List<WriteFile> written() {
     Map<String, Object> values = values();
@@ -110,6 +111,8 @@ public record AlertFiles(ClusterSpec spec) {
             "witness", spec.witness().map(WitnessSpec::address).orElse(""),
             "start", ManualCommands.of(Optional.empty()).start())
         .forEach((name, text) -> values.put(name, Shell.quote(text)));
+    values.put("storage", StorageProgram.PATH);
+    values.put("full", StorageProgram.FULL_BYTES);
     values.put("nodes", Shell.quote(spec.nodes().stream().map(NodeSpec::name).toList()));
     values.put("networks", spec.hasSecondNetwork() ? Shell.quote(networks()) : "");
     values.put(

@@ -102,6 +102,7 @@ public final class ActionModel {
                         ActionRequest.Online _,
                         ActionRequest.Cleanup _,
                         ActionRequest.Maintenance _,
+                        ActionRequest.MakeRoom _,
                         ActionRequest.Reconnect _ ->
                         new ActionState.Asking(offer, ready);
                   };

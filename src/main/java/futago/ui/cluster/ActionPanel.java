@@ -10,6 +10,7 @@ import futago.ui.look.Parts;
 import futago.ui.step.CodeBlock;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -57,7 +58,11 @@ final class ActionPanel extends VBox {
 
   /// Whether there is so much to read that all else has to make room.
   boolean needsRoom() {
-    return model.stand().get().orElse(null) instanceof ActionState.Naming;
+    return switch (model.stand().get().orElse(null)) {
+      case ActionState.Naming _ -> true;
+      case ActionState.Ended(_, ActionResult.Done done) -> !done.report().isEmpty();
+      case null, default -> false;
+    };
   }
 
   /// Makes room, unless something runs.
@@ -156,6 +161,15 @@ final class ActionPanel extends VBox {
       case ActionResult.Done done -> {
         getStyleClass().addAll("notice", "good");
         head(Icon.CHECK, language.say("ui.cluster.action.done", done.said(), took), close);
+        if (!done.report().isEmpty()) {
+          String report =
+              done.report().stream().map(language::say).collect(Collectors.joining("\n"));
+          pane(
+              Parts.words(report, "#action-report"),
+              "ui.cluster.action.output",
+              "action-log",
+              true);
+        }
       }
       case ActionResult.Refused refused when refused.stale() -> {
         Button take = button("ui.cluster.action.take-over", model::takeOver, "#action-take-over");

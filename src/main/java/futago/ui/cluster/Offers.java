@@ -2,6 +2,7 @@ package futago.ui.cluster;
 
 import futago.cluster.action.ActionRequest;
 import futago.cluster.action.ClusterActions;
+import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
@@ -31,6 +32,7 @@ record Offers(ClusterModel model, ClusterActions actions) {
     all.add(
         offer(
             "reconnect", Message.of("ui.cluster.action.reconnect"), new ActionRequest.Reconnect()));
+    all.add(offer("make-room", Message.of("storage.room.button"), new ActionRequest.MakeRoom()));
     // Whoever may be given up: who that is, is asked.
     all.add(aboutEither(this::repair));
     all.add(aboutEither(this::serve));
@@ -50,6 +52,10 @@ record Offers(ClusterModel model, ClusterActions actions) {
                 offer.request() instanceof ActionRequest.Repair
                     && model.status().filter(ClusterStatus::splitBrain).isPresent(),
             offer -> offer.request() instanceof ActionRequest.ServeOldData && offer.isPossible(),
+            offer ->
+                offer.request() instanceof ActionRequest.MakeRoom
+                    && offer.isPossible()
+                    && model.status().filter(StorageFindings::isFull).isPresent(),
             offer -> offer.request() instanceof ActionRequest.Online,
             offer -> offer.request() instanceof ActionRequest.Maintenance it && !it.on(),
             offer -> offer.request() instanceof ActionRequest.Reconnect && offer.isPossible(),

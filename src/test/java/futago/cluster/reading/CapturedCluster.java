@@ -108,6 +108,12 @@ public final class CapturedCluster {
     return this;
   }
 
+  /// Commands that hold that text succeed on a node, and print that.
+  public CapturedCluster prints(String node, String part, String output) {
+    node(node).prints(part, new CommandResult(0, output, ""));
+    return this;
+  }
+
   /// Its state now.
   public ClusterStatus status() {
     try {

@@ -96,6 +96,17 @@ public final class CapturedNode extends PassingNode {
     return does(part, _ -> result);
   }
 
+  /// The same, and its output also reaches the listener line by line.
+  public CapturedNode prints(String part, CommandResult result) {
+    script.on(
+        part,
+        (_, output) -> {
+          result.output().lines().forEach(line -> output.line(OutputListener.Stream.OUT, line));
+          return result;
+        });
+    return this;
+  }
+
   /// Does this while it runs commands that hold that text, which then succeed.
   public CapturedNode takes(String part, Runnable meanwhile) {
     return does(

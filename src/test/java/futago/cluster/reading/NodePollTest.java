@@ -18,6 +18,8 @@ class NodePollTest {
           "crm_mon.text",
           "constraints",
           "locked",
+          "data-disk",
+          "guard",
           "drbd.overview",
           "drbd.generations",
           "parted",

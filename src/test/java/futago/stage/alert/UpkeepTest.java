@@ -61,6 +61,16 @@ class UpkeepTest {
     assertThat(found("data")).hasSize(said.isEmpty() ? 0 : 1).allMatch(it -> it.contains(said));
   }
 
+  @Test
+  void aFullDataDiskAndDisksThatDiffer() throws Exception {
+    alice.define("stat() { echo '100 * 4096'; }");
+    alice.write("usr/local/sbin/futago-storage", "#!/bin/sh\necho 12\n");
+    assertThat(alice.file("usr/local/sbin/futago-storage").toFile().setExecutable(true)).isTrue();
+    assertThat(alice.run("call", "data_disk"))
+        .contains("data\t45\t0\tstorage.full\t0 MiB", "differences\t30\t0\tstorage.differs\t12");
+    assertThat(alice.run("call", "say", "storage.full.cure")).contains("futago make-room");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

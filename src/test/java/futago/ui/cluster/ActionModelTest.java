@@ -74,6 +74,7 @@ class ActionModelTest {
             "Clean up",
             "Maintenance",
             "Reconnect DRBD",
+            "Make room",
             "Repair split brain",
             "Serve old data");
 

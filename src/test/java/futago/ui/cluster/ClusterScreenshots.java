@@ -2,6 +2,7 @@ package futago.ui.cluster;
 
 import futago.cluster.health.Look;
 import futago.cluster.reading.CapturedCluster;
+import futago.cluster.reading.Situation;
 import futago.ui.Picturing;
 import futago.ui.look.Language;
 import futago.ui.probe.HeldDatabase;
@@ -127,6 +128,14 @@ class ClusterScreenshots {
           scene.choose("switchover");
         });
     view("switchover-running", ClusterScreenshots::running);
+    view("disk-full", ClusterScreenshots::diskFull);
+    view(
+        "disk-full-asked",
+        scene -> {
+          diskFull(scene);
+          scene.choose("make-room");
+        });
+    view("disk-full-done", ClusterScreenshots::roomMade);
     view("measuring", ClusterScreenshots::measuring);
     view("loading", _ -> {});
     view(
@@ -157,6 +166,29 @@ class ClusterScreenshots {
         }
       }
     }
+  }
+
+  private static void diskFull(Scene scene) {
+    List<String> full = List.of("alice: data-disk = space 4096 2621440 100");
+    scene.model.take(new Situation("pacemaker-2.1.5", "failed-stopped", full).status());
+  }
+
+  private static void roomMade(Scene scene) {
+    diskFull(scene);
+    scene.cluster.prints(
+        "alice",
+        "make-room",
+        """
+        released\tfile\t536870912
+        available\t520093696
+        restores-at\t1610612736
+        table\t7516192768\tapp\tpublic.events
+        table\t104857600\tapp\tpublic.orders
+        wal\t1879048192\t-
+        slot\t1761607680\told_replica
+        """);
+    scene.choose("make-room");
+    scene.actions.agree();
   }
 
   private static void moved(Scene scene) {

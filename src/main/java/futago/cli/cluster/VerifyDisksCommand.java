@@ -1,0 +1,132 @@
+package futago.cli.cluster;
+
+import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.LockOption;
+import futago.cli.ask.SpecFile;
+import futago.cli.context.Cli;
+import futago.cli.context.CliFailure;
+import futago.cli.context.ExitStatus;
+import futago.cluster.action.ActionFailedException;
+import futago.cluster.action.DiskVerification;
+import futago.cluster.action.DiskVerification.Checksums;
+import futago.cluster.action.DiskVerification.Differences;
+import futago.cluster.model.Finding;
+import futago.cluster.reading.ClusterNodes;
+import futago.cluster.reading.ClusterReader;
+import futago.spec.ClusterSpec;
+import futago.text.Plain;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `futago verify-disks`: compares the two disks, and repairs the standby's on request.
+@Command
+public final class VerifyDisksCommand implements Callable<Integer> {
+  private final Cli cli;
+
+  @Mixin private final SpecFile file = new SpecFile();
+  @Mixin private final HostKeyOption hostKeys = new HostKeyOption();
+  @Mixin private final LockOption lock = new LockOption();
+
+  @Option(names = "--repair", descriptionKey = "verify-repair")
+  private boolean repair;
+
+  @Option(names = "--overwrite", paramLabel = "NODE", descriptionKey = "verify-overwrite")
+  private Optional<String> overwrite = Optional.empty();
+
+  public VerifyDisksCommand(Cli cli) {
+    this.cli = cli;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (overwrite.isPresent() && !repair) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.verify.overwrite-alone");
+    }
+    ClusterSpec spec = file.read(cli);
+    try (ClusterNodes nodes = new ClusterWork(cli, spec).nodes(hostKeys.accept())) {
+      return verify(plan(spec, nodes));
+    } catch (ActionFailedException e) {
+      throw ClusterWork.failure(ExitStatus.FAILED, e.why());
+    }
+  }
+
+  private DiskVerification plan(ClusterSpec spec, ClusterNodes nodes)
+      throws CliFailure, InterruptedException {
+    DiskVerification disks;
+    try {
+      disks = DiskVerification.of(spec, nodes, new ClusterReader(spec, nodes).read());
+    } catch (ActionFailedException e) {
+      throw ClusterWork.failure(ExitStatus.REFUSED, e.why());
+    }
+    if (overwrite.isPresent()) {
+      requireStandby(overwrite.get(), disks);
+    }
+    return disks;
+  }
+
+  private int verify(DiskVerification disks)
+      throws ActionFailedException, CliFailure, InterruptedException {
+    Differences found = compare(disks);
+    if (found.kib() > 0) {
+      if (!repair) {
+        throw new ActionFailedException(Finding.of("storage.differs", found.kib()));
+      }
+      repair(disks, found);
+    }
+    cli.out(cli.text("cli.verify.same"));
+    return ExitStatus.DONE;
+  }
+
+  private Differences compare(DiskVerification disks)
+      throws ActionFailedException, InterruptedException {
+    cli.out(cli.text("cli.verify.comparing", disks.active(), disks.standby()));
+    return disks.verify();
+  }
+
+  private void repair(DiskVerification disks, Differences found)
+      throws ActionFailedException, CliFailure, InterruptedException {
+    cli.out(cli.text("cli.verify.checking", found.kib(), disks.active()));
+    switch (disks.checkActiveCopy()) {
+      case Checksums.Bad(long pages, String example) ->
+          throw ClusterWork.failure(
+              ExitStatus.REFUSED,
+              Finding.of(
+                  "storage.active-damaged", disks.active(), disks.standby(), pages, example));
+      case Checksums.Good() -> cli.out(cli.text("cli.verify.checksums-good", disks.active()));
+      case Checksums.Off() ->
+          cli.out(cli.text("cli.verify.checksums-off", disks.active(), disks.standby()));
+    }
+    confirm(disks, found);
+    cli.out(
+        disks
+            .saveStandbyBlocks(found)
+            .map(directory -> cli.text("cli.verify.saved", disks.standby(), directory))
+            .orElseGet(() -> cli.text("cli.verify.nothing-saved")));
+    cli.out(cli.text("cli.verify.overwriting", disks.standby()));
+    disks.overwriteStandby(lock.takeOver());
+    long remaining = compare(disks).kib();
+    if (remaining > 0) {
+      throw new ActionFailedException(
+          Finding.of("storage.still-differs", remaining, disks.standby()));
+    }
+  }
+
+  private void confirm(DiskVerification disks, Differences found) throws CliFailure {
+    String question = cli.text("cli.verify.type-name", disks.standby(), found.kib()) + " ";
+    Optional<String> typed =
+        overwrite.or(() -> cli.context().prompter().flatMap(prompter -> prompter.line(question)));
+    if (typed.isEmpty()) {
+      throw new CliFailure(ExitStatus.REFUSED, "cli.verify.unnamed", disks.standby());
+    }
+    requireStandby(typed.get(), disks);
+  }
+
+  private static void requireStandby(String name, DiskVerification disks) throws CliFailure {
+    if (!Plain.text(name).equals(disks.standby())) {
+      throw new CliFailure(ExitStatus.REFUSED, "cli.verify.other-name", disks.standby());
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package futago.cluster.action;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.cluster.reading.ClusterNodes;
+import futago.command.Content;
+import futago.command.Run;
+import futago.platform.StorageProgram;
+import futago.remote.CommandResult;
+import futago.remote.LockHolder;
+import futago.remote.NodeLock;
+import futago.remote.NodeLocks;
+import futago.remote.RemoteException;
+import futago.spec.ClusterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The steps of comparing the two disks and of repairing the standby's. Each step checks on the
+/// node that the roles are still the same, because hours can pass between two steps.
+///
+/// @param active the node that runs the database
+/// @param standby its peer
+public record DiskVerification(ClusterNodes nodes, String active, String standby) {
+  /// A terabyte takes 7 hours at the default rate.
+  private static final Duration DEADLINE = Duration.ofDays(7);
+
+  /// What a comparison found.
+  ///
+  /// @param kib how much DRBD has marked as different
+  /// @param ranges the areas that differed in this run, as lines of first sector and length
+  public record Differences(long kib, String ranges) {}
+
+  /// What PostgreSQL's data checksums say about the active node's copy.
+  public sealed interface Checksums {
+    /// Every page of every table and index is valid.
+    record Good() implements Checksums {}
+
+    /// The cluster has no data checksums.
+    record Off() implements Checksums {}
+
+    /// Some pages have a wrong checksum.
+    ///
+    /// @param pages how many are damaged
+    /// @param example the file and block of one of them
+    record Bad(long pages, String example) implements Checksums {}
+  }
+
+  /// The verification for the cluster as it is now.
+  ///
+  /// @throws ActionFailedException if the disks cannot be compared now
+  public static DiskVerification of(ClusterSpec spec, ClusterNodes nodes, ClusterStatus status)
+      throws ActionFailedException {
+    var preconditions = new Preconditions(spec, status);
+    try {
+      String active = preconditions.groupRuns(preconditions.running());
+      if (!status.isManagedWithCorosync()) {
+        throw new ActionRefusedException("storage.refused.unsupported");
+      }
+      return new DiskVerification(nodes, active, preconditions.peerOf(active));
+    } catch (ActionRefusedException e) {
+      throw new ActionFailedException(e.refused().why());
+    }
+  }
+
+  /// Compares every block, and records the result on the data disk.
+  public Differences verify() throws ActionFailedException, InterruptedException {
+    StorageOutput output = run(active, StorageProgram.call("verify"));
+    List<String> result = expect(output.first("verified", "\\d+\t\\d{1,18}"), active);
+    return new Differences(
+        Long.parseLong(result.get(1)),
+        output.all("range", "\\d{1,15}\t\\d{1,15}").stream()
+            .map(range -> String.join(" ", range) + "\n")
+            .collect(Collectors.joining()));
+  }
+
+  /// Reads every table and index from the active node's disk.
+  public Checksums checkActiveCopy() throws ActionFailedException, InterruptedException {
+    StorageOutput output = run(active, StorageProgram.call("check-checksums"));
+    List<String> result =
+        expect(output.first("checksums", "(good|off|bad\t\\d{1,18}\t.+)"), active);
+    return switch (result.getFirst()) {
+      case "good" -> new Checksums.Good();
+      case "off" -> new Checksums.Off();
+      default -> new Checksums.Bad(Long.parseLong(result.get(1)), result.get(2));
+    };
+  }
+
+  /// Saves the standby's version of the differing blocks.
+  ///
+  /// @return their directory on the standby; empty if the kernel log named no blocks
+  public Optional<String> saveStandbyBlocks(Differences differences)
+      throws ActionFailedException, InterruptedException {
+    if (differences.ranges().isEmpty()) {
+      return Optional.empty();
+    }
+    Run save = StorageProgram.call("save-blocks").withInput(new Content.Text(differences.ranges()));
+    return Optional.of(expect(run(standby, save).first("saved", "\\d+\t/.+"), standby).get(1));
+  }
+
+  /// Overwrites the standby's differing blocks, while holding the lock of the active node.
+  ///
+  /// @param takeOver whether a stale lock may be broken
+  public void overwriteStandby(boolean takeOver)
+      throws ActionFailedException, InterruptedException {
+    var locks =
+        new NodeLocks(
+            LockHolder.here("verify-disks", Instant.now()), 1, Thread.currentThread()::interrupt);
+    try {
+      List<NodeLocks.Refused> refused = locks.take(List.of(nodes.get(active)), _ -> takeOver);
+      if (!refused.isEmpty()) {
+        throw new ActionFailedException(
+            Finding.of("cluster.locked", refused.getFirst().held().found()));
+      }
+      try {
+        run(active, StorageProgram.call("resync"));
+      } finally {
+        locks.release();
+      }
+    } catch (NodeLock.LockFailedException e) {
+      throw failed(e.node(), e.result());
+    } catch (RemoteException e) {
+      throw new ActionFailedException(new Finding(e.what(), e.cure()));
+    }
+  }
+
+  private StorageOutput run(String node, Run run)
+      throws ActionFailedException, InterruptedException {
+    try {
+      CommandResult result = nodes.get(node).run(run.within(DEADLINE));
+      var output = new StorageOutput(result.output().lines().toList());
+      if (!result.succeeded()) {
+        throw output
+            .failure(node)
+            .map(ActionFailedException::new)
+            .orElseGet(() -> failed(node, result));
+      }
+      return output;
+    } catch (RemoteException e) {
+      throw new ActionFailedException(new Finding(e.what(), e.cure()));
+    }
+  }
+
+  private static ActionFailedException failed(String node, CommandResult result) {
+    return new ActionFailedException(
+        Finding.of("cluster.failed.command", node, result.status(), result.error().strip()));
+  }
+
+  private static List<String> expect(Optional<List<String>> result, String node)
+      throws ActionFailedException {
+    return result.orElseThrow(
+        () -> new ActionFailedException(Finding.of("cluster.unreadable-answer", node)));
+  }
+}

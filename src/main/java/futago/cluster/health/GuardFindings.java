@@ -1,0 +1,72 @@
+package futago.cluster.health;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.cluster.model.GuardReport;
+import futago.cluster.model.GuardReport.Network;
+import futago.cluster.model.NodeReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Findings about `futago-guard` and the client network that it monitors.
+final class GuardFindings {
+  private GuardFindings() {}
+
+  /// Whether clients cannot reach that node. Silence alone does not prove it, because the ping
+  /// targets might be down; it does if the peer reaches them.
+  static boolean hasLostClients(String node, ClusterStatus status) {
+    Network own = network(node, status);
+    return own == Network.NO_CARRIER
+        || (own == Network.SILENT
+            && network(Passing.other(node, status), status) == Network.REACHABLE);
+  }
+
+  /// One finding for each node that clients cannot reach.
+  static List<Finding> ofLostClients(ClusterStatus status) {
+    return status.nodes().stream()
+        .filter(report -> hasLostClients(report.node(), status))
+        .map(report -> lostClients(report.node(), report.guard().orElseThrow()))
+        .toList();
+  }
+
+  private static Finding lostClients(String node, GuardReport guard) {
+    return guard.network() == Network.NO_CARRIER
+        ? Finding.of("cluster.finding.no-carrier", node, guard.clientInterface())
+        : Finding.of(
+            "cluster.finding.clients-lost",
+            node,
+            guard.clientInterface(),
+            String.join(", ", guard.targets()));
+  }
+
+  /// Why a fault might go unnoticed.
+  static List<Finding> ofMonitoring(ClusterStatus status) {
+    Stream<Finding> stopped =
+        status.nodes().stream()
+            .filter(report -> report.guard().filter(guard -> !guard.running()).isPresent())
+            .map(report -> Finding.of("cluster.finding.guard-stopped", report.node()));
+    return Stream.concat(stopped, silentTargets(status).stream()).toList();
+  }
+
+  private static Optional<Finding> silentTargets(ClusterStatus status) {
+    if (!status.nodes().stream().allMatch(each -> network(each.node(), status) == Network.SILENT)) {
+      return Optional.empty();
+    }
+    String targets =
+        status.nodes().stream()
+            .flatMap(report -> report.guard().orElseThrow().targets().stream())
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return Optional.of(Finding.of("cluster.finding.targets-silent", targets));
+  }
+
+  private static Network network(String node, ClusterStatus status) {
+    return status
+        .report(node)
+        .flatMap(NodeReport::guard)
+        .map(GuardReport::network)
+        .orElse(Network.UNKNOWN);
+  }
+}

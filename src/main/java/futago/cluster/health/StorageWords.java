@@ -1,0 +1,55 @@
+package futago.cluster.health;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.DataDisk;
+import futago.text.Message;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The state of the data disk in sentences, for `status` and the report.
+public final class StorageWords {
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
+  private static final double MIB = 1 << 20;
+  private static final double GIB = 1 << 30;
+
+  private StorageWords() {}
+
+  /// Free space, the reserve and the last verification; empty if no node has mounted the disk.
+  public static List<Message> of(ClusterStatus status, ZoneId zone) {
+    return status.dataDisk().map(disk -> of(disk, zone)).orElse(List.of());
+  }
+
+  private static List<Message> of(DataDisk disk, ZoneId zone) {
+    var lines = new ArrayList<Message>();
+    lines.add(Message.of("storage.space", size(disk.availableBytes()), size(disk.sizeBytes())));
+    if (disk.reserve().isPresent()) {
+      lines.add(
+          switch (disk.reserve().get()) {
+            case HELD -> Message.of("storage.reserve.held");
+            case RELEASED -> Message.of("storage.reserve.released");
+            case ABSENT -> Message.of("storage.reserve.absent");
+          });
+      lines.add(
+          disk.verification()
+              .map(last -> verification(last, zone))
+              .orElseGet(() -> Message.of("storage.verified.never")));
+    }
+    return lines;
+  }
+
+  private static Message verification(DataDisk.Verification last, ZoneId zone) {
+    String time = TIME.format(last.finished().atZone(zone));
+    return last.differingKib() == 0
+        ? Message.of("storage.verified.same", time)
+        : Message.of("storage.verified.differs", time, last.differingKib());
+  }
+
+  /// A size in MiB or GiB.
+  public static Message size(long bytes) {
+    return bytes < GIB
+        ? Message.of("storage.mib", bytes / MIB)
+        : Message.of("storage.gib", bytes / GIB);
+  }
+}

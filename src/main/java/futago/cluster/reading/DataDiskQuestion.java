@@ -1,0 +1,66 @@
+package futago.cluster.reading;
+
+import futago.cluster.model.DataDisk;
+import futago.command.Probe;
+import futago.command.Shell;
+import futago.platform.StorageProgram;
+import futago.spec.DrbdSpec;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// Reads the state of the replicated file system on the node that has mounted it. The free space is
+/// read without `futago-storage`, so that a full disk is also reported on an older cluster.
+final class DataDiskQuestion {
+  private static final Pattern SPACE =
+      Pattern.compile("(?m)^space (\\d{1,6}) (\\d{1,12}) (\\d{1,12})$");
+  private static final Pattern RESERVE = Pattern.compile("(?m)^reserve\t(held|released|absent)$");
+  private static final Pattern VERIFIED =
+      Pattern.compile("(?m)^verified\t(\\d{1,11})\t(\\d{1,15})$");
+  private static final Pattern REPLAY = Pattern.compile("(?m)^replay\t(\\d{1,18})$");
+
+  private DataDiskQuestion() {}
+
+  /// The directory in `/sys` exists exactly while ext4 is mounted from the device. The timeouts
+  /// cover a disk that hangs.
+  static Probe probe(DrbdSpec drbd) {
+    return Probe.open(
+        "data-disk",
+        """
+        if [ -d /sys/fs/ext4/drbd%1$d ] && mountpoint -q %2$s; then
+          timeout -k 1 2 stat -f -c 'space %%S %%b %%a' %2$s
+          [ ! -x %3$s ] || timeout -k 1 4 %3$s state
+        fi\
+        """
+            .formatted(drbd.minor(), Shell.quote(drbd.mount()), StorageProgram.PATH));
+  }
+
+  /// Empty if the node has not mounted the file system.
+  static Optional<DataDisk> parse(String answer) {
+    return find(SPACE, answer)
+        .map(
+            space ->
+                new DataDisk(
+                    number(space, 1) * number(space, 2),
+                    number(space, 1) * number(space, 3),
+                    find(RESERVE, answer)
+                        .map(line -> line.group(1).toUpperCase(Locale.ROOT))
+                        .map(DataDisk.Reserve::valueOf),
+                    find(VERIFIED, answer).map(DataDiskQuestion::verification),
+                    find(REPLAY, answer).map(line -> number(line, 1))));
+  }
+
+  private static DataDisk.Verification verification(MatchResult line) {
+    return new DataDisk.Verification(Instant.ofEpochSecond(number(line, 1)), number(line, 2));
+  }
+
+  private static Optional<MatchResult> find(Pattern line, String answer) {
+    return line.matcher(answer).results().findFirst();
+  }
+
+  private static long number(MatchResult line, int group) {
+    return Long.parseLong(line.group(group));
+  }
+}

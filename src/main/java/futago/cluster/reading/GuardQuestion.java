@@ -1,0 +1,74 @@
+package futago.cluster.reading;
+
+import futago.cluster.model.GuardReport;
+import futago.cluster.model.GuardReport.Network;
+import futago.command.Probe;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Reads the state of `futago-guard`: whether its unit is active, and its status file, which has
+/// lines of `key value`.
+final class GuardQuestion {
+  /// The service rewrites the file at least every 10 s.
+  private static final Duration STALE = Duration.ofMinutes(2);
+
+  static final Probe PROBE =
+      Probe.open(
+          "guard",
+          """
+          if [ -e /etc/systemd/system/futago-guard.service ]; then
+            echo "unit $(systemctl is-active futago-guard.service)"
+          fi
+          if [ -e /run/futago-guard/status ]; then
+            read -r futago_now futago_idle </proc/uptime
+            echo "now ${futago_now%.*}"
+            cat /run/futago-guard/status
+          fi\
+          """);
+
+  private GuardQuestion() {}
+
+  /// Empty for a node without the service.
+  static Optional<GuardReport> parse(String answer) {
+    var values = new HashMap<String, String>();
+    answer
+        .lines()
+        .map(line -> line.strip().split("\\s+", 2))
+        .forEach(words -> values.putIfAbsent(words[0], words.length > 1 ? words[1] : ""));
+    if (!values.containsKey("unit") && !values.containsKey("now")) {
+      return Optional.empty();
+    }
+    if (!values.getOrDefault("unit", "active").equals("active") || isStale(values)) {
+      return Optional.of(new GuardReport(false, Network.UNKNOWN, "", List.of()));
+    }
+    String targets = values.getOrDefault("targets", "");
+    return Optional.of(
+        new GuardReport(
+            true,
+            network(values.getOrDefault("network", "")),
+            values.getOrDefault("interface", ""),
+            targets.isEmpty() ? List.of() : List.of(targets.split("\\s+"))));
+  }
+
+  private static boolean isStale(Map<String, String> values) {
+    String now = values.getOrDefault("now", "");
+    String written = values.getOrDefault("uptime", "");
+    return now.matches("\\d{1,12}")
+        && written.matches("\\d{1,12}")
+        && Long.parseLong(now) - Long.parseLong(written) > STALE.toSeconds();
+  }
+
+  private static Network network(String word) {
+    return switch (word) {
+      case "reachable" -> Network.REACHABLE;
+      case "silent" -> Network.SILENT;
+      case "no-carrier" -> Network.NO_CARRIER;
+      case "no-targets" -> Network.NO_TARGETS;
+      case "unwatched" -> Network.UNWATCHED;
+      default -> Network.UNKNOWN;
+    };
+  }
+}
