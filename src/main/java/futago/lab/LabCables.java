@@ -14,12 +14,20 @@ public final class LabCables {
 
   /// Pulls a node's cable to the lab's network, or plugs it in again.
   public void connect(String node, boolean connected) throws LabException, InterruptedException {
-    LabNode named =
+    namespace.setLink(tapOf(node), connected);
+  }
+
+  /// Makes a node's switch port drop all packets silently, or forward them again.
+  public void forward(String node, boolean forwarding) throws LabException, InterruptedException {
+    namespace.setForwarding(tapOf(node), forwarding);
+  }
+
+  private String tapOf(String node) {
+    return power.tap(
         LabNode.of(settings).stream()
             .filter(each -> each.name().equals(node))
             .findFirst()
-            .orElseThrow();
-    namespace.setLink(power.tap(named), connected);
+            .orElseThrow());
   }
 
   /// Parts the nodes from each other on one network or both, and joins them on the rest. This

@@ -152,6 +152,11 @@ record LabNamespace(String name, Path owner) {
     inNamespace("link", "set", tap, up ? "up" : "down");
   }
 
+  /// Sets a bridge port to "forwarding" (3) or "disabled" (0). Its link stays up.
+  void setForwarding(String tap, boolean forwarding) throws LabException, InterruptedException {
+    inNamespace("link", "set", tap, "type", "bridge_slave", "state", forwarding ? "3" : "0");
+  }
+
   /// Whether a device is here, up or down.
   boolean holds(String device) throws LabException, InterruptedException {
     return LocalCommand.run(

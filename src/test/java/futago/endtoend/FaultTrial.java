@@ -91,7 +91,7 @@ record FaultTrial(LabCluster cluster, MatrixCell cell) {
 
   private void inject(String victim) throws Exception {
     if (cell.inject().equals(MatrixCell.SWITCH_PORT)) {
-      cluster.lab().cables().connect(victim, false);
+      cluster.lab().cables().forward(victim, false);
     } else {
       call(victim, cell.inject());
     }
@@ -101,7 +101,7 @@ record FaultTrial(LabCluster cluster, MatrixCell cell) {
     if (cell.removesItself()) {
       awaitMoment("the fault has ended", injected.plus(MatrixCell.SELF_REMOVING).plusSeconds(5));
     } else if (cell.remove().equals(MatrixCell.SWITCH_PORT)) {
-      cluster.lab().cables().connect(victim, true);
+      cluster.lab().cables().forward(victim, true);
     } else if (cell.remove().equals(MatrixCell.POWER_CYCLE)) {
       cluster.lab().powerOff(victim);
       cluster.lab().powerOn(victim);
