@@ -32,7 +32,7 @@ public final class SimulationAccess implements AutoCloseable {
     this.simulation = simulation;
     this.directory = Files.createTempDirectory("futago-simulation");
     this.connector =
-        new SshConnector(
+        SshConnector.forSimulation(
             new SshFiles(
                 directory,
                 directory.resolve("config"),

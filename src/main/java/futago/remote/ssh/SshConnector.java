@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 
@@ -34,6 +35,7 @@ public final class SshConnector {
 
   private final Duration longestGreeting;
   private final SshFiles files;
+  private final BiConsumer<String, Throwable> failureLog;
   private final Notes notes = new Notes();
   private final HostKeyGate gate = new HostKeyGate(notes);
   private final SshClients clients = new SshClients();
@@ -43,7 +45,19 @@ public final class SshConnector {
     this(files, LONGEST_GREETING);
   }
 
+  /// A connector for simulated nodes. They are powered off on purpose, so a failed connection does
+  /// not create a debug log.
+  public static SshConnector forSimulation(SshFiles files) {
+    return new SshConnector(files, LONGEST_GREETING, (message, _) -> DebugLog.note(message));
+  }
+
   SshConnector(SshFiles files, Duration longestGreeting) {
+    this(files, longestGreeting, DebugLog::connectionFailed);
+  }
+
+  private SshConnector(
+      SshFiles files, Duration longestGreeting, BiConsumer<String, Throwable> failureLog) {
+    this.failureLog = failureLog;
     this.longestGreeting = longestGreeting;
     this.files = files;
   }
@@ -64,7 +78,10 @@ public final class SshConnector {
     Credentials remembered = credentials.remembered();
     var connected =
         new SshNode(
-            node.name(), target.user(), () -> dial(node.name(), target, remembered, policy));
+            node.name(),
+            target.user(),
+            () -> dial(node.name(), target, remembered, policy),
+            failureLog);
     // Root needs no sudo, and a minimal system may have none.
     if (!node.ssh().sudo() || target.user().equals("root")) {
       return connected;
@@ -152,9 +169,9 @@ public final class SshConnector {
     }
   }
 
-  private static void logFailure(RemoteException failure) {
+  private void logFailure(RemoteException failure) {
     String reason = Texts.in(Locale.ENGLISH).say(failure.what());
-    DebugLog.connectionFailed(failure.node() + ": connection failed: " + reason, failure);
+    failureLog.accept(failure.node() + ": connection failed: " + reason, failure);
   }
 
   /// Goes one host further and logs in there.

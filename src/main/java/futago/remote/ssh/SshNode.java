@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
@@ -37,6 +38,7 @@ final class SshNode implements RemoteNode {
   private final String name;
   private final String user;
   private final Dialer dialer;
+  private final BiConsumer<String, Throwable> failureLog;
   private final ReentrantLock connecting = new ReentrantLock();
   private final Semaphore commands = new Semaphore(COMMANDS_AT_ONCE, true);
   private final Semaphore endings = new Semaphore(ENDINGS_AT_ONCE, true);
@@ -56,10 +58,12 @@ final class SshNode implements RemoteNode {
   /// A node that is connected at once.
   ///
   /// @param user who is logged in there
-  SshNode(String name, String user, Dialer dialer) throws RemoteException {
+  SshNode(String name, String user, Dialer dialer, BiConsumer<String, Throwable> failureLog)
+      throws RemoteException {
     this.name = name;
     this.user = user;
     this.dialer = dialer;
+    this.failureLog = failureLog;
     this.link = dialer.dial();
   }
 
@@ -100,7 +104,7 @@ final class SshNode implements RemoteNode {
     } catch (RemoteException e) {
       outcome = e.kind().toString();
       if (e.kind() == Kind.CONNECTION_LOST && !closed) {
-        DebugLog.connectionFailed(name + ": connection lost", e);
+        failureLog.accept(name + ": connection lost", e);
       }
       throw e;
     } finally {
