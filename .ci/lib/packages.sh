@@ -32,7 +32,7 @@ install_packages() {
 # Installs what the build needs, and the programs that tests of many groups call.
 install_common_packages() {
   install_packages maven libgtk-3-0 openssh-server openssh-client openssl curl iproute2 e2fsprogs \
-    drbd-utils pacemaker-cli-utils
+    procps drbd-utils pacemaker-cli-utils
   # The tests start their own sshd. This directory normally comes from the package's service.
   mkdir -p /run/sshd
   compgen -G '/usr/lib/jvm/*25*' >/dev/null || install_packages openjdk-25-jdk-headless || {

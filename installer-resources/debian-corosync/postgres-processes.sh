@@ -1,5 +1,5 @@
-# shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
+# shellcheck shell=bash
 # Shared by the pg_ctl and psql wrappers, which Pacemaker's agent runs as postgres in the data directory.
 
 # A server that shows no activity for this many one-second samples in a row is hung, not busy.

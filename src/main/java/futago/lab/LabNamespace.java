@@ -152,9 +152,12 @@ record LabNamespace(String name, Path owner) {
     inNamespace("link", "set", tap, up ? "up" : "down");
   }
 
-  /// Sets a bridge port to "forwarding" (3) or "disabled" (0). Its link stays up.
+  /// Whether the bridge delivers packets to a port, whose link stays up. A port that has learned no
+  /// address and is left out of flooding receives nothing.
   void setForwarding(String tap, boolean forwarding) throws LabException, InterruptedException {
-    inNamespace("link", "set", tap, "type", "bridge_slave", "state", forwarding ? "3" : "0");
+    String flags = "learning %1$s flood %1$s mcast_flood %1$s bcast_flood %1$s fdb_flush";
+    String command = "link set " + tap + " type bridge_slave " + flags;
+    inNamespace(command.formatted(forwarding ? "on" : "off").split(" ", -1));
   }
 
   /// Whether a device is here, up or down.

@@ -124,8 +124,8 @@ record FaultTrial(LabCluster cluster, MatrixCell cell) {
   private boolean isHealthy() throws Exception {
     var looks = new LabLooks(cluster);
     String leftovers =
-        "systemctl is-active corosync pacemaker futago-guard; cibadmin --query --scope configuration"
-            + " | grep -cE 'futago-(guard|recovering)'";
+        "systemctl is-active corosync pacemaker futago-guard; cibadmin --query --scope"
+            + " configuration | grep -cE 'futago-(guard|recovering)'";
     for (String node : List.of("alice", "bob")) {
       if (!looks.isWholeOn(node)
           || !cluster.on(node, leftovers).equals("active\nactive\nactive\n0")) {

@@ -177,8 +177,8 @@ final class Futago implements Contender {
     return hosts
         .host(hosts.on().getLast())
         .sh(
-            "crm_mon -1 -r -f; cat /var/log/guard.log; grep -E ' (warning|error|notice): ' /var/log/pacemaker/pacemaker.log"
-                + " | tail -n 60");
+            "crm_mon -1 -r -f; cat /var/log/guard.log; grep -E ' (warning|error|notice): '"
+                + " /var/log/pacemaker/pacemaker.log | tail -n 60");
   }
 
   @Override

@@ -2,147 +2,173 @@ package futago.stage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.command.LocalShell;
-import futago.command.Run;
 import futago.platform.ResourceNames;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The `psql` and the `pg_ctl` by which Pacemaker asks and starts PostgreSQL, run by real shells as
-/// the agent of resource-agents 4.12 does it. The server is any process.
+/// The `psql` and `pg_ctl` wrappers, called as Pacemaker's agent calls them. The server is an idle
+/// process named `postgres`, and PostgreSQL's programs are stubs. `MonitorTest` has the real ones.
+@Tag("tools")
 class DatabaseProgramsTest {
-  private static final String PSQL = "/usr/lib/postgresql/15/bin/psql";
+  private static final String ONCE = "0";
+  private static final String RECURRING = "1000";
 
   @TempDir private Path data;
   private Process server;
 
   @BeforeEach
-  void serverRuns() throws Exception {
-    server = new ProcessBuilder("sleep", "600").start();
+  void startServer() throws Exception {
+    Files.createDirectory(data.resolve("bin"));
+    for (String path : ResourceNames.OWN_PROGRAMS) {
+      Files.writeString(
+          data.resolve(Path.of(path).getFileName()),
+          StageFixture.written(StageFixture.input(), "pacemaker.configuration", path)
+              .replace("/usr/lib/postgresql/15/bin", data + "/bin")
+              .replace("/var/run/postgresql", data.toString())
+              .replace("HUNG_AFTER_SAMPLES=8", "HUNG_AFTER_SAMPLES=2"));
+    }
+    stub("psql", "exit 0");
+    stub("pg_isready", "exit 0");
+    stub("pg_ctl", "printf '%s\\n' \"$@\"");
+    Path program = Files.copy(Path.of("/bin/sleep"), data.resolve("postgres"));
+    server = new ProcessBuilder(program.toString(), "600").directory(data.toFile()).start();
+    Files.writeString(data.resolve("PG_VERSION"), "15\n");
     Files.writeString(data.resolve("postmaster.pid"), server.pid() + "\n/data\n");
   }
 
   @AfterEach
-  void serverEnds() {
+  void stopServer() {
     server.destroyForcibly();
   }
 
   @Test
-  void aSingleQuestionIsAnsweredAtOnce() throws Exception {
-    assertThat(end(look("0", "true"))).isZero();
-    assertThat(steady()).doesNotExist();
+  void onlyARecurringMonitorStaysForTheNextRun() throws Exception {
+    assertThat(status(monitor(RECURRING))).isZero();
+    assertThat(data.resolve("futago-steady")).exists();
+
+    assertThat(status(monitor(ONCE))).isZero();
+    assertThat(data.resolve("futago-steady")).doesNotExist();
   }
 
   @Test
-  void theFirstOfManyIsAnsweredAtOnceAndTheNextStaysForAWhile() throws Exception {
-    assertThat(end(look("1000", "true"))).isZero();
-    assertThat(steady()).exists();
-
-    Process next = look("1000", "true");
-    assertThat(end(next)).isZero();
-    assertThat(steady()).exists();
-  }
-
-  @Test
-  void aServerThatDiesFailsTheLookAtOnce() throws Exception {
-    Files.createFile(steady());
-    Process look = look("1000", "true", "600");
+  void aServerThatDiesFailsTheMonitor() throws Exception {
+    Files.createFile(data.resolve("futago-steady"));
+    Process monitor = monitor(RECURRING);
 
     server.destroyForcibly();
 
-    assertThat(end(look)).isEqualTo(2);
-    assertThat(new String(look.getErrorStream().readAllBytes(), StandardCharsets.UTF_8))
-        .contains("PostgreSQL has died");
+    assertFails(monitor, "PostgreSQL has died");
   }
 
   @Test
   void aServerThatWasStoppedHasNotFailed() throws Exception {
-    Files.createFile(steady());
-    Process look = look("1000", "true", "600");
+    Files.createFile(data.resolve("futago-steady"));
+    stub("psql", "rm postmaster.pid; kill " + server.pid());
 
-    Files.delete(data.resolve("postmaster.pid"));
-    server.destroy();
-
-    assertThat(end(look)).isZero();
+    assertThat(status(monitor(RECURRING))).isZero();
   }
 
   @Test
-  void aServerThatDoesNotAnswerFailsAsItDoesWithPsql() throws Exception {
-    assertThat(end(look("1000", "exit 2; :"))).isEqualTo(2);
-    assertThat(steady()).doesNotExist();
+  void aRejectedQueryFailsTheMonitor() throws Exception {
+    stub("psql", "echo 'FATAL: could not open file' >&2; exit 2");
+
+    assertFails(monitor(RECURRING), "could not open file");
   }
 
-  private Path steady() {
-    return data.resolve("steady");
+  @Test
+  void aSmartShutdownIsNoRecovery() throws Exception {
+    stub("psql", "echo 'FATAL: the database system is shutting down' >&2; exit 2");
+    stub("pg_isready", "exit 1");
+    Files.writeString(data.resolve("postmaster.pid"), server.pid() + "\n/data\nstopping\n");
+
+    assertFails(monitor(RECURRING), "shutting down");
   }
 
-  private Process look(String interval, String psql) throws Exception {
-    return look(interval, psql, "0.3");
+  @Test
+  void aServerThatIsOutOfConnectionsHasNotFailed() throws Exception {
+    stub("psql", "echo 'FATAL: sorry, too many clients already' >&2; exit 2");
+
+    assertThat(status(monitor(RECURRING))).isZero();
   }
 
-  /// @param interval what Pacemaker says of its questions, in milliseconds
-  /// @param psql what answers in its place
-  /// @param seconds how long it stays
-  private Process look(String interval, String psql, String seconds) throws Exception {
-    String script =
-        StageFixture.written(StageFixture.input(), "pacemaker.configuration", ResourceNames.LOOKER)
-            .replace(PSQL + " \"$@\"", "(" + psql + ")")
-            .replace("/var/run/postgresql/futago-steady", steady().toString())
-            .replace("timeout 10 ", "timeout " + seconds + " ");
-    assertThat(script).doesNotContain(PSQL).doesNotContain("/var/run").contains(seconds);
-    var command = new ProcessBuilder("sh", "-c", script, "psql").directory(data.toFile());
+  @Test
+  void aHungServerFailsTheMonitorAndIsKilledWithoutAShutdown() throws Exception {
+    stub("psql", "exec sleep 600");
+
+    assertFails(monitor(RECURRING), "PostgreSQL is hung");
+    assertThat(server.isAlive()).as("the monitor itself kills nothing").isTrue();
+
+    assertThat(control("stop", "-m", "fast")).isEmpty();
+    assertThat(server.waitFor(60, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void aStopThatMakesNoProgressEscalatesToSigkill() throws Exception {
+    stub("pg_ctl", "exit 1");
+
+    control("stop", "-m", "fast");
+
+    assertThat(server.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(server.exitValue()).isEqualTo(128 + 9);
+  }
+
+  /// The later of `-W` and `-w` counts.
+  @Test
+  void aStartEndsLeftoverSessionsAndWaitsForTheServer() throws Exception {
+    assertThat(control("-o", "-c config_file=/a b", "-W", "start"))
+        .containsExactly("-o", "-c config_file=/a b", "-W", "start", "-w", "-t", "3500");
+    assertThat(server.waitFor(60, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void otherCommandsPassUnchanged() throws Exception {
+    assertThat(control("-D", "/data", "reload")).containsExactly("-D", "/data", "reload");
+    assertThat(server.isAlive()).isTrue();
+  }
+
+  private void stub(String program, String script) throws IOException {
+    Path file = Files.writeString(data.resolve("bin/" + program), "#!/bin/sh\n" + script + "\n");
+    assertThat(file.toFile().setExecutable(true)).isTrue();
+  }
+
+  private Process monitor(String interval) throws IOException {
+    ProcessBuilder command = wrapper("psql");
     command.environment().put("OCF_RESKEY_CRM_meta_interval", interval);
     return command.start();
   }
 
-  private static int end(Process look) throws InterruptedException {
-    assertThat(look.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    return look.exitValue();
+  /// Returns the arguments that PostgreSQL's own `pg_ctl` received.
+  private List<String> control(String... arguments) throws Exception {
+    Path output = data.resolve("output");
+    assertThat(status(wrapper("pg_ctl", arguments).redirectOutput(output.toFile()).start()))
+        .isZero();
+    return Files.readAllLines(output);
   }
 
-  @Test
-  void aStartWaitsUntilTheServerServes() throws Exception {
-    assertThat(given("-D", "/data", "-o", "-c config_file=/a b -p 5432", "-W", "start"))
-        .containsExactly(
-            "-D",
-            "/data",
-            "-o",
-            "-c config_file=/a b -p 5432",
-            "-W",
-            "start",
-            // The later one counts.
-            "-w",
-            "-t",
-            "3500");
+  private ProcessBuilder wrapper(String name, String... arguments) {
+    var command = new ArrayList<>(List.of("bash", data.resolve(name).toString()));
+    command.addAll(List.of(arguments));
+    return new ProcessBuilder(command)
+        .directory(data.toFile())
+        .redirectError(data.resolve("errors").toFile());
   }
 
-  @Test
-  void aStopWaitsForSomeSecondsAndLeavesTheRestToTheAgent() throws Exception {
-    assertThat(given("-W", "-D", "/data", "stop", "-m", "fast"))
-        .containsExactly("-W", "-D", "/data", "stop", "-m", "fast", "-w", "-t", "5");
+  private void assertFails(Process monitor, String reason) throws InterruptedException {
+    assertThat(status(monitor)).isEqualTo(2);
+    assertThat(data.resolve("errors")).content().contains(reason);
   }
 
-  @Test
-  void everythingElseIsLeftAsItIs() throws Exception {
-    assertThat(given("-D", "/data", "reload")).containsExactly("-D", "/data", "reload");
-  }
-
-  /// What PostgreSQL's own `pg_ctl` is called with.
-  private static List<String> given(String... arguments) throws Exception {
-    String script =
-        StageFixture.written(StageFixture.input(), "pacemaker.configuration", ResourceNames.STARTER)
-            .replace("exec ", "")
-            .replace("/usr/lib/postgresql/15/bin/pg_ctl", "printf '%s\\n'");
-    LocalShell.Result result =
-        new LocalShell("sh", Path.of("/")).run(Run.script(script, arguments));
-    assertThat(result.status()).as(result.error()).isZero();
-    return result.output().lines().toList();
+  private static int status(Process process) throws InterruptedException {
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    return process.exitValue();
   }
 }

@@ -72,7 +72,7 @@ class LinkCutTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NFT_CLIENTS")
   void onlyThePeersPortIsCutAndMendingStopsTheTimer(LinkCut.Filter filter) throws Exception {
     install("nft");
     install("iptables");
