@@ -77,7 +77,7 @@ class FaultMatrixLabTest {
     new LabLooks(cluster).awaitWhole(Duration.ofMinutes(5));
     try {
       new FaultTrial(cluster, cell).run();
-    } catch (AssertionError failure) {
+    } catch (AssertionError | Exception failure) {
       LabCluster.say("| " + cell.name() + " | FAILED | " + failure.getMessage());
       cluster.keepEvidence();
       throw failure;

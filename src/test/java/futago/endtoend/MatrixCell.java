@@ -84,7 +84,7 @@ record MatrixCell(
     cells.both(Outcome.UNDISTURBED);
     cells.fault("replication-link-lossy", "lose_packets replication 20 " + seconds, "", 45);
     cells.both(Outcome.UNDISTURBED);
-    cells.fault("connections-exhausted", "exhaust_connections 60", "", 50);
+    cells.fault("connections-exhausted", "exhaust_connections " + seconds, "", 50);
     cells.active(Outcome.UNDISTURBED);
     cells.fault("memory-exhausted", "exhaust_memory 45", "", 40);
     cells.both(Outcome.AVAILABLE);

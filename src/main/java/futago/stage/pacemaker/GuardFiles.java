@@ -16,6 +16,11 @@ public record GuardFiles(ClusterSpec spec) {
   static final String DIRECTORY = "/usr/local/lib/" + SERVICE;
   static final String UNIT = "/etc/systemd/system/" + SERVICE + ".service";
 
+  /// The drop-in directory, for the setting that restarts a crashed Corosync.
+  static final String COROSYNC_SETTINGS = "/etc/systemd/system/corosync.service.d";
+
+  private static final String COROSYNC_RESTART = COROSYNC_SETTINGS + "/futago.conf";
+
   /// With less than two WAL segments available, PostgreSQL might crash or fail to start.
   static final int FULL_DISK_KIB = 32 * 1024;
 
@@ -26,14 +31,15 @@ public record GuardFiles(ClusterSpec spec) {
 
   /// Where the files are on a node.
   static List<String> paths() {
-    return Stream.concat(SCRIPTS.stream().map(GuardFiles::path), Stream.of(UNIT)).toList();
+    return Stream.concat(SCRIPTS.stream().map(GuardFiles::path), Stream.of(UNIT, COROSYNC_RESTART))
+        .toList();
   }
 
   private static String path(String script) {
     return DIRECTORY + "/" + script + ".sh";
   }
 
-  /// The scripts and the systemd unit.
+  /// The scripts and the systemd settings.
   public List<WriteFile> files() {
     var files = new ArrayList<WriteFile>();
     SCRIPTS.forEach(script -> files.add(WriteFile.text(path(script), script(script))));
@@ -41,6 +47,8 @@ public record GuardFiles(ClusterSpec spec) {
         WriteFile.text(
             UNIT,
             Template.fill("guard/" + SERVICE + ".service", Map.of("program", path(SERVICE)))));
+    files.add(
+        WriteFile.text(COROSYNC_RESTART, Template.fill("guard/corosync-restart.conf", Map.of())));
     return files;
   }
 

@@ -47,6 +47,10 @@ public record GuardSteps(PlanInput input) {
     actions.add(STARTED.forget());
     GuardFiles.paths().reversed().forEach(path -> actions.add(FileScripts.restore(path)));
     actions.add(Run.asRoot("systemctl", "daemon-reload"));
+    actions.add(
+        Run.script(
+            "[ ! -d \"$1\" ] || rmdir --ignore-fail-on-non-empty \"$1\"",
+            GuardFiles.COROSYNC_SETTINGS));
     actions.add(Run.script("[ ! -d \"$1\" ] || rmdir \"$1\"", GuardFiles.DIRECTORY));
     return Entry.removal("remove.guard", "[ -d " + GuardFiles.DIRECTORY + " ]")
         .plannedIf(isPlanned())
