@@ -4,6 +4,7 @@
 # - the standby takes over if the active node has lost the client network or its disk;
 # - the active node reboots if its data disk hangs, its system disk fails or a resource fails to stop;
 # - the active node keeps the database while the data disk is full;
+# - a promotion score that Pacemaker has lost is written again;
 # - no failure expires while Pacemaker is still recovering from it.
 # Durations are counted in rounds, so neither a clock jump nor a paused virtual machine can trigger anything.
 # shellcheck source-path=SCRIPTDIR
@@ -55,7 +56,8 @@ for ((round = 0; ; round++)); do
     publish_network
     write_status
     # One query is enough for a healthy cluster.
-    if [ -n "$ban_reason" ] || cib_has "$FAILURES | $BANS | $EXPIRY_HOLD"; then
+    if [ -n "$ban_reason" ] || cib_has "$FAILURES | $BANS | $EXPIRY_HOLD | $(missing_score)"; then
+      restore_promotion_score
       reconcile_bans
       handle_failures
     else
