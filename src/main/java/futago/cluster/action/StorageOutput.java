@@ -27,26 +27,26 @@ record StorageOutput(List<String> lines) {
   /// The failure that the program reported, if it reported one.
   Optional<Finding> failure(String node) {
     return first("failed", "[a-z-]+\t.*")
-        .flatMap(values -> key(values.get(0)).map(key -> Finding.of(key, node, values.get(1))));
+        .flatMap(values -> finding(values.get(0), node, values.get(1)));
   }
 
-  private static Optional<String> key(String cause) {
+  private static Optional<Finding> finding(String cause, String node, String detail) {
     return Optional.ofNullable(
         switch (cause) {
-          case "no-pacemaker" -> "storage.failed.no-pacemaker";
-          case "not-mounted" -> "storage.failed.not-mounted";
-          case "not-started" -> "storage.failed.not-started";
-          case "exhausted" -> "storage.failed.exhausted";
-          case "no-commit" -> "storage.failed.no-commit";
-          case "not-installed" -> "storage.failed.not-installed";
-          case "not-active" -> "storage.failed.not-active";
-          case "not-at-rest" -> "storage.failed.not-at-rest";
-          case "not-begun" -> "storage.failed.not-begun";
-          case "interrupted" -> "storage.failed.interrupted";
-          case "not-recorded" -> "storage.failed.not-recorded";
-          case "not-checked" -> "storage.failed.not-checked";
-          case "not-saved" -> "storage.failed.not-saved";
-          case "not-resynced" -> "storage.failed.not-resynced";
+          case "no-pacemaker" -> Finding.of("storage.failed.no-pacemaker", node, detail);
+          case "not-mounted" -> Finding.of("storage.failed.not-mounted", node, detail);
+          case "not-started" -> Finding.of("storage.failed.not-started", node, detail);
+          case "exhausted" -> Finding.of("storage.failed.exhausted", node, detail);
+          case "no-commit" -> Finding.of("storage.failed.no-commit", node, detail);
+          case "not-installed" -> Finding.of("storage.failed.not-installed", node, detail);
+          case "not-active" -> Finding.of("storage.failed.not-active", node, detail);
+          case "not-at-rest" -> Finding.of("storage.failed.not-at-rest", node, detail);
+          case "not-begun" -> Finding.of("storage.failed.not-begun", node, detail);
+          case "interrupted" -> Finding.of("storage.failed.interrupted", node, detail);
+          case "not-recorded" -> Finding.of("storage.failed.not-recorded", node, detail);
+          case "not-checked" -> Finding.of("storage.failed.not-checked", node, detail);
+          case "not-saved" -> Finding.of("storage.failed.not-saved", node, detail);
+          case "not-resynced" -> Finding.of("storage.failed.not-resynced", node, detail);
           default -> null;
         });
   }
