@@ -40,6 +40,9 @@ record PartialFaults(ClusterSpec spec) {
       case $(drbdadm dstate "$1") in Diskless*) drbdadm attach "$1" ;; esac
       """;
 
+  /// In two halves, because a `tc` filter for 0.0.0.0/0 matches nothing.
+  private static final String EVERY_ADDRESS = "0.0.0.0/1 128.0.0.0/1";
+
   private static final String LONGEST_SECONDS = Long.toString(LinkCut.LONGEST.toSeconds());
 
   Run freezePostgresql() {
@@ -63,6 +66,9 @@ record PartialFaults(ClusterSpec spec) {
   /// To clients and to ping the node looks as if its switch port had died. SSH keeps working.
   LinkCut clientPort() {
     return new LinkCut(
-        LinkCut.Filter.NFT_CLIENTS, "0.0.0.0/0", "tcp", Integer.toString(spec.postgresql().port()));
+        LinkCut.Filter.NFT_CLIENTS,
+        EVERY_ADDRESS,
+        "tcp",
+        Integer.toString(spec.postgresql().port()));
   }
 }
