@@ -62,7 +62,7 @@ class ProjectorTest extends WindowFixture {
     assertThat(window.work().slides().current().get().id()).isEqualTo(before);
     window.press(KeyCode.ALT, KeyCode.RIGHT);
     var drills = new HashSet<String>();
-    for (Drill _ : Drill.suiting(plan.spec())) {
+    for (Drill _ : Drill.suitingRealNodes(plan.spec())) {
       showsAfter(KeyCode.PAGE_DOWN, ClusterPage.DRILLS);
       assertThat(drills.add(window.text("#drill-choice"))).isTrue();
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import javafx.scene.control.Control;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The real window, driven by mouse and keyboard: the tables in `src/test/resources/window`. A line
 /// that begins with a part's selector is what is to be seen there, at once or soon; all others are
 /// what is done, or happens.
+@Tag("slow")
 class WindowStoriesTest extends WindowFixture {
   private final Set<String> dead = ConcurrentHashMap.newKeySet();
   private final CountDownLatch hanging = new CountDownLatch(1);
