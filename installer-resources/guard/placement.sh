@@ -3,7 +3,7 @@
 # Decides where the database runs by temporarily banning it from the peer. The standby does so to take over, and the
 # active node to keep a database whose disk is full. Resource stickiness keeps the database in place afterwards.
 
-readonly BANS="//rsc_location[starts-with(@id, 'futago-guard-')]"
+readonly BANS="//rsc_location[starts-with(@id, 'futago-guard-') or starts-with(@id, 'futago-room-')]"
 # A fault must be seen in this many rounds in a row.
 readonly CONFIRMING_ROUNDS=3
 # A takeover that has not finished after about 10 minutes is abandoned.
@@ -25,8 +25,9 @@ create_ban() {
   pacemaker cibadmin --modify --allow-create --scope constraints --xml-text "$(ban_constraint)"
 }
 
-delete_ban_of() {
-  pacemaker cibadmin --delete --xml-text "<rsc_location id=\"futago-guard-$1\"/>" 2>/dev/null
+# Argument: the constraint's ID.
+delete_ban() {
+  pacemaker cibadmin --delete --xml-text "<rsc_location id=\"$1\"/>" 2>/dev/null
 }
 
 ban_peer() {
@@ -38,7 +39,7 @@ lift_ban() {
   [ -n "$ban_reason" ] || return 0
   log "$PEER may run the database again"
   ban_reason=
-  delete_ban_of "$NODE"
+  delete_ban "futago-guard-$NODE"
 }
 
 # Prints why this node, as an up-to-date standby, would be the better place for the database.
@@ -100,14 +101,21 @@ decide_placement() {
   esac
 }
 
-# Repairs what a crash or a failed command has left. A ban must never outlive the node that wanted it.
+delete_leftover_ban() {
+  ! cib_has "//rsc_location[@id='$1']" || delete_ban "$1"
+}
+
+# Repairs what a crash or a failed command has left. A ban must never outlive the node or the program that wanted it.
+# "futago make-room" bans the peer too, and holds a lock meanwhile.
 reconcile_bans() {
   if [ -n "$ban_reason" ]; then
     create_ban
-  elif cib_has "//rsc_location[@id='futago-guard-$NODE']"; then
-    delete_ban_of "$NODE"
+  else
+    delete_leftover_ban "futago-guard-$NODE"
   fi
-  if [ "$connection" != Connected ] && cib_has "//rsc_location[@id='futago-guard-$PEER']"; then
-    delete_ban_of "$PEER"
+  ! flock --nonblock /run/futago-make-room.lock true || delete_leftover_ban "futago-room-$NODE"
+  if [ "$connection" != Connected ]; then
+    delete_leftover_ban "futago-guard-$PEER"
+    delete_leftover_ban "futago-room-$PEER"
   fi
 }

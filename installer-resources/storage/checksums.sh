@@ -15,6 +15,27 @@ link_scratch_cluster() {
     as_postgres ln -s "$MOUNT/data/pg_tblspc" "$1"
 }
 
+# pg_checksums skips a page whose header says that it is unused, even if the rest of the page is not zero.
+# PostgreSQL rejects such a page. Prints "FILE block N" for each.
+pages_without_header() {
+  python3 - "$MOUNT/data" <<'END'
+import glob, os, re, sys
+
+PAGE, UPPER = 8192, slice(14, 16)
+os.chdir(sys.argv[1])
+for path in glob.glob("global/*") + glob.glob("base/*/*") + glob.glob("pg_tblspc/*/*/*/*"):
+    if not re.fullmatch(r"\d+(_[a-z]+)?(\.\d+)?", os.path.basename(path)):
+        continue
+    try:
+        with open(path, "rb", buffering=1 << 20) as file:
+            for block, page in enumerate(iter(lambda: file.read(PAGE), b"")):
+                if page[UPPER] == b"\0\0" and page.strip(b"\0"):
+                    print(path, "block", block)
+    except FileNotFoundError:
+        pass
+END
+}
+
 # bad_pages DIRECTORY prints "FILE block N" for each bad page. Fails if the scan did not finish,
 # for example because a table was dropped during it.
 bad_pages() {
@@ -23,7 +44,10 @@ bad_pages() {
   sync -f "$MOUNT" && echo 1 >/proc/sys/vm/drop_caches || return
   said=$(as_postgres "$PG_BIN/pg_checksums" --check -D "$1" 2>&1)
   [[ $said == *'Bad checksums:'* ]] || return
-  sed -nE "s#.*failed in file \"$1/(base/live/)?([^\"]+)\", block ([0-9]+).*#\\2 block \\3#p" <<<"$said" | sort
+  {
+    sed -nE "s#.*failed in file \"$1/(base/live/)?([^\"]+)\", block ([0-9]+).*#\\2 block \\3#p" <<<"$said"
+    pages_without_header
+  } | sort
 }
 
 # A page that is being written can look bad once. A page is damaged if two scans find it bad.

@@ -15,13 +15,24 @@ has_less_than() {
   available=$(available_bytes) && ((available < $1))
 }
 
-# Without the ban, each failed start would move the file system to the other node.
-# The ban expires on its own if this program is killed.
+lift_ban() {
+  cibadmin --delete --xml-text "<rsc_location id=\"$ban\"/>" >/dev/null 2>&1
+}
+
+# Without the ban, each failed start would move the file system to the other node. If this program or its node dies,
+# futago-guard deletes the ban as soon as the lock is free. On a cluster without futago-guard, the ban expires.
 ban_peer() {
-  banned=$1
-  trap 'crm_resource --clear --resource "$GROUP" --node "$banned" >/dev/null 2>&1' EXIT
+  ban=futago-room-$(uname -n)
+  exec 9>/run/futago-make-room.lock && flock --shared 9 || return
+  trap lift_ban EXIT
   trap 'exit 1' HUP INT TERM PIPE
-  crm_resource --ban --resource "$GROUP" --node "$banned" --lifetime PT15M >/dev/null 2>&1
+  cibadmin --modify --allow-create --scope constraints --xml-text "
+    <rsc_location id='$ban' rsc='$GROUP'>
+      <rule id='$ban-rule' score='-INFINITY' boolean-op='and'>
+        <expression id='$ban-node' attribute='#uname' operation='eq' value='$1'/>
+        <date_expression id='$ban-end' operation='lt' end='$(date -u -d '+15 minutes' '+%F %T Z')'/>
+      </rule>
+    </rsc_location>" >/dev/null 2>&1
 }
 
 # A cleanup during a running operation can leave Pacemaker with a wrong state, so wait first.
@@ -54,16 +65,17 @@ start_postgresql() {
   done
 }
 
-# A transaction ID forces a commit record, so this proves that WAL can be written, and changes no data.
+# A temporary table needs a new block and a flushed commit record, and changes no data.
 prove_commit() {
   local said
-  said=$(query 60 postgres 'SELECT txid_current()' 2>&1) || fail no-commit "$said"
+  said=$(query 60 postgres 'SET synchronous_commit = local; CREATE TEMPORARY TABLE futago_test AS SELECT 1' 2>&1) ||
+    fail no-commit "$said"
   emit committed
 }
 
 # make-room PEER
 do_make_room() {
-  local reserve
+  local reserve ban=
   accepts_queries || ban_peer "$1" || fail no-pacemaker
   await_mount || fail not-mounted
   reserve=$(reserve_bytes) || fail not-mounted
@@ -73,8 +85,11 @@ do_make_room() {
     has_less_than "$reserve" || fail not-started
     { release_root_blocks && start_postgresql; } || fail exhausted
   fi
-  prove_commit
+  [ -z "$ban" ] || lift_ban
   emit available "$(available_bytes)"
   [ "$(reserve_state)" = held ] || emit restores-at "$(bytes_needed_to_restore)"
   report_usage
+  # PostgreSQL can keep running on the WAL segments that it has, while no table can grow.
+  ! has_less_than "$FULL_BYTES" || fail still-full
+  prove_commit
 }

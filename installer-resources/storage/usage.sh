@@ -8,6 +8,18 @@ printable() {
   echo "regexp_replace($1, '[[:cntrl:]]', '?', 'g')"
 }
 
+# Measuring a table would wait for an exclusive lock, such as that of VACUUM FULL, so such a table is estimated.
+largest_tables() {
+  query 60 "$1" "
+    SELECT 'table',
+      CASE WHEN oid IN (SELECT relation FROM pg_locks WHERE mode = 'AccessExclusiveLock' AND relation IS NOT NULL)
+        THEN relpages * current_setting('block_size')::bigint ELSE coalesce(pg_total_relation_size(oid), 0) END,
+      $(printable 'current_database()'), $(printable 'oid::regclass::text')
+    FROM pg_class
+    WHERE relkind IN ('r', 'm') AND relnamespace::regnamespace::text NOT IN ('pg_catalog', 'information_schema')
+    ORDER BY 2 DESC LIMIT $TABLES_SHOWN" 2>/dev/null
+}
+
 report_tables() {
   local databases hex name
   # Hexadecimal, because a database name can contain any character.
@@ -15,10 +27,7 @@ report_tables() {
     FROM pg_database WHERE datallowconn") || { emit unreadable pg_database; return; }
   for hex in $databases; do
     printf -v name %b "$hex"
-    query 60 "$name" "SELECT 'table', pg_total_relation_size(oid), $(printable 'current_database()'),
-        $(printable 'oid::regclass::text')
-      FROM pg_class WHERE relkind IN ('r', 'm') AND relnamespace::regnamespace::text NOT IN ('pg_catalog', 'information_schema')
-      ORDER BY 2 DESC LIMIT $TABLES_SHOWN" 2>/dev/null || emit unreadable "${name//[[:cntrl:]]/?}"
+    largest_tables "$name" || emit unreadable "${name//[[:cntrl:]]/?}"
   done | sort -t $'\t' -k 2,2nr | awk -v most="$TABLES_SHOWN" '$1 != "table" || ++tables <= most'
 }
 

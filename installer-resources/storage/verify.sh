@@ -55,6 +55,17 @@ record_result() (
     mv "$RESULT_FILE.new" "$RESULT_FILE"
 )
 
+# If known differences have vanished, DRBD has copied one side over the other, and it might have been the damaged one.
+# The earlier result then stays on record, and with it the alert.
+require_undamaged_copy() {
+  local recorded checked verdict example
+  read -r _ _ recorded < <(last_verification)
+  ((${recorded:-0} > 0)) || return 0
+  checked=$(do_check_checksums) || { echo "$checked" && exit 1; }
+  IFS=$'\t' read -r _ verdict _ example <<<"$checked"
+  [ "$verdict" != bad ] || fail both-damaged "$example"
+}
+
 # Verifies now. If a verification is already running, waits for it and prints its result.
 do_verify() {
   local began kib result lock
@@ -71,9 +82,10 @@ do_verify() {
   is_at_rest || fail not-at-rest
   run_verification {lock}>&- || exit
   kib=$(out_of_sync_kib) || fail interrupted
+  ((kib > 0)) || require_undamaged_copy
   result=$(
     emit verified "$(date +%s)" "$kib"
-    ((kib == 0)) || { journalctl --sync && differing_ranges "$began"; }
+    ((kib == 0)) || { journalctl --sync && differing_ranges "$began"; } || emit ranges-unknown
   )
   record_result "$result" || fail not-recorded
   printf '%s\n' "$result"

@@ -88,6 +88,10 @@ public final class VerifyDisksCommand implements Callable<Integer> {
 
   private void repair(DiskVerification disks, Differences found)
       throws ActionFailedException, CliFailure, InterruptedException {
+    if (found.areas().isEmpty()) {
+      throw new ActionFailedException(
+          Finding.of("storage.ranges-unknown", disks.active(), disks.standby()));
+    }
     cli.out(cli.text("cli.verify.checking", found.kib(), disks.active()));
     switch (disks.checkActiveCopy()) {
       case Checksums.Bad(long pages, String example) ->
@@ -98,6 +102,10 @@ public final class VerifyDisksCommand implements Callable<Integer> {
       case Checksums.Good() -> cli.out(cli.text("cli.verify.checksums-good", disks.active()));
       case Checksums.Off() ->
           cli.out(cli.text("cli.verify.checksums-off", disks.active(), disks.standby()));
+    }
+    if (found.locatedKib() < found.kib()) {
+      cli.out(
+          cli.text("cli.verify.partly-saved", disks.standby(), found.locatedKib(), found.kib()));
     }
     confirm(disks, found);
     cli.out(

@@ -200,9 +200,11 @@ public final class ClusterActions {
     ClusterStatus after = reader.read();
     Optional<Finding> trouble = failure.or(() -> ActionVerdict.missed(plan, after));
     List<Message> report = coded ? new RoomReport(new StorageOutput(codes)).lines() : List.of();
-    return trouble.isPresent()
-        ? new Failed(took, trouble.get(), after)
-        : new Done(took, ActionVerdict.said(plan.request(), after), report, after);
+    if (trouble.isEmpty()) {
+      return new Done(took, ActionVerdict.said(plan.request(), after), report, after);
+    }
+    report.forEach(listener::noticed);
+    return new Failed(took, trouble.get(), after);
   }
 
   /// For whoever finds the node locked.

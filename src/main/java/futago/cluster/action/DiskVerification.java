@@ -30,8 +30,19 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
   /// What a comparison found.
   ///
   /// @param kib how much DRBD has marked as different
-  /// @param ranges the areas that differed in this run, as lines of first sector and length
-  public record Differences(long kib, String ranges) {}
+  /// @param areas those that differed in this run; empty if the kernel log could not be read
+  public record Differences(long kib, Optional<List<Area>> areas) {
+    /// How much of it can be saved before a repair. DRBD does not always log every area.
+    public long locatedKib() {
+      return areas.orElse(List.of()).stream().mapToLong(Area::sectors).sum() / 2;
+    }
+  }
+
+  /// A part of the disk, in sectors of 512 bytes.
+  ///
+  /// @param start its first sector
+  /// @param sectors its length
+  public record Area(long start, long sectors) {}
 
   /// What PostgreSQL's data checksums say about the active node's copy.
   public sealed interface Checksums {
@@ -69,11 +80,13 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
   public Differences verify() throws ActionFailedException, InterruptedException {
     StorageOutput output = run(active, StorageProgram.call("verify"));
     List<String> result = expect(output.first("verified", "\\d+\t\\d{1,18}"), active);
+    List<Area> areas =
+        output.all("range", "\\d{1,15}\t\\d{1,15}").stream()
+            .map(range -> new Area(Long.parseLong(range.get(0)), Long.parseLong(range.get(1))))
+            .toList();
     return new Differences(
         Long.parseLong(result.get(1)),
-        output.all("range", "\\d{1,15}\t\\d{1,15}").stream()
-            .map(range -> String.join(" ", range) + "\n")
-            .collect(Collectors.joining()));
+        output.lines().contains("ranges-unknown") ? Optional.empty() : Optional.of(areas));
   }
 
   /// Reads every table and index from the active node's disk.
@@ -93,10 +106,14 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
   /// @return their directory on the standby; empty if the kernel log named no blocks
   public Optional<String> saveStandbyBlocks(Differences differences)
       throws ActionFailedException, InterruptedException {
-    if (differences.ranges().isEmpty()) {
+    String lines =
+        differences.areas().orElse(List.of()).stream()
+            .map(area -> area.start() + " " + area.sectors() + "\n")
+            .collect(Collectors.joining());
+    if (lines.isEmpty()) {
       return Optional.empty();
     }
-    Run save = StorageProgram.call("save-blocks").withInput(new Content.Text(differences.ranges()));
+    Run save = StorageProgram.call("save-blocks").withInput(new Content.Text(lines));
     return Optional.of(expect(run(standby, save).first("saved", "\\d+\t/.+"), standby).get(1));
   }
 

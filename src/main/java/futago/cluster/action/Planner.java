@@ -13,11 +13,13 @@ import futago.cluster.action.ActionRequest.ServeOldData;
 import futago.cluster.action.ActionRequest.Standby;
 import futago.cluster.action.ActionRequest.Switchover;
 import futago.cluster.health.OldDataFindings;
+import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterResource;
 import futago.cluster.model.ClusterResource.Primitive;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DataFence;
 import futago.cluster.model.FailedAction;
+import futago.cluster.model.Finding;
 import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
@@ -98,6 +100,10 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
     if (!node.online()) {
       throw new ActionRefusedException(
           "cluster.refused.not-online", node.name(), node.condition().words());
+    }
+    Optional<Finding> differences = StorageFindings.unrepairedDifferences(status);
+    if (differences.isPresent()) {
+      return new ActionPlan.Refused(differences.get(), false);
     }
     boolean moves = status.groupOn().equals(Optional.of(node.name()));
     if (moves) {

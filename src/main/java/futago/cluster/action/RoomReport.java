@@ -10,8 +10,12 @@ import java.util.List;
 record RoomReport(StorageOutput output) {
   private static final String BYTES = "\\d{1,18}";
 
+  /// Empty if the program failed before PostgreSQL was running.
   List<Message> lines() {
     var lines = new ArrayList<Message>();
+    if (output.first("available", BYTES).isEmpty()) {
+      return lines;
+    }
     space(lines);
     tables(lines);
     wal(lines);
@@ -44,7 +48,11 @@ record RoomReport(StorageOutput output) {
 
   private void tables(List<Message> lines) {
     List<List<String>> tables = output.all("table", BYTES + "\t[^\t]+\t[^\t]+");
-    lines.add(Message.of(tables.isEmpty() ? "storage.room.no-tables" : "storage.room.tables"));
+    if (!tables.isEmpty()) {
+      lines.add(Message.of("storage.room.tables"));
+    } else if (output.first("unreadable", ".+").isEmpty()) {
+      lines.add(Message.of("storage.room.no-tables"));
+    }
     for (List<String> table : tables) {
       lines.add(Message.of("storage.room.table", size(table), table.get(1), table.get(2)));
     }

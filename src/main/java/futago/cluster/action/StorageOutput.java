@@ -37,6 +37,8 @@ record StorageOutput(List<String> lines) {
           case "not-mounted" -> Finding.of("storage.failed.not-mounted", node, detail);
           case "not-started" -> Finding.of("storage.failed.not-started", node, detail);
           case "exhausted" -> Finding.of("storage.failed.exhausted", node, detail);
+          case "still-full" -> Finding.of("storage.failed.still-full", node, detail);
+          case "both-damaged" -> Finding.of("storage.failed.both-damaged", node, detail);
           case "no-commit" -> Finding.of("storage.failed.no-commit", node, detail);
           case "not-installed" -> Finding.of("storage.failed.not-installed", node, detail);
           case "not-active" -> Finding.of("storage.failed.not-active", node, detail);

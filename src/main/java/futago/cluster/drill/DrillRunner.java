@@ -4,6 +4,7 @@ import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
 import futago.cluster.action.ClusterActions;
 import futago.cluster.health.ClusterHealth;
+import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.PacemakerView;
@@ -46,6 +47,10 @@ public final class DrillRunner {
     ClusterHealth health = ClusterHealth.of(status);
     if (!health.whole()) {
       return new DrillPlan.Refused(health.findings());
+    }
+    Optional<Finding> differences = StorageFindings.unrepairedDifferences(status);
+    if (differences.isPresent()) {
+      return new DrillPlan.Refused(List.of(differences.get()));
     }
     if (health.foreign()) {
       return new DrillPlan.Refused(

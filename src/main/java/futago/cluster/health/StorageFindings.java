@@ -54,6 +54,13 @@ public final class StorageFindings {
                     "storage.disk-failed", node, device.disk().toString(), status.drbdResource()));
   }
 
+  /// Present while a reconnection of DRBD would overwrite differing blocks unchecked.
+  public static Optional<Finding> unrepairedDifferences(ClusterStatus status) {
+    return Optional.of(differingKib(status))
+        .filter(kib -> kib > 0 && status.isManagedWithCorosync())
+        .map(kib -> Finding.of("storage.differs", kib));
+  }
+
   /// Findings that are listed after those about nodes and DRBD.
   static List<Finding> ofRisks(ClusterStatus status) {
     var findings = new ArrayList<Finding>();

@@ -63,6 +63,7 @@ class StorageCommandsTest {
         printed(
             """
             released\tfile\t67108864
+            available\t67108864
             table\t2147483648\tapp\tpublic."it's {0}"
             wal\t335544320\t-
             slot\t318767104\told_replica
@@ -83,6 +84,31 @@ class StorageCommandsTest {
     TestCli.Result result = run("make-room", "--yes");
     assertThat(result.status()).isEqualTo(1);
     assertThat(result.err()).contains("could not commit a transaction: No space left on device");
+  }
+
+  @Test
+  void makeRoomFailsAndStillListsTheTablesIfTheDiskStaysFull() throws IOException {
+    alice.prints(
+        "make-room",
+        new CommandResult(
+            1, "available\t0\ntable\t1048576\tapp\tpublic.big\nfailed\tstill-full\t-\n", ""));
+    TestCli.Result result = run("make-room", "--yes");
+    assertThat(result.status()).isEqualTo(1);
+    assertThat(result.out() + result.err()).contains("is still full", "public.big in database app");
+  }
+
+  @Test
+  void nothingIsOverwrittenIfTheKernelLogIsUnreadable() throws IOException {
+    disks("checksums\tgood\n", "verified\t1790000000\t8\nranges-unknown\n");
+    assertThat(run("verify-disks", "--repair", "--overwrite", "bob").status()).isEqualTo(1);
+    assertThat(changes).isEmpty();
+  }
+
+  @Test
+  void anIncompleteBackupIsAnnouncedBeforeTheConfirmation() throws IOException {
+    disks("checksums\tgood\n", "verified\t1790000000\t12\nrange\t2048\t16\n");
+    assertThat(run("verify-disks", "--repair").out()).contains("only 8 of the 12 KiB");
+    assertThat(changes).isEmpty();
   }
 
   @Test
