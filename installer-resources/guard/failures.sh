@@ -53,19 +53,6 @@ release_expiry() {
   ! cib_has "$EXPIRY_HOLD" || pacemaker cibadmin --delete --xpath "$EXPIRY_HOLD"
 }
 
-# Matches if the CIB has no promotion score for this node.
-missing_score() {
-  echo "//node_state[@uname='$NODE' and not(.//nvpair[@name='master-drbd'])]"
-}
-
-# When a Pacemaker daemon restarts, the node's attributes can vanish from the CIB while the attribute manager still has
-# them, and so never writes them again. Without a promotion score, no node would be promoted.
-restore_promotion_score() {
-  if [ "$disk" = UpToDate ] && cib_has "$(missing_score)"; then
-    pacemaker attrd_updater --refresh
-  fi
-}
-
 forget_failures() {
   recovering_since=
 }

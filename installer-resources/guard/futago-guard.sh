@@ -4,7 +4,7 @@
 # - the standby takes over if the active node has lost the client network or its disk;
 # - the active node reboots if its data disk hangs, its system disk fails or a resource fails to stop;
 # - the active node keeps the database while the data disk is full;
-# - a promotion score that Pacemaker has lost is written again;
+# - a promotion score that Pacemaker has lost is written again, and a promotion that cannot succeed is ended;
 # - no failure expires while Pacemaker is still recovering from it.
 # Durations are counted in rounds, so neither a clock jump nor a paused virtual machine can trigger anything.
 # shellcheck source-path=SCRIPTDIR
@@ -15,6 +15,7 @@
 . "${0%/*}/storage.sh"
 . "${0%/*}/placement.sh"
 . "${0%/*}/failures.sh"
+. "${0%/*}/promotion.sh"
 
 readonly ROUND_SECONDS=2
 # Pacemaker is queried in every fifth round.
@@ -55,6 +56,7 @@ for ((round = 0; ; round++)); do
     last_state="$network $connection"
     publish_network
     write_status
+    end_futile_promotion
     # One query is enough for a healthy cluster.
     if [ -n "$ban_reason" ] || cib_has "$FAILURES | $BANS | $EXPIRY_HOLD | $(missing_score)"; then
       restore_promotion_score

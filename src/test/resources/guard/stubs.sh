@@ -4,6 +4,7 @@
 readonly NODE=bob PEER=alice ROUND_SECONDS=2 SLOW_ROUNDS=5
 own_role=Secondary own_disk=UpToDate link=Connected other_role=Primary other_disk=UpToDate
 own_network=reachable other_network=reachable virtual_ip_answers=true scheduler_agrees=true idle=true full=false
+promoting=false peer_answers=true
 round=0 interface=eth0
 
 timeout() {
@@ -24,7 +25,10 @@ would_run_here_with() { $scheduler_agrees; }
 cluster_is_idle() { $idle; }
 data_disk_is_full() { $full; }
 create_ban() { echo "ban in round $((round + 1))"; }
-delete_ban_of() { echo "lift in round $((round + 1))"; }
+delete_ban() { echo "lift in round $((round + 1))"; }
+pgrep() { $promoting; }
+pkill() { echo "promotion ended"; }
+crmadmin() { $peer_answers && echo "Controller on alice in state S_PENDING: ok"; }
 log() { :; }
 
 rounds() {

@@ -27,7 +27,15 @@ public record GuardFiles(ClusterSpec spec) {
   /// The program comes last, so that it never starts without its parts.
   private static final List<String> SCRIPTS =
       List.of(
-          "settings", "node", "pacemaker", "network", "storage", "placement", "failures", SERVICE);
+          "settings",
+          "node",
+          "pacemaker",
+          "network",
+          "storage",
+          "placement",
+          "failures",
+          "promotion",
+          SERVICE);
 
   /// Where the files are on a node.
   static List<String> paths() {
