@@ -10,6 +10,8 @@ readonly PG_CTL='{{program}}'
 readonly START_SECONDS=3500
 # A shutdown checkpoint that takes longer is abandoned, well within the timeout of "op stop".
 readonly SHUTDOWN_SAMPLES=80
+# The limit for each of the three steps that precede a shutdown.
+readonly PREPARE_SECONDS=5
 readonly FULL_DISK_KIB='{{fullDiskKiB}}'
 
 disk_is_full() {
@@ -55,10 +57,26 @@ await_shutdown() {
   return 1
 }
 
+checkpoint() {
+  local port
+  port=$(sed -n 4p postmaster.pid) &&
+    timeout -s KILL "$PREPARE_SECONDS" "${PG_CTL%/*}/psql" -XAqw -h "$RUN_DIRECTORY" -p "$port" -c CHECKPOINT
+}
+
+# Does the slow parts of a shutdown and an unmount while clients are still served: writing dirty buffers, and freeing
+# the page cache of large files.
+prepare_shutdown() {
+  checkpoint || return 0
+  timeout -s KILL "$PREPARE_SECONDS" find base pg_wal -type f -size +4M \
+    -exec dd 'if={}' iflag=nocache count=0 status=none ';'
+  checkpoint
+}
+
 stop() {
   local hung=
   { read -r hung <"$HUNG_MARK"; } 2>/dev/null
   if [ "$hung" != "$postmaster" ]; then
+    prepare_shutdown >/dev/null 2>&1
     # Without -w the agent would check too early, and then only a second later.
     if "$PG_CTL" "$@" -w -t 2 2>/dev/null || await_shutdown; then
       return 0

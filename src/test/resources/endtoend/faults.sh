@@ -81,12 +81,13 @@ resume_data_disk() {
   dmsetup resume data
 }
 
-# Fills the disk as PostgreSQL's user, then makes the server need more WAL than it has.
+# Fills the disk as PostgreSQL's user, then makes the server need more WAL than it has. The session starts first,
+# because a full disk can reject new ones.
 fill_data_disk() {
   cd /
-  runuser -u postgres -- sh -c "cat /dev/zero >$DATA/data/filler" 2>/dev/null || true
-  runuser -u postgres -- psql -Xq -c "SELECT count(pg_logical_emit_message(false, 'x', repeat('x', 1000000)))
-    FROM generate_series(1, 2000)" 2>/dev/null || true
+  runuser -u postgres -- psql -Xq -c "\\! cat /dev/zero >$DATA/data/filler" \
+    -c "SELECT count(pg_logical_emit_message(false, 'x', repeat('x', 1000000))) FROM generate_series(1, 2000)" \
+    2>/dev/null || true
 }
 
 free_data_disk() {
@@ -123,9 +124,27 @@ free_system_disk() {
   rm -f /filler.*
 }
 
+oom_kills() {
+  sed -n 's/^oom_kill //p' /proc/vmstat
+}
+
 # A process takes all memory, is killed by the kernel, and starts again.
 exhaust_memory() {
-  in_background "timeout $1 sh -c 'while :; do tail /dev/zero; sleep 2; done'"
+  oom_kills >/run/oom-kills
+  systemd-run --quiet --collect --unit memory-hog --property Restart=always --property RestartSec=2 python3 -c '
+import mmap
+flags = mmap.MAP_PRIVATE | mmap.MAP_POPULATE
+chunks = []
+while True:
+    chunks.append(mmap.mmap(-1, 16 << 20, flags=flags))'
+}
+
+# Fails if memory never ran out.
+free_memory() {
+  local deadline=$((SECONDS + 180))
+  while (($(oom_kills) == $(cat /run/oom-kills) && SECONDS < deadline)); do sleep 1; done
+  systemctl stop memory-hog
+  (($(oom_kills) > $(cat /run/oom-kills)))
 }
 
 # Takes the connections that are reserved for superusers too.

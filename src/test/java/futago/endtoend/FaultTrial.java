@@ -76,7 +76,7 @@ record FaultTrial(LabCluster cluster, MatrixCell cell) {
     if (cell.removesItself()) {
       assertThat(Instant.now())
           .as("the client could write while the fault was still present")
-          .isBefore(injected.plus(MatrixCell.SELF_REMOVING));
+          .isBefore(injected.plus(cell.lifetime()));
     }
   }
 
@@ -99,7 +99,7 @@ record FaultTrial(LabCluster cluster, MatrixCell cell) {
 
   private void remove(String victim, Instant injected) throws Exception {
     if (cell.removesItself()) {
-      awaitMoment("the fault has ended", injected.plus(MatrixCell.SELF_REMOVING).plusSeconds(5));
+      awaitMoment("the fault has ended", injected.plus(cell.lifetime()).plusSeconds(5));
     } else if (cell.remove().equals(MatrixCell.SWITCH_PORT)) {
       cluster.lab().cables().forward(victim, true);
     } else if (cell.remove().equals(MatrixCell.POWER_CYCLE)) {

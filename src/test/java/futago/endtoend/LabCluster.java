@@ -248,6 +248,12 @@ final class LabCluster {
 
   /// Keeps what tells why a run failed, and says where.
   void keepEvidence() throws Exception {
+    keepEvidence("");
+  }
+
+  /// The same in a subdirectory, for tests that continue after a failure.
+  void keepEvidence(String subdirectory) throws Exception {
+    Path directory = Files.createDirectories(KEPT.resolve(subdirectory));
     for (String node : List.of("alice", "bob")) {
       for (String what :
           List.of(
@@ -255,17 +261,17 @@ final class LabCluster {
               "cat /proc/drbd",
               "journalctl -b --no-pager -n 2000",
               "tail -n 2000 /var/log/ha-log")) {
-        Path file = KEPT.resolve(node + "-" + what.replaceAll("[^a-z]+", "-") + ".txt");
+        Path file = directory.resolve(node + "-" + what.replaceAll("[^a-z]+", "-") + ".txt");
         Files.writeString(file, on(node, what));
       }
       Path console = lab.files().directory().resolve(node + ".console.log");
       if (Files.exists(console)) {
         Files.copy(
             console,
-            KEPT.resolve(node + "-console.log"),
+            directory.resolve(node + "-console.log"),
             java.nio.file.StandardCopyOption.REPLACE_EXISTING);
       }
     }
-    say("evidence of the failed run is kept in " + KEPT);
+    say("evidence of the failed run is kept in " + directory);
   }
 }

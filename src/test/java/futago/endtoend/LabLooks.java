@@ -4,6 +4,7 @@ import static futago.endtoend.LabCluster.await;
 import static futago.endtoend.LabCluster.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.command.Shell;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,7 +49,8 @@ record LabLooks(LabCluster cluster) {
 
   /// What the database answers.
   String sql(String sql) throws Exception {
-    return cluster.on(active(), "cd /; su - postgres -c \"psql -XAt -d app -c '" + sql + "'\"");
+    return cluster.on(
+        active(), "cd /; runuser -u postgres -- psql -XAt -d app -c " + Shell.quote(sql));
   }
 
   /// Every row that the client has been told is written is there.

@@ -40,8 +40,9 @@ record MatrixCell(
   /// interface keeps its carrier.
   static final String SWITCH_PORT = "switch-port";
 
-  /// How long a fault lasts that removes itself, because SSH might not work meanwhile.
-  static final Duration SELF_REMOVING = Duration.ofSeconds(100);
+  /// As `remove`: the fault removes itself, because SSH might not work meanwhile. The last word of
+  /// `inject` says after how many seconds.
+  static final String EXPIRES = "expires";
 
   private static final List<String> DAEMONS =
       List.of(
@@ -59,7 +60,6 @@ record MatrixCell(
   /// The whole matrix. PostgreSQL and its file system exist only on the active node.
   static List<MatrixCell> all() {
     var cells = new Cells();
-    long seconds = SELF_REMOVING.toSeconds();
     cells.fault("postgres-frozen", "freeze_daemon postgres", "thaw_daemon", 15);
     cells.active(Outcome.RESTART);
     cells.fault("postgres-killed", "kill_daemon postgres", "", 5);
@@ -76,17 +76,17 @@ record MatrixCell(
     cells.active(Outcome.FAILOVER).standby(Outcome.UNDISTURBED);
     cells.fault("unmount-blocked", "block_unmount", "", 30);
     cells.active(Outcome.FAILOVER);
-    cells.fault("client-link-down", "lose_carrier client " + seconds, "", 30);
+    cells.fault("client-link-down", "lose_carrier client 100", EXPIRES, 30);
     cells.active(Outcome.FAILOVER).standby(Outcome.UNDISTURBED);
-    cells.fault("client-link-lossy", "lose_packets client 20 " + seconds, "", 45);
+    cells.fault("client-link-lossy", "lose_packets client 20 70", EXPIRES, 45);
     cells.both(Outcome.AVAILABLE);
-    cells.fault("replication-link-down", "lose_carrier replication " + seconds, "", 30);
+    cells.fault("replication-link-down", "lose_carrier replication 60", EXPIRES, 30);
     cells.both(Outcome.UNDISTURBED);
-    cells.fault("replication-link-lossy", "lose_packets replication 20 " + seconds, "", 45);
+    cells.fault("replication-link-lossy", "lose_packets replication 20 70", EXPIRES, 45);
     cells.both(Outcome.UNDISTURBED);
-    cells.fault("connections-exhausted", "exhaust_connections " + seconds, "", 50);
+    cells.fault("connections-exhausted", "exhaust_connections 70", EXPIRES, 50);
     cells.active(Outcome.UNDISTURBED);
-    cells.fault("memory-exhausted", "exhaust_memory 45", "", 40);
+    cells.fault("memory-exhausted", "exhaust_memory", "free_memory", 40);
     cells.both(Outcome.AVAILABLE);
     cells.fault("clock-forward", "shift_clock +5", "shift_clock -5", 20);
     cells.both(Outcome.UNDISTURBED);
@@ -94,7 +94,7 @@ record MatrixCell(
     cells.active(Outcome.FAILOVER).standby(Outcome.UNDISTURBED);
     cells.fault("system-disk-full", "fill_system_disk", "free_system_disk", 30);
     cells.both(Outcome.AVAILABLE);
-    cells.fault("system-disk-hung", "hang_system_disk " + seconds, "", 60);
+    cells.fault("system-disk-hung", "hang_system_disk 100", EXPIRES, 60);
     cells.both(Outcome.AVAILABLE);
     cells.fault("system-disk-failing", "fail_system_disk", POWER_CYCLE, 40);
     cells.active(Outcome.FAILOVER).standby(Outcome.UNDISTURBED);
@@ -116,9 +116,13 @@ record MatrixCell(
     return fault + (onActive ? "/active" : "/standby");
   }
 
-  /// Whether the fault ends by itself after {@link #SELF_REMOVING}.
+  /// Whether the fault ends by itself after its {@link #lifetime}.
   boolean removesItself() {
-    return inject.endsWith(" " + SELF_REMOVING.toSeconds());
+    return remove.equals(EXPIRES);
+  }
+
+  Duration lifetime() {
+    return Duration.ofSeconds(Long.parseLong(inject.substring(inject.lastIndexOf(' ') + 1)));
   }
 
   /// Collects the cells: first a fault, then its outcome on each node.

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -14,16 +13,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A full, a corrupt and a replaced data disk on real machines, while a client writes through the
-/// virtual IP. `-Dfutago.lab.name=NAME` uses a lab that is up, and leaves it up.
-@Tag("lab")
+/// virtual IP.
+@Tag("faults")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
 class StorageLabTest {
+  @RegisterExtension static final FaultLab LAB = new FaultLab();
+
   private static final Duration LONG = Duration.ofMinutes(10);
-  private static final Optional<String> GIVEN =
-      Optional.ofNullable(System.getProperty("futago.lab.name"));
   private static final String MOUNT = "/mnt/pgsql-data";
   private static final String BACKING_DISK = "$(drbdadm sh-ll-dev pgsql)";
 
@@ -33,25 +33,17 @@ class StorageLabTest {
 
   @BeforeAll
   static void aClientWrites() throws Exception {
-    cluster = new LabCluster(GIVEN.orElse("disks"));
+    cluster = LAB.cluster();
     looks = new LabLooks(cluster);
-    if (GIVEN.isEmpty()) {
-      cluster.lab().down(false);
-      cluster.lab().up();
-      cluster.succeeds("apply", "--yes", "--accept-host-keys");
-    }
     looks.sql("DROP TABLE IF EXISTS client_rows, ballast, precious");
     client = cluster.startClient();
     clientWritesAgain();
   }
 
   @AfterAll
-  static void labIsDown() throws Exception {
+  static void stopClient() throws Exception {
     if (client != null) {
       client.close();
-    }
-    if (GIVEN.isEmpty()) {
-      cluster.lab().down(false);
     }
   }
 
@@ -65,7 +57,7 @@ class StorageLabTest {
     looks.sql("INSERT INTO ballast SELECT generate_series(1, 5000000)");
     await("status names the command", LONG, () -> status().contains("futago make-room"));
 
-    assertThat(cluster.succeeds("make-room", "--yes").output())
+    assertThat(succeeds("make-room", "--yes"))
         .contains("Released the reserve file", "public.ballast in database app");
     clientWritesAgain();
     assertThat(status()).contains("The reserve space is released");
@@ -80,29 +72,50 @@ class StorageLabTest {
   @Order(2)
   void corruptionOnTheActiveNodeIsRepairedFromTheStandby() throws Exception {
     assertThat(looks.sql("SHOW data_checksums")).isEqualTo("on");
-    looks.sql("CREATE TABLE precious AS SELECT generate_series(1, 1000) AS n");
-    looks.sql("VACUUM FREEZE precious");
-    looks.sql("CHECKPOINT");
     String damaged = looks.active();
-    corrupt(damaged, looks.sql("SELECT pg_relation_filepath(tableoid) FROM precious LIMIT 1"));
+    String file = createPreciousTable();
+    corrupt(damaged, file, 1, "/dev/urandom");
+    corrupt(damaged, file, 2, "/dev/zero");
 
     LabCluster.Result refused = repair(TwoHosts.peerOf(damaged));
     assertThat(refused.status()).as(refused.output()).isEqualTo(3);
-    assertThat(refused.output()).contains("The copy on the active node " + damaged + " is damaged");
+    assertThat(refused.output())
+        .contains("The copy on the active node " + damaged + " is damaged", "checksum: 2,");
     assertThat(status()).contains("differ between the two disks");
+    assertThat(futago("standby", TwoHosts.peerOf(damaged), "--yes").status()).isEqualTo(3);
 
-    cluster.succeeds("switchover", "--yes");
+    succeeds("switchover", "--yes");
     LabCluster.Result repaired = repair(damaged);
     assertThat(repaired.status()).as(repaired.output()).isZero();
     assertThat(repaired.output()).contains("Saved the blocks of " + damaged);
 
-    cluster.succeeds("switchover", "--yes", "--to", damaged);
+    succeeds("switchover", "--yes", "--to", damaged);
     assertThat(looks.sql("SELECT sum(n) FROM precious")).isEqualTo("500500");
     clientWritesAgain();
   }
 
   @Test
   @Order(3)
+  void damageThatDrbdHasCopiedIsStillReported() throws Exception {
+    String active = looks.active();
+    corrupt(active, createPreciousTable(), 1, "/dev/urandom");
+    // The nightly timer's own service finds it, once the last result is gone.
+    cluster.mustOn(active, "rm " + MOUNT + "/futago-verification");
+    cluster.mustOn(active, "systemctl start futago-verify.service");
+    assertThat(status()).contains("differ between the two disks");
+
+    cluster.mustOn(active, "drbdadm disconnect pgsql; drbdadm connect pgsql; true");
+    looks.awaitWhole(LONG);
+    LabCluster.Result copied = futago("verify-disks");
+    assertThat(copied.status()).as(copied.output()).isEqualTo(1);
+    assertThat(copied.output()).contains("has copied the damaged blocks");
+
+    looks.sql("DROP TABLE precious");
+    assertThat(futago("verify-disks").output()).contains("The two disks are identical.");
+  }
+
+  @Test
+  @Order(4)
   void applyFillsABlankReplacementDisk() throws Exception {
     String standby = TwoHosts.peerOf(looks.active());
     cluster.mustOn(standby, "drbdadm detach pgsql && wipefs -a " + BACKING_DISK);
@@ -110,11 +123,11 @@ class StorageLabTest {
     assertThat(status()).contains("The data disk of " + standby + " has failed");
 
     String started = looks.sql("SELECT pg_postmaster_start_time()");
-    cluster.succeeds("apply", "--yes", "--until", "drbd");
+    succeeds("apply", "--yes", "--until", "drbd");
     looks.awaitWhole(LONG);
     assertThat(looks.sql("SELECT pg_postmaster_start_time()")).isEqualTo(started);
 
-    cluster.succeeds("switchover", "--yes", "--to", standby);
+    succeeds("switchover", "--yes", "--to", standby);
     clientWritesAgain();
   }
 
@@ -124,24 +137,42 @@ class StorageLabTest {
         "cd %s && fallocate -l $(($(stat -f -c '%%a * %%S' .) - 1048576)) filler".formatted(MOUNT));
   }
 
-  /// Overwrites the second half of a table's first page on the disk under DRBD.
-  private static void corrupt(String node, String file) throws Exception {
+  /// Returns the table's file.
+  private static String createPreciousTable() throws Exception {
+    looks.sql("DROP TABLE IF EXISTS precious");
+    looks.sql("CREATE TABLE precious AS SELECT generate_series(1, 1000) AS n");
+    looks.sql("VACUUM FREEZE precious");
+    looks.sql("CHECKPOINT");
+    return looks.sql("SELECT pg_relation_filepath(tableoid) FROM precious LIMIT 1");
+  }
+
+  /// Overwrites one of a file's 4 KiB blocks, which is half a page, on the disk under DRBD.
+  private static void corrupt(String node, String file, int block, String source) throws Exception {
     cluster.mustOn(
         node,
         """
         block=$(filefrag -sv -b4096 %s/data/%s | awk -F '[:. ]+' '$2 == "0" { print $5; exit }') &&
-        dd if=/dev/urandom of=%s bs=4096 seek=$((block + 1)) count=1 iflag=fullblock oflag=direct
+        dd if=%s of=%s bs=4096 seek=$((block + %d)) count=1 iflag=fullblock oflag=direct
         """
-            .formatted(MOUNT, file, BACKING_DISK));
+            .formatted(MOUNT, file, source, BACKING_DISK, block));
   }
 
   private static LabCluster.Result repair(String standby) throws Exception {
-    return cluster.futago(
-        LabCluster.words("verify-disks", cluster.spec(), "--repair", "--overwrite", standby));
+    return futago("verify-disks", "--repair", "--overwrite", standby);
+  }
+
+  private static LabCluster.Result futago(String command, String... options) throws Exception {
+    return cluster.futago(LabCluster.words(command, LAB.spec(), options));
+  }
+
+  private static String succeeds(String command, String... options) throws Exception {
+    LabCluster.Result result = futago(command, options);
+    assertThat(result.status()).as(result.output()).isZero();
+    return result.output();
   }
 
   private static String status() throws Exception {
-    return cluster.succeeds("status").output();
+    return succeeds("status");
   }
 
   private static void clientWritesAgain() throws Exception {

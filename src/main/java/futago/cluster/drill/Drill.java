@@ -6,6 +6,7 @@ import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,7 +55,20 @@ public enum Drill {
   /// The active node stops answering clients and ping, and still communicates with its peer.
   CLIENT_PORT("client-port", Place.MOVES, Service.BREAKS, Effect.MOVED, 5, false),
   /// The active node loses its data disk.
-  FAILED_DISK("failed-disk", Place.MOVES, Service.BREAKS, Effect.MOVED, 5, true);
+  FAILED_DISK("failed-disk", Place.MOVES, Service.BREAKS, Effect.MOVED, 5, true),
+  /// The standby loses its data disk.
+  STANDBY_FAILED_DISK(
+      "standby-failed-disk", Place.STAYS, Service.HESITATES, Effect.SERVED, 20, true),
+  /// The active node drops some of the packets that it sends on the replication link.
+  PACKET_LOSS("packet-loss", Place.STAYS, Service.HESITATES, Effect.SERVED, 30, false),
+  /// Corosync is killed on the standby.
+  KILL_COROSYNC("kill-corosync", Place.STAYS, Service.HESITATES, Effect.SERVED, 30, false),
+  /// Pacemaker's executor is killed on the active node.
+  KILL_PACEMAKER("kill-pacemaker", Place.EITHER, Service.BREAKS, Effect.SERVED_AGAIN, 5, false),
+  /// The standby is rebooted cleanly.
+  STANDBY_REBOOT("standby-reboot", Place.STAYS, Service.HESITATES, Effect.STANDBY_GONE, 5, false),
+  /// The active node is rebooted cleanly.
+  REBOOT("reboot", Place.MOVES, Service.BREAKS, Effect.MOVED, 5, false);
 
   private final String id;
   private final Place place;
@@ -134,7 +148,7 @@ public enum Drill {
   /// @param witness whether a witness has a vote
   boolean suits(boolean powerSwitches, boolean witness) {
     return switch (this) {
-      case CLUSTER_LINK, BOTH_OFF_OLD_ONE_FIRST -> !powerSwitches;
+      case CLUSTER_LINK, BOTH_OFF_OLD_ONE_FIRST, KILL_COROSYNC -> !powerSwitches;
       case FENCE, STOP_FAILS -> powerSwitches;
       case BOTH_LINKS -> powerSwitches || witness;
       case WITNESS_GONE -> witness;
@@ -142,10 +156,10 @@ public enum Drill {
     };
   }
 
-  /// Whether it needs `futago-guard` and the monitor's hang detection, which neither simulated
-  /// nodes nor CentOS 6 have.
+  /// Whether it needs systemd, `futago-guard` or the monitor's hang detection, which neither
+  /// simulated nodes nor CentOS 6 have.
   boolean needsGuard() {
-    return this == HANG || this == CLIENT_PORT || this == FAILED_DISK;
+    return EnumSet.range(HANG, REBOOT).contains(this);
   }
 
   /// The drills that `all` runs. It leaves out those that a cluster built by an older release would

@@ -2,9 +2,11 @@ package futago.cluster.drill;
 
 import futago.command.Run;
 import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import futago.spec.ReplicationSpec;
 
-/// The commands of the drills in which the active node is only partly broken. Each fault ends by
-/// itself after {@link LinkCut#LONGEST}, in case the drill is interrupted.
+/// The commands of the drills in which a node is only partly broken. Each fault ends by itself
+/// after {@link LinkCut#LONGEST}, in case the drill is interrupted.
 record PartialFaults(ClusterSpec spec) {
   /// A cluster that an older Futago built would not recover, so nothing is done to it.
   private static final String REQUIRE_GUARD =
@@ -40,6 +42,19 @@ record PartialFaults(ClusterSpec spec) {
       case $(drbdadm dstate "$1") in Diskless*) drbdadm attach "$1" ;; esac
       """;
 
+  /// The service removes the loss when it is stopped, or when its time is up. `tc` refuses to
+  /// replace a queueing discipline that the owner has set.
+  private static final String LOSE_PACKETS =
+      """
+      tc qdisc add dev "$1" root netem loss 5% || exit
+      systemd-run --quiet --collect --unit futago-drill-loss \\
+        --property "ExecStopPost=$(command -v tc) qdisc del dev $1 root" sleep "$2" ||
+        { tc qdisc del dev "$1" root; exit 1; }
+      """;
+
+  private static final String STOP_LOSING_PACKETS =
+      "! systemctl is-active --quiet futago-drill-loss || systemctl stop futago-drill-loss";
+
   /// In two halves, because a `tc` filter for 0.0.0.0/0 matches nothing.
   private static final String EVERY_ADDRESS = "0.0.0.0/1 128.0.0.0/1";
 
@@ -56,6 +71,26 @@ record PartialFaults(ClusterSpec spec) {
 
   Run attachDisk() {
     return Run.script(ATTACH, spec.drbd().resource());
+  }
+
+  Run losePackets(NodeSpec node) {
+    String link =
+        node.replication().map(ReplicationSpec::interfaceName).orElse(node.interfaceName());
+    return Run.script(LOSE_PACKETS, link, LONGEST_SECONDS);
+  }
+
+  Run stopLosingPackets() {
+    return Run.script(STOP_LOSING_PACKETS);
+  }
+
+  Run killDaemon(String name) {
+    return Run.script(REQUIRE_GUARD + "pkill -KILL -x \"$1\"", name);
+  }
+
+  /// A second later, so that the command can still return.
+  Run reboot() {
+    return Run.script(
+        "systemd-run --quiet --collect --on-active=1 --timer-property=AccuracySec=1 systemctl reboot");
   }
 
   /// Fails if the cluster could not notice {@link #clientPort}.

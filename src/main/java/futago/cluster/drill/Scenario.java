@@ -74,6 +74,12 @@ record Scenario(
     return switch (drill) {
       case HANG -> List.of(onActive(faults.freezePostgresql()));
       case FAILED_DISK -> List.of(onActive(faults.detachDisk()));
+      case STANDBY_FAILED_DISK -> List.of(commands(standby, faults.detachDisk()));
+      case PACKET_LOSS -> List.of(onActive(faults.losePackets(active)));
+      case KILL_COROSYNC -> List.of(commands(standby, faults.killDaemon("corosync")));
+      case KILL_PACEMAKER -> List.of(onActive(faults.killDaemon("pacemaker-execd")));
+      case REBOOT -> List.of(new Commands(active.name(), List.of(faults.reboot()), true));
+      case STANDBY_REBOOT -> List.of(new Commands(standby.name(), List.of(faults.reboot()), true));
       case CLIENT_PORT ->
           List.of(
               commands(standby, faults.requireNetworkWatch()),
@@ -118,9 +124,15 @@ record Scenario(
           REBOOT_BOTH,
           FENCE,
           STOP_FAILS,
-          HANG ->
+          HANG,
+          KILL_COROSYNC,
+          KILL_PACEMAKER,
+          REBOOT,
+          STANDBY_REBOOT ->
           List.of();
       case FAILED_DISK -> List.of(onActive(faults.attachDisk()));
+      case STANDBY_FAILED_DISK -> List.of(commands(standby, faults.attachDisk()));
+      case PACKET_LOSS -> List.of(onActive(faults.stopLosingPackets()));
       case CLIENT_PORT -> List.of(onActive(faults.clientPort().mend()));
       case WITNESS_GONE ->
           List.of(commands(standby, witness().mend()), commands(active, witness().mend()));

@@ -1,0 +1,29 @@
+package futago.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.cluster.drill.Drill;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// The drills that need real nodes, through the command. Each must go as it announces.
+@Tag("faults")
+class FaultDrillsLabTest {
+  @RegisterExtension static final FaultLab LAB = new FaultLab();
+
+  @ParameterizedTest
+  @EnumSource(from = "HANG", to = "REBOOT")
+  void goesAsAnnounced(Drill drill) throws Exception {
+    LabCluster cluster = LAB.cluster();
+    new LabLooks(cluster).awaitWhole(Duration.ofMinutes(5));
+
+    LabCluster.Result result =
+        cluster.futago(
+            LabCluster.words("drill", LAB.spec(), drill.id(), "--yes", "--accept-risk", "--stay"));
+
+    assertThat(result.status()).as(result.output()).isZero();
+  }
+}

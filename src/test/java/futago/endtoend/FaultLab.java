@@ -1,0 +1,65 @@
+package futago.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.command.Shell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A real cluster in which tests can inject faults. It has a replication network and alerts, and
+/// neither fence devices nor a witness. Options:
+/// - `-Dfutago.lab.builtBy=COMMAND` builds the cluster with an older `futago` first;
+/// - `-Dfutago.lab.reuse=NAME` leaves that lab up, and builds the cluster only if it is down.
+final class FaultLab implements BeforeAllCallback, AfterAllCallback {
+  private static final String REUSED = System.getProperty("futago.lab.reuse", "");
+  private static final String GATEWAY = "192.168.137.1";
+
+  private LabCluster cluster;
+
+  LabCluster cluster() {
+    return cluster;
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) throws Exception {
+    cluster = new LabCluster(REUSED.isEmpty() ? "faults" : REUSED);
+    cluster.protect(List.of(LabProtection.NETWORK));
+    if (!REUSED.isEmpty() && cluster.lab().status().ready()) {
+      return;
+    }
+    cluster.lab().down(false);
+    cluster.lab().up();
+    String prepare = Files.readString(Path.of("src/test/resources/endtoend/prepare-node.sh"));
+    cluster.mustOnBoth(Shell.quote(List.of("sh", "-c", prepare, "prepare", GATEWAY)));
+    // Nothing receives the alerts, so the step that tests their delivery is left out.
+    String[] apply = LabCluster.words("apply", spec(), "--until", "alert.service");
+    String older = System.getProperty("futago.lab.builtBy", "");
+    if (!older.isEmpty()) {
+      LabCluster.Result built = cluster.release(Path.of(older), apply);
+      assertThat(built.status()).as(built.output()).isZero();
+    }
+    LabCluster.Result result = cluster.futago(apply);
+    assertThat(result.status()).as(result.output()).isZero();
+  }
+
+  /// Writes the cluster's `cluster.json`.
+  Path spec() throws Exception {
+    var spec = (ObjectNode) JsonMapper.shared().readTree(Files.readString(cluster.spec()));
+    spec.withObject("/drbd/disk").put("device", "/dev/mapper/data");
+    spec.putArray("alerts").addObject().put("webhook", "http://" + GATEWAY + ":9/unused");
+    return Files.writeString(cluster.spec().resolveSibling("faults.json"), spec.toPrettyString());
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) throws Exception {
+    if (REUSED.isEmpty()) {
+      cluster.lab().down(false);
+    }
+  }
+}
