@@ -90,7 +90,8 @@ record PartialFaults(ClusterSpec spec) {
   /// A second later, so that the command can still return.
   Run reboot() {
     return Run.script(
-        "systemd-run --quiet --collect --on-active=1 --timer-property=AccuracySec=1 systemctl reboot");
+        "systemd-run --quiet --collect --on-active=1 --timer-property=AccuracySec=1 systemctl"
+            + " reboot");
   }
 
   /// Fails if the cluster could not notice {@link #clientPort}.
