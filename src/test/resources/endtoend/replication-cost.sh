@@ -11,7 +11,7 @@ start() {
 
 # Arguments: data directory, port.
 create() {
-  initdb --pgdata "$1" --data-checksums --no-sync >/dev/null
+  initdb --pgdata "$1" --auth trust --data-checksums --no-sync >/dev/null
   echo 'host replication postgres samenet trust' >>"$1/pg_hba.conf"
   start "$1" "$2"
   pgbench --port "$2" --initialize --quiet --scale 8 2>/dev/null

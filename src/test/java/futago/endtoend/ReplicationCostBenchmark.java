@@ -25,7 +25,7 @@ class ReplicationCostBenchmark {
   private static final Path SCRIPT = Path.of("src/test/resources/endtoend/replication-cost.sh");
   private static final Map<String, String> REPLICATION_ADDRESS =
       Map.of("alice", "10.77.0.101", "bob", "10.77.0.102");
-  private static final int RUNS = 5;
+  private static final int RUNS = 3;
   private static final int SECONDS = 8;
 
   private enum Storage {
