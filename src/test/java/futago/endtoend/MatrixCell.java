@@ -116,7 +116,7 @@ record MatrixCell(
     return fault + (onActive ? "/active" : "/standby");
   }
 
-  /// Whether the fault ends by itself after its {@link #lifetime}.
+  /// Whether the fault ends automatically after its {@link #lifetime}.
   boolean removesItself() {
     return remove.equals(EXPIRES);
   }
