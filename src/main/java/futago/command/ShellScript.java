@@ -49,6 +49,7 @@ public record ShellScript(Function<Message, String> localizer) {
                       FileScripts.editFunction(file),
                       FileScripts.SAVE_DIRECTORY,
                       Shell.quote(FileScripts.editArguments(file))));
+      case Reboot reboot -> run(reboot.command());
       case WaitFor wait -> waiting(wait);
       case OnlyIf onlyIf -> {
         var lines = new ArrayList<>(List.of(comment(onlyIf.condition()), "futago_status=0"));

@@ -8,21 +8,25 @@ import java.util.concurrent.TimeUnit;
 /// aborts them immediately.
 final class Cancellation {
   private final CountDownLatch requestLatch = new CountDownLatch(1);
-  private final Runnable abort;
+  private final FanOut fanOut = new FanOut();
   private final double pace;
 
   /// Creates an instance with no pending request.
   ///
-  /// @param abort aborts the running commands
   /// @param pace the speed of the run's clock relative to real time
-  Cancellation(Runnable abort, double pace) {
-    this.abort = abort;
+  Cancellation(double pace) {
+
     this.pace = pace;
+  }
+
+  /// Runs the tasks that the second request aborts.
+  FanOut fanOut() {
+    return fanOut;
   }
 
   synchronized void request() {
     if (requested()) {
-      abort.run();
+      fanOut.interrupt();
     }
     requestLatch.countDown();
   }

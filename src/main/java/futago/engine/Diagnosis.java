@@ -124,7 +124,7 @@ public record Diagnosis(Predicate<String> hasText) {
   }
 
   private Message general(StepId step, String node, String fallback) {
-    String own = "step." + step + ".cure";
+    String own = step.textKey("cure");
     return Message.of(hasText.test(own) ? own : fallback, node, step.value());
   }
 

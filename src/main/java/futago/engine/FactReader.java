@@ -6,6 +6,7 @@ import futago.command.Facts;
 import futago.command.FileScripts;
 import futago.command.OnlyIf;
 import futago.command.Probe;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
@@ -62,7 +63,7 @@ record FactReader(Plan plan, RunContext context) {
       case WriteFile file -> Stream.of(FileScripts.stateOf(file));
       case EditFile file -> Stream.of(FileScripts.stateOf(file));
       case OnlyIf onlyIf -> onlyIf.then().stream().flatMap(FactReader::probesOf);
-      case Run _, WaitFor _ -> Stream.empty();
+      case Run _, WaitFor _, Reboot _ -> Stream.empty();
     };
   }
 }

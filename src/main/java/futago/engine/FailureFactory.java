@@ -98,6 +98,21 @@ record FailureFactory(Masker masker, Diagnosis diagnosis) {
             masker.message(e.remedy())));
   }
 
+  /// Builds a failure that has its own explanation instead of command output.
+  StepFailedException explained(
+      StepId step, String node, Optional<Action> action, Message what, Message cure) {
+    return new StepFailedException(
+        new StepFailure(
+            step,
+            node,
+            action.map(masker::shown),
+            Optional.empty(),
+            "",
+            "",
+            masker.message(what),
+            masker.message(cure)));
+  }
+
   /// Builds the failure for a node whose state could not be probed.
   StepFailedException probing(StepId step, String node, CommandResult result) {
     String error = masker.text(result.error());

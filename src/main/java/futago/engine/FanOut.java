@@ -25,7 +25,11 @@ final class FanOut {
   /// @param results the results of the successful nodes, by node name
   /// @param failures the failures of the other nodes
   /// @param stopped whether a node stopped early without failing itself
-  record Gathered<T>(Map<String, T> results, List<StepFailure> failures, boolean stopped) {}
+  record Gathered<T>(Map<String, T> results, List<StepFailure> failures, boolean stopped) {
+    boolean succeeded() {
+      return failures.isEmpty() && !stopped;
+    }
+  }
 
   /// Interrupts the running tasks and any task that starts later.
   void interrupt() {

@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.Content;
 import futago.command.EditFile;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.Secret;
 import futago.command.WaitFor;
@@ -68,7 +69,7 @@ final class Masker {
     return switch (action) {
       case Run run -> secretOf(run.input());
       case WriteFile file -> secretOf(file.content());
-      case EditFile _ -> Stream.empty();
+      case EditFile _, Reboot _ -> Stream.empty();
       case WaitFor wait -> secretOf(wait.probe().input());
       case OnlyIf onlyIf ->
           Stream.concat(

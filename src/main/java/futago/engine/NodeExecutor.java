@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.EditFile;
 import futago.command.FileScripts;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
@@ -29,6 +30,8 @@ final class NodeExecutor {
   private final FailureFactory failures;
   private final ConditionWaiter waiter;
   private final HostFiles files;
+  private final Rebooter rebooter;
+  private final GuardWaiter guardWaiter;
   private final BooleanSupplier stop;
   private int index;
 
@@ -43,7 +46,17 @@ final class NodeExecutor {
     this.failures = context.failures();
     this.waiter = new ConditionWaiter(context);
     this.files = new HostFiles(step, context);
+    this.rebooter = new Rebooter(step, remote, context, stop);
+    this.guardWaiter = new GuardWaiter(step, remote, context);
     this.stop = stop;
+  }
+
+  /// Waits until the step's guards let it start.
+  void await(List<Guard> guards)
+      throws StepFailedException, StoppedException, InterruptedException {
+    for (Guard guard : guards) {
+      guardWaiter.await(guard);
+    }
   }
 
   void perform(List<Action> actions)
@@ -81,6 +94,10 @@ final class NodeExecutor {
       }
       case WriteFile file -> file(FileScripts.write(file), action, number, start);
       case EditFile file -> file(FileScripts.edit(file), action, number, start);
+      case Reboot reboot -> {
+        rebooter.reboot(reboot);
+        finished(number, start, 0, true);
+      }
       case WaitFor wait -> {
         waiter.until(wait, step, remote, stop);
         finished(number, start, 0, false);
@@ -191,7 +208,7 @@ final class NodeExecutor {
             action ->
                 switch (action) {
                   case OnlyIf onlyIf -> 1 + count(onlyIf.then());
-                  case Run _, WriteFile _, EditFile _, WaitFor _ -> 1;
+                  case Run _, WriteFile _, EditFile _, WaitFor _, Reboot _ -> 1;
                 })
         .sum();
   }

@@ -4,6 +4,7 @@ import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
 import java.util.List;
+import java.util.Optional;
 
 /// The ordered stages and steps to run on a cluster.
 ///
@@ -11,11 +12,22 @@ import java.util.List;
 /// @param act the active node (ACT): the one in the spec, or the one that currently has the data
 /// @param stages the stages, in order
 /// @param nodes both nodes, or only the active node if its peer is offline and no step needs it
+/// @param operation the name of the operation, such as `repair bob`, for the lock and the journal;
+///   empty for an installation or removal
 public record Plan(
-    ClusterSpec spec, NodeSpec act, List<InstallStage> stages, List<NodeSpec> nodes) {
+    ClusterSpec spec,
+    NodeSpec act,
+    List<InstallStage> stages,
+    List<NodeSpec> nodes,
+    Optional<String> operation) {
   public Plan {
     stages = List.copyOf(stages);
     nodes = List.copyOf(nodes);
+  }
+
+  /// Creates a plan for the given nodes.
+  public Plan(ClusterSpec spec, NodeSpec act, List<InstallStage> stages, List<NodeSpec> nodes) {
+    this(spec, act, stages, nodes, Optional.empty());
   }
 
   /// Creates a plan for both nodes.
@@ -40,6 +52,9 @@ public record Plan(
 
   /// Returns the hosts that a step runs on.
   public List<NodeSpec> nodesOf(Step step) {
+    if (step.namedNode().isPresent()) {
+      return List.of(step.namedNode().get());
+    }
     return switch (step.target()) {
       case ACT -> List.of(act);
       case SBY -> List.of(sby());
@@ -48,10 +63,19 @@ public record Plan(
     };
   }
 
+  /// Returns a copy that belongs to the named operation.
+  public Plan named(String name) {
+    return new Plan(spec, act, stages, nodes, Optional.of(name));
+  }
+
   /// Returns a copy without the given stage.
   public Plan without(String stage) {
     return new Plan(
-        spec, act, stages.stream().filter(each -> !each.name().equals(stage)).toList(), nodes);
+        spec,
+        act,
+        stages.stream().filter(each -> !each.name().equals(stage)).toList(),
+        nodes,
+        operation);
   }
 
   /// Returns the plan's nodes, plus the witness if any step involves it.

@@ -9,9 +9,12 @@ record RunContext(
     Map<String, MeteredNode> nodes,
     Reporter reporter,
     FailureFactory failures,
-    FanOut fanOut,
     Cancellation cancellation,
     NodeLocks locks) {
+  FanOut fanOut() {
+    return cancellation.fanOut();
+  }
+
   MeteredNode remote(NodeSpec node) {
     return nodes.get(node.name());
   }

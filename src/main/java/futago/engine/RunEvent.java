@@ -20,11 +20,22 @@ public sealed interface RunEvent {
   /// @param cluster the cluster's name
   /// @param nodes the host names, starting with the node that the spec designates as active
   /// @param steps the selected steps, in order
-  record RunStarted(Instant at, String cluster, List<String> nodes, List<StepId> steps)
+  /// @param operation see {@link Plan#operation}; journals of earlier releases lack it
+  record RunStarted(
+      Instant at,
+      String cluster,
+      List<String> nodes,
+      List<StepId> steps,
+      Optional<String> operation)
       implements RunEvent {
     public RunStarted {
       nodes = List.copyOf(nodes);
       steps = List.copyOf(steps);
+    }
+
+    /// Creates the event for an installation or removal.
+    public RunStarted(Instant at, String cluster, List<String> nodes, List<StepId> steps) {
+      this(at, cluster, nodes, steps, Optional.empty());
     }
   }
 

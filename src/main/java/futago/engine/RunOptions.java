@@ -81,7 +81,7 @@ public record RunOptions(
   ///
   /// @throws NoSuchStepException if a name is unknown or the range is empty
   public List<Step> stepsOf(Plan plan) throws NoSuchStepException {
-    List<Step> all = plan.steps();
+    List<Step> all = plan.steps().stream().filter(step -> !step.runsAfterFailure()).toList();
     int first = from.isPresent() ? indices(all, from.get()).getFirst() : 0;
     int last = until.isPresent() ? indices(all, until.get()).getLast() : all.size() - 1;
     if (first > last) {

@@ -5,6 +5,7 @@ import futago.remote.NodeLocks;
 import futago.remote.RemoteNode;
 import futago.spec.NodeSpec;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.function.Function;
 /// All steps are also checked before the first change, and any conflict that the user has not
 /// confirmed ends the run. Futago therefore never overwrites something that it does not own without
 /// asking.
+///
+/// If a run fails or is canceled after it has locked the nodes, the plan's cleanup steps run.
 public final class Runner {
   private final Plan plan;
   private final Map<String, RemoteNode> connections;
@@ -27,8 +30,10 @@ public final class Runner {
   private final RunOptions options;
   private final Clock clock;
   private final List<Step> steps;
-  private final FanOut fanOut = new FanOut();
-  private final Cancellation cancellation;
+
+  /// Replaced when the cleanup starts, which must run although the run was canceled.
+  private volatile Cancellation cancellation;
+
   private final NodeLocks locks;
 
   /// Creates a runner for one run.
@@ -51,10 +56,11 @@ public final class Runner {
     this.listener = listener;
     this.options = options;
     this.clock = clock;
-    this.cancellation = new Cancellation(fanOut::interrupt, options.pace());
+    this.cancellation = new Cancellation(options.pace());
     this.locks =
         new NodeLocks(
-            LockHolder.forCurrentProcess(plan.spec().name(), clock.instant()),
+            LockHolder.forCurrentProcess(
+                plan.operation().orElse(plan.spec().name()), clock.instant()),
             options.pace(),
             this::cancel);
     this.steps = options.stepsOf(plan);
@@ -98,10 +104,18 @@ public final class Runner {
       reporter.emit(
           at ->
               new RunEvent.RunStarted(
-                  at, plan.spec().name(), names(), steps.stream().map(Step::id).toList()));
+                  at,
+                  plan.spec().name(),
+                  names(),
+                  steps.stream().map(Step::id).toList(),
+                  plan.operation()));
       Function<RunSummary, RunOutcome> outcomeBuilder;
       try {
-        outcomeBuilder = mode.apply(createLoop(reporter, meter, counter));
+        outcomeBuilder = mode.apply(createLoop(steps, reporter, meter, counter));
+        if (!(outcomeBuilder.apply(counter.summary(meter, Duration.ZERO))
+            instanceof RunOutcome.Done)) {
+          cleanUp(reporter, meter, counter);
+        }
       } finally {
         locks.release();
       }
@@ -111,12 +125,31 @@ public final class Runner {
     }
   }
 
-  private StepLoop createLoop(Reporter reporter, RemoteMeter meter, RunCounter counter) {
+  /// Runs each cleanup step, even if another one fails. Their events are reported, but the run
+  /// keeps its outcome. Without its locks, the run must not change the nodes.
+  private void cleanUp(Reporter reporter, RemoteMeter meter, RunCounter counter) {
+    if (!locks.areAcquired() || locks.isOneLost()) {
+      return;
+    }
+    boolean interrupted = Thread.interrupted();
+    cancellation = new Cancellation(options.pace());
+    for (Step step : plan.steps()) {
+      if (step.runsAfterFailure()) {
+        var _ = createLoop(List.of(step), reporter, meter, counter).run();
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private StepLoop createLoop(
+      List<Step> selected, Reporter reporter, RemoteMeter meter, RunCounter counter) {
     var nodes = new HashMap<String, MeteredNode>();
     connections.forEach((name, node) -> nodes.put(name, new MeteredNode(name, node, meter)));
     var failures = new FailureFactory(reporter.masker(), new Diagnosis(options.hasText()));
-    var context = new RunContext(nodes, reporter, failures, fanOut, cancellation, locks);
-    return new StepLoop(plan, steps, options.erase(), context, counter);
+    var context = new RunContext(nodes, reporter, failures, cancellation, locks);
+    return new StepLoop(plan, selected, options.erase(), context, counter);
   }
 
   private List<String> names() {

@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.Brief;
 import futago.command.EditFile;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.WaitFor;
@@ -48,6 +49,7 @@ public sealed interface ShownAction {
           new Command(run.user(), Shell.quote(run.argv()), run.brief().map(Brief::line));
       case WriteFile file -> new Write(file.path());
       case EditFile file -> new Edit(file.path());
+      case Reboot reboot -> of(reboot.command());
       case WaitFor wait -> new Wait(wait.what());
       case OnlyIf onlyIf -> new Condition(onlyIf.condition());
     };

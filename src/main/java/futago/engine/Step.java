@@ -7,6 +7,7 @@ import futago.command.WaitFor;
 import futago.spec.NodeSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// One unit of a plan, displayed as one slide. A step is pure data: probes, actions and
 /// postconditions. Only the {@link Runner} contacts nodes. The slide, the dry run, the exported
@@ -18,6 +19,22 @@ public interface Step {
   /// Returns the hosts that the step runs on.
   default Target target() {
     return Target.BOTH;
+  }
+
+  /// Returns the one host that the step runs on, whichever role it has. Overrides {@link #target}.
+  default Optional<NodeSpec> namedNode() {
+    return Optional.empty();
+  }
+
+  /// Returns the conditions that must hold just before the step is applied. They are not evaluated
+  /// if the step is already satisfied.
+  default List<Guard> guards() {
+    return List.of();
+  }
+
+  /// Whether the step runs only after the run has failed or was canceled, to clean up.
+  default boolean runsAfterFailure() {
+    return false;
   }
 
   /// Returns the actions for a node, in order. Has no side effects.

@@ -35,7 +35,7 @@ final class StepChecker {
   FanOut.Gathered<Facts> probe(List<Step> steps) {
     FanOut.Gathered<Facts> gathered =
         context.fanOut().onAll(plan.hostsOf(steps), node -> reader.read(steps, node));
-    if (gathered.failures().isEmpty() && !gathered.stopped()) {
+    if (gathered.succeeded()) {
       facts = gathered.results();
     }
     return gathered;

@@ -35,9 +35,6 @@ final class StepLoop {
   /// The index of the first step for which the probe results are missing or stale.
   private int probedUntil;
 
-  /// Whether this run holds the node locks.
-  private boolean locked;
-
   /// Stale locks that this run has broken and not yet reported.
   private List<NodeLocks.Replaced> replacedLocks = List.of();
 
@@ -142,7 +139,7 @@ final class StepLoop {
     Map<NodeSpec, StepState> states = answers.states(step);
     List<Refusal> refusals = answers.refusals(step, states);
     List<NodeSpec> todo = todo(step, states);
-    if (!locked && refusals.isEmpty() && !todo.isEmpty()) {
+    if (!context.locks().areAcquired() && refusals.isEmpty() && !todo.isEmpty()) {
       // Probe again, because another run might have changed the nodes before they were locked.
       return lock(step).or(() -> probe(index, index + 1)).or(() -> runStep(index));
     }
@@ -177,7 +174,7 @@ final class StepLoop {
     try {
       List<NodeLocks.Refused> refused =
           context.locks().acquire(nodes, name -> erase.contains(NodeLock.confirmationToken(name)));
-      locked = refused.isEmpty();
+
       replacedLocks = context.locks().replaced();
       return refused.isEmpty() ? Optional.empty() : Optional.of(inUse(step, refused.getFirst()));
     } catch (RemoteException e) {
@@ -211,8 +208,12 @@ final class StepLoop {
     Phase perform = (work, node) -> work.perform(actions(step, node, states.get(node)));
     Phase verify = (work, node) -> work.verify(step.verification(node));
     var broken = new AtomicBoolean();
-    FanOut.Gathered<Boolean> done = work(step, todo, broken, perform);
-    if (done.failures().isEmpty() && !done.stopped()) {
+    FanOut.Gathered<Boolean> done =
+        work(step, List.of(todo.getFirst()), broken, (work, _) -> work.await(step.guards()));
+    if (done.succeeded()) {
+      done = work(step, todo, broken, perform);
+    }
+    if (done.succeeded()) {
       // Verify only after all nodes have finished, because a postcondition can depend on both.
       done = work(step, plan.nodesOf(step), broken, verify);
     }

@@ -3,6 +3,9 @@ package futago.remote;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /// The locks that one run holds on all its nodes. A background thread sends heartbeats until they
@@ -15,6 +18,11 @@ public final class NodeLocks {
   private final Runnable lost;
   private final List<NodeLock> locks = new ArrayList<>();
   private final List<Replaced> replaced = new ArrayList<>();
+
+  /// The nodes that are rebooting, and therefore have no lock.
+  private final Set<String> suspended = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean broken;
   private Thread heartbeatThread = Thread.ofVirtual().unstarted(() -> {});
 
   /// @param holder the run that will hold the locks
@@ -68,12 +76,44 @@ public final class NodeLocks {
     }
   }
 
+  /// Whether this run has acquired the locks and not released them.
+  public boolean areAcquired() {
+    return !locks.isEmpty();
+  }
+
+  /// Whether a lock has disappeared or another run has taken it.
+  public boolean isOneLost() {
+    return broken;
+  }
+
+  /// Stops the heartbeats for a node that is about to reboot.
+  public void suspend(String node) {
+    suspended.add(node);
+  }
+
+  /// Acquires a node's lock again after its reboot, and resumes the heartbeats.
+  ///
+  /// @return the other run's lock, if that run was faster
+  public Optional<NodeLock.Held> retake(String node)
+      throws RemoteException, InterruptedException, NodeLock.LockFailedException {
+    for (NodeLock lock : locks) {
+      if (lock.node().name().equals(node)
+          && NodeLock.acquire(lock.node(), holder, false) instanceof NodeLock.Held held) {
+        broken = true;
+        return Optional.of(held);
+      }
+    }
+    suspended.remove(node);
+    return Optional.empty();
+  }
+
   private void sendHeartbeats() {
     try {
       while (true) {
         Thread.sleep((long) Math.max(1, NodeLock.HEARTBEAT_INTERVAL.toMillis() / pace));
         for (NodeLock lock : locks) {
           if (!isOurs(lock)) {
+            broken = true;
             lost.run();
             return;
           }
@@ -85,9 +125,14 @@ public final class NodeLocks {
   }
 
   /// An unreachable node does not count as a lost lock; the run handles that failure itself.
-  private static boolean isOurs(NodeLock lock) throws InterruptedException {
+  private boolean isOurs(NodeLock lock) throws InterruptedException {
+    String node = lock.node().name();
     try {
-      return lock.heartbeat();
+      // A reboot can begin or end during the first heartbeat, so a failure is checked again.
+      return suspended.contains(node)
+          || lock.heartbeat()
+          || suspended.contains(node)
+          || lock.heartbeat();
     } catch (RemoteException unreachable) {
       return true;
     }

@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.Content;
 import futago.command.EditFile;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.Secret;
 import futago.command.WaitFor;
@@ -107,7 +108,7 @@ public final class PostgresPassword {
     return switch (action) {
       case Run run -> run.input().equals(new Content.Confidential(UNKNOWN.line()));
       case OnlyIf only -> only.then().stream().anyMatch(PostgresPassword::usesPassword);
-      case WriteFile _, EditFile _, WaitFor _ -> false;
+      case WriteFile _, EditFile _, WaitFor _, Reboot _ -> false;
     };
   }
 }

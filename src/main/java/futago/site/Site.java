@@ -2,6 +2,7 @@ package futago.site;
 
 import futago.command.Secret;
 import futago.engine.Plan;
+import futago.operation.ClusterContext;
 import futago.platform.Platform;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
@@ -56,10 +57,7 @@ public record Site(
           IncompatibleSpecException {
     Connections connections = Connections.open(connector, spec, credentials, hostKeys);
     try {
-      HostSurvey survey = HostSurvey.take(spec, connections.nodes());
-      Platform platform = survey.platform();
-      requireFit(spec, platform);
-      return new Site(connections, survey, platform);
+      return inspect(spec, connections);
     } catch (IncompatibleSpecException
         | RemoteException
         | InterruptedException
@@ -68,6 +66,31 @@ public record Site(
       connections.close();
       throw e;
     }
+  }
+
+  /// Inspects the hosts of an operation's cluster. The connections remain open if the site is
+  /// closed.
+  ///
+  /// @throws RemoteException if a node cannot be reached
+  /// @throws HostSurvey.UnsupportedHostException if no cluster can be built on the hosts
+  /// @throws IncompatibleSpecException if the spec does not fit the hosts' platform
+  public static Site of(ClusterContext cluster)
+      throws RemoteException,
+          InterruptedException,
+          HostSurvey.UnsupportedHostException,
+          IncompatibleSpecException {
+    return inspect(cluster.spec(), new Connections(cluster.hosts()));
+  }
+
+  private static Site inspect(ClusterSpec spec, Connections connections)
+      throws RemoteException,
+          InterruptedException,
+          HostSurvey.UnsupportedHostException,
+          IncompatibleSpecException {
+    HostSurvey survey = HostSurvey.take(spec, connections.nodes());
+    Platform platform = survey.platform();
+    requireFit(spec, platform);
+    return new Site(connections, survey, platform);
   }
 
   private static void requireFit(ClusterSpec spec, Platform platform)
@@ -114,7 +137,8 @@ public record Site(
     return Plans.removal(input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN)), eraseData);
   }
 
-  private PlanInput input(PlanInput.Secrets secrets) {
+  /// Returns the input from which the steps for these hosts are built.
+  public PlanInput input(PlanInput.Secrets secrets) {
     return new PlanInput(
         survey.spec(),
         survey.act(),

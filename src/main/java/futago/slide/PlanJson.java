@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.Content;
 import futago.command.EditFile;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
@@ -84,6 +85,11 @@ public record PlanJson(Plan plan, Texts texts) {
         json.put("kind", "edit-file").put("path", edit.path()).put("create", edit.create());
         ArrayNode edits = json.putArray("edits");
         edit.edits().forEach(change -> change(edits.addObject(), change));
+      }
+      case Reboot reboot -> {
+        json.put("kind", "reboot");
+        seconds(json, "deadlineSeconds", reboot.timeout());
+        command(json.putObject("command"), reboot.command());
       }
       case WaitFor wait -> {
         json.put("kind", "wait-for").put("what", texts.format(wait.what()));

@@ -5,6 +5,7 @@ import futago.command.Brief;
 import futago.command.Content;
 import futago.command.EditFile;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.WaitFor;
@@ -25,6 +26,7 @@ public record SlideLines(Texts texts) {
           new SlideLine.FileText(
               file.path(), file.mode().owner(), file.mode().octal(), file.content().shown());
       case EditFile edit -> new SlideLine.Change(edit.path(), places(edit.edits()));
+      case Reboot reboot -> command(reboot.command());
       case WaitFor wait ->
           new SlideLine.Wait(texts.format(wait.what()), command(wait.probe()), wait.timeout());
       case OnlyIf only ->

@@ -38,12 +38,12 @@ public final class Slides {
 
   /// Returns a step's title.
   public static String title(Step step, Texts texts) {
-    return texts.format(Message.of("step." + step.id() + ".title"));
+    return texts.format(step.id().title());
   }
 
   /// Returns the explanation of why a step is needed.
   public static String why(Step step, Texts texts) {
-    return texts.format(Message.of("step." + step.id() + ".why"));
+    return texts.format(step.id().why());
   }
 
   /// Returns a stage's title.

@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.WaitFor;
+import futago.engine.Guard;
 import futago.engine.Step;
 import futago.engine.StepId;
 import futago.engine.StepState;
@@ -29,6 +30,9 @@ public final class StepBuilder implements Step {
   private final List<Function<CheckContext, Optional<StepState>>> rules = new ArrayList<>();
   private boolean planned = true;
   private Target target = Target.BOTH;
+  private Optional<NodeSpec> namedNode = Optional.empty();
+  private final List<Guard> guards = new ArrayList<>();
+  private boolean runsAfterFailure;
   private boolean involvesWitness;
   private boolean verifiesOnly;
   private boolean skippable;
@@ -44,6 +48,12 @@ public final class StepBuilder implements Step {
   /// Starts a step with this ID. It targets both nodes by default.
   public static StepBuilder of(String id) {
     return new StepBuilder(id);
+  }
+
+  /// Starts a step that a plan repeats for each node. It runs on this node, whose name becomes part
+  /// of its ID.
+  public static StepBuilder of(String id, NodeSpec node) {
+    return of(id + "@" + node.name()).on(node);
   }
 
   /// Returns the steps that are not excluded by {@link #plannedIf}, in order.
@@ -85,7 +95,26 @@ public final class StepBuilder implements Step {
   /// Sets the hosts that the step runs on.
   public StepBuilder on(Target nodes) {
     target = nodes;
+    namedNode = Optional.empty();
     involvesWitness = nodes == Target.WITNESS;
+    return this;
+  }
+
+  /// See {@link Step#namedNode}.
+  public StepBuilder on(NodeSpec node) {
+    namedNode = Optional.of(node);
+    return this;
+  }
+
+  /// Adds a guard. See {@link Step#guards}.
+  public StepBuilder guardedBy(Guard guard) {
+    guards.add(guard);
+    return this;
+  }
+
+  /// See {@link Step#runsAfterFailure}.
+  public StepBuilder onlyAfterFailure() {
+    runsAfterFailure = true;
     return this;
   }
 
@@ -153,6 +182,11 @@ public final class StepBuilder implements Step {
     return missingIf(_ -> true, why, arguments);
   }
 
+  /// Adds the final rule: the step is applied whenever the run reaches it.
+  public StepBuilder always() {
+    return orMissing("operation.pending");
+  }
+
   /// Adds the final rule: the step is in conflict. See {@link CheckContext#refused}.
   public StepBuilder orRefused(String found, Object... arguments) {
     return rule(context -> context.refused(found, arguments));
@@ -199,6 +233,21 @@ public final class StepBuilder implements Step {
   @Override
   public Target target() {
     return target;
+  }
+
+  @Override
+  public Optional<NodeSpec> namedNode() {
+    return namedNode;
+  }
+
+  @Override
+  public List<Guard> guards() {
+    return List.copyOf(guards);
+  }
+
+  @Override
+  public boolean runsAfterFailure() {
+    return runsAfterFailure;
   }
 
   @Override

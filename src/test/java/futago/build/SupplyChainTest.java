@@ -6,6 +6,7 @@ import futago.command.Action;
 import futago.command.Content;
 import futago.command.EditFile;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.ShellScript;
 import futago.command.WaitFor;
@@ -231,6 +232,7 @@ class SupplyChainTest {
       case WriteFile file ->
           all.add(file.content() instanceof Content.Text text ? text.text() : "");
       case EditFile file -> all.add(file.edits().toString());
+      case Reboot reboot -> collect(reboot.command(), all);
       case WaitFor wait -> collect(wait.probe(), all);
       case OnlyIf only -> only.then().forEach(each -> collect(each, all));
     }

@@ -89,6 +89,14 @@ class JournalTest {
   }
 
   @Test
+  void aRunOfAnEarlierReleaseHasNoOperation() {
+    String line =
+        "{'type':'RunStarted','at':'2026-12-18T16:53:18Z','cluster':'db','nodes':[],'steps':[]}";
+    assertThat(((RunEvent.RunStarted) EventJson.read(line.replace('\'', '"'))).operation())
+        .isEmpty();
+  }
+
+  @Test
   void givesEveryEventBack() throws Exception {
     Path file = written(everyEvent());
     assertThat(JournalReader.read(file)).isEqualTo(everyEvent());

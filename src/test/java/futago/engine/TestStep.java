@@ -6,6 +6,7 @@ import futago.command.Facts;
 import futago.command.FileScripts;
 import futago.command.OnlyIf;
 import futago.command.Probe;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
@@ -85,7 +86,7 @@ record TestStep(
     return switch (action) {
       case WriteFile file -> facts.text(FileScripts.stateOf(file)).equals("same");
       case EditFile file -> facts.text(FileScripts.stateOf(file)).equals("same");
-      case Run _, WaitFor _, OnlyIf _ -> true;
+      case Run _, WaitFor _, OnlyIf _, Reboot _ -> true;
     };
   }
 

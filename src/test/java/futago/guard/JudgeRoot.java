@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.command.Action;
 import futago.command.EditFile;
 import futago.command.FileScripts;
+import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.command.WaitFor;
 import futago.command.WriteFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -92,7 +95,7 @@ record JudgeRoot(Path directory) {
           case Run command -> command;
           case WriteFile file -> FileScripts.write(file);
           case EditFile file -> FileScripts.edit(file);
-          case futago.command.WaitFor _, futago.command.OnlyIf _ ->
+          case WaitFor _, OnlyIf _, Reboot _ ->
               throw new IllegalArgumentException(action.toString());
         };
     Verdict verdict = run(Shell.argvForRoot(run), Map.of(), run.input().bytes());

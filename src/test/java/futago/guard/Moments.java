@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.EditFile;
 import futago.command.FileScripts;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
@@ -47,6 +48,7 @@ final class Moments {
       case Run run -> Stream.of(run);
       case WriteFile file -> Stream.of(FileScripts.write(file));
       case EditFile file -> Stream.of(FileScripts.edit(file));
+      case Reboot reboot -> Stream.of(reboot.command());
       case WaitFor wait -> Stream.of(wait.probe());
       case OnlyIf only ->
           Stream.concat(Stream.of(only.test()), only.then().stream().flatMap(Moments::runs));

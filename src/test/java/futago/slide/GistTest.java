@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.build.Golden;
 import futago.command.Action;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.engine.Plan;
@@ -69,6 +70,7 @@ class GistTest {
           point.caption().contains(TEXTS.format(only.condition()))
               && point.clipboardText().contains(TEXTS.format(only.condition()))
               && only.then().stream().anyMatch(each -> has(each, point));
+      case Reboot reboot -> has(reboot.command(), point);
       case WaitFor wait -> has(wait.probe(), point);
       case Run run -> {
         // Ignore a brief's uppercase placeholders and the numbers that its script computes.

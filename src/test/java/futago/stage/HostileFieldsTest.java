@@ -8,6 +8,7 @@ import futago.command.EditFile;
 import futago.command.LocalShell;
 import futago.command.OnlyIf;
 import futago.command.Probe;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.ShellScript;
@@ -184,6 +185,7 @@ class HostileFieldsTest {
           assertThat(text.text()).doesNotContain("\0");
         }
       }
+      case Reboot reboot -> passedOn(reboot.command(), value, scripts);
       case WaitFor wait -> passedOn(wait.probe(), value, scripts);
       case OnlyIf only -> {
         passedOn(only.test(), value, scripts);

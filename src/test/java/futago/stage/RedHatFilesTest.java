@@ -8,7 +8,9 @@ import futago.command.EditFile;
 import futago.command.FileScripts;
 import futago.command.LocalShell;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
+import futago.command.WaitFor;
 import futago.command.WriteFile;
 import futago.spec.PlatformName;
 import java.nio.charset.StandardCharsets;
@@ -212,7 +214,7 @@ class RedHatFilesTest {
     return switch (action) {
       case EditFile edit -> Stream.of(edit);
       case OnlyIf only -> only.then().stream().flatMap(RedHatFilesTest::edits);
-      case Run _, WriteFile _, futago.command.WaitFor _ -> Stream.empty();
+      case Run _, WriteFile _, WaitFor _, Reboot _ -> Stream.empty();
     };
   }
 }

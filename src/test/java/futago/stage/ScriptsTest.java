@@ -9,6 +9,7 @@ import futago.command.FileScripts;
 import futago.command.LocalShell;
 import futago.command.OnlyIf;
 import futago.command.Probe;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.WaitFor;
@@ -133,6 +134,7 @@ class ScriptsTest {
   private static void collect(Action action, Set<String> pieces) {
     switch (action) {
       case Run run -> add(run, pieces);
+      case Reboot reboot -> add(reboot.command(), pieces);
       case WaitFor wait -> add(wait.probe(), pieces);
       case OnlyIf only -> {
         add(only.test(), pieces);

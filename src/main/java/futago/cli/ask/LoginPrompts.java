@@ -1,11 +1,15 @@
 package futago.cli.ask;
 
 import futago.cli.context.Cli;
+import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
 import futago.remote.ssh.Credentials;
+import futago.remote.ssh.EnvironmentCredentials;
 import futago.remote.ssh.HostKeyPolicy;
 import futago.remote.ssh.SecretRequest;
 import futago.remote.ssh.UnknownHostKey;
+import futago.site.NodeConnector;
+import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +30,15 @@ public final class LoginPrompts implements Credentials, HostKeyPolicy {
   public LoginPrompts(Cli cli, boolean acceptHostKeys) {
     this.cli = cli;
     this.acceptHostKeys = acceptHostKeys;
+  }
+
+  /// Returns connections to the hosts that log in with the environment's credentials or these
+  /// prompts. No host is contacted yet.
+  public ClusterNodes connectOnDemand(ClusterSpec spec) {
+    NodeConnector connector = cli.context().connector();
+    connector.prepare();
+    Credentials credentials = new EnvironmentCredentials(cli.context().environment()).orElse(this);
+    return new ClusterNodes(spec, node -> () -> connector.connect(node, credentials, this));
   }
 
   @Override

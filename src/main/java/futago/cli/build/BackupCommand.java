@@ -4,6 +4,7 @@ import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.LockOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
+import futago.cli.operation.RunSettings;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupOperation;
 import java.util.concurrent.Callable;

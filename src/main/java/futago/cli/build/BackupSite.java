@@ -6,6 +6,8 @@ import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.cli.operation.PlanRun;
+import futago.cli.operation.RunSettings;
 import futago.cluster.model.Backups;
 import futago.command.Secret;
 import futago.engine.NoSuchStepException;

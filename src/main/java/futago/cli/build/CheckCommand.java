@@ -7,6 +7,7 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.cli.operation.DryRunResult;
 import futago.cli.progress.StepNames;
 import futago.cluster.health.AlertMessages;
 import futago.cluster.health.ClusterHealth;

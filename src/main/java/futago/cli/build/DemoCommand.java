@@ -4,6 +4,8 @@ import futago.cli.ask.PlatformOption;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.cli.operation.PlanRun;
+import futago.cli.operation.RunSettings;
 import futago.cli.progress.Style;
 import futago.command.Secret;
 import futago.engine.NoSuchStepException;

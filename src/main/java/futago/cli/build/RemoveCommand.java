@@ -6,6 +6,8 @@ import futago.cli.ask.LockOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
+import futago.cli.operation.PlanRun;
+import futago.cli.operation.RunSettings;
 import futago.engine.RunOptions;
 import futago.site.Site;
 import futago.spec.ClusterSpec;

@@ -8,6 +8,7 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.cli.operation.RunSettings;
 import futago.cluster.health.BackupMessages;
 import futago.cluster.model.Backups;
 import futago.command.Shell;

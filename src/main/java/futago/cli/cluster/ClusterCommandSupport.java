@@ -14,8 +14,6 @@ import futago.cluster.action.ActionResult;
 import futago.cluster.action.ClusterActions;
 import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
-import futago.remote.ssh.Credentials;
-import futago.remote.ssh.EnvironmentCredentials;
 import futago.slide.SlideText;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
@@ -51,12 +49,7 @@ public final class ClusterCommandSupport {
 
   /// Returns lazy connections to both nodes. No node is contacted yet.
   public ClusterNodes nodes(boolean acceptHostKeys) {
-    cli.context().connector().prepare();
-    var questions = new LoginPrompts(cli, acceptHostKeys);
-    Credentials credentials =
-        new EnvironmentCredentials(cli.context().environment()).orElse(questions);
-    return new ClusterNodes(
-        spec, node -> () -> cli.context().connector().connect(node, credentials, questions));
+    return new LoginPrompts(cli, acceptHostKeys).connectOnDemand(spec);
   }
 
   /// Plans a request, shows the plan, asks for confirmation and executes it.

@@ -23,7 +23,7 @@ import java.util.Map;
 ///
 /// @param spec the cluster
 /// @param platform the platform of its nodes
-record ActionCommands(ClusterSpec spec, Platform platform) {
+public record ActionCommands(ClusterSpec spec, Platform platform) {
   /// Directory for dumps of the discarded side of a split brain. `remove` does not delete it.
   static final String SPLIT_BRAIN_DUMPS = "/var/lib/futago-split-brain";
 
@@ -46,12 +46,12 @@ record ActionCommands(ClusterSpec spec, Platform platform) {
 
   /// Returns the commands for the platform in the status. Any status that allows an action includes
   /// the platform, so the default is only a placeholder.
-  static ActionCommands of(ClusterSpec spec, ClusterStatus status) {
+  public static ActionCommands of(ClusterSpec spec, ClusterStatus status) {
     PlatformName platform = status.platform().orElse(PlatformName.DEBIAN_COROSYNC);
     return new ActionCommands(spec, Platforms.planned(platform, spec));
   }
 
-  ClusterShell shell() {
+  public ClusterShell shell() {
     return platform.shell();
   }
 
@@ -61,7 +61,7 @@ record ActionCommands(ClusterSpec spec, Platform platform) {
 
   /// Runs a checkpoint while clients are still connected, which shortens the shutdown checkpoint
   /// and therefore the downtime.
-  Run checkpoint() {
+  public Run checkpoint() {
     return Run.as(
         "postgres",
         platform.postgresqlPrograms(spec.postgresql().version()) + "/psql",
@@ -92,12 +92,12 @@ record ActionCommands(ClusterSpec spec, Platform platform) {
   }
 
   /// Moves the resource group to a node and waits until it runs there.
-  Run move(Service service, String to) {
+  public Run move(Service service, String to) {
     return shell().moveAndWait(service.group(), service.members(), List.of(to), MOVE_SECONDS);
   }
 
   /// Runs a `drbdadm` subcommand on the cluster's DRBD resource.
-  Run drbdadm(String... command) {
+  public Run drbdadm(String... command) {
     var argv = new ArrayList<>(List.of("drbdadm"));
     argv.addAll(List.of(command));
     argv.add(resource());
@@ -105,7 +105,7 @@ record ActionCommands(ClusterSpec spec, Platform platform) {
   }
 
   /// Waits until Pacemaker has started DRBD on a node.
-  WaitFor drbdStarted() {
+  public WaitFor drbdStarted() {
     return WaitFor.until(
         Message.of("cluster.wait.drbd-started"),
         Run.script(
@@ -118,7 +118,7 @@ record ActionCommands(ClusterSpec spec, Platform platform) {
   }
 
   /// Waits until PostgreSQL runs on a node, which can include crash recovery.
-  WaitFor databaseStarted(String node) {
+  public WaitFor databaseStarted(String node) {
     return WaitFor.until(
         Message.of("cluster.wait.served", node),
         Run.script(
@@ -155,12 +155,12 @@ record ActionCommands(ClusterSpec spec, Platform platform) {
   }
 
   /// Waits until DRBD is connected or has refused the connection.
-  WaitFor connected() {
+  public WaitFor connected() {
     return waitFor("cluster.wait.connected", "cstate", NOT_CONNECTED, CONNECT);
   }
 
   /// Waits until both disks are UpToDate or DRBD has disconnected, and prints the resync progress.
-  WaitFor resynced() {
+  public WaitFor resynced() {
     return waitFor(
         "cluster.wait.synchronised",
         "dstate",

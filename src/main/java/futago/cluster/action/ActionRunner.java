@@ -4,6 +4,7 @@ import futago.cluster.model.Finding;
 import futago.command.Action;
 import futago.command.EditFile;
 import futago.command.OnlyIf;
+import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
@@ -49,7 +50,7 @@ public record ActionRunner(InstantSource clock, Pause pause) {
             run(onlyIf.then(), node, output);
           }
         }
-        case WriteFile _, EditFile _ ->
+        case WriteFile _, EditFile _, Reboot _ ->
             throw new IllegalStateException("an action on the cluster writes no file: " + action);
       }
     }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
-/// The connections to the two nodes, opened lazily and then reused. A failed connection attempt is
-/// repeated on the next call.
+/// The connections to the two nodes and the witness, opened lazily and then reused. A failed
+/// connection attempt is repeated on the next call.
 public final class ClusterNodes implements AutoCloseable {
   private final Map<String, LazyConnection> connections = new LinkedHashMap<>();
 
@@ -18,7 +18,7 @@ public final class ClusterNodes implements AutoCloseable {
   ///
   /// @param access how to connect to each node
   public ClusterNodes(ClusterSpec spec, Function<NodeSpec, NodeAccess> access) {
-    spec.nodes()
+    spec.hosts()
         .forEach(node -> connections.put(node.name(), new LazyConnection(access.apply(node))));
   }
 

@@ -1,9 +1,9 @@
-package futago.cli.build;
+package futago.cli.operation;
 
 import picocli.CommandLine.Option;
 
 /// The output options of the commands that run a plan on the hosts.
-final class RunSettings {
+public final class RunSettings {
   @Option(names = "--json", descriptionKey = "events")
   private boolean json;
 
@@ -12,20 +12,20 @@ final class RunSettings {
       descriptionKey = "verbose")
   private boolean verbose;
 
-  RunSettings() {}
+  public RunSettings() {}
 
   /// Creates the settings for a command that declares its own `--json` option.
-  RunSettings(boolean json) {
+  public RunSettings(boolean json) {
     this.json = json;
   }
 
   /// Whether to print events as JSON.
-  boolean json() {
+  public boolean json() {
     return json;
   }
 
   /// Whether to show command output.
-  boolean verbose() {
+  public boolean verbose() {
     return verbose;
   }
 }

@@ -1,6 +1,9 @@
-package futago.cli.build;
+package futago.cli.operation;
 
 import futago.cli.context.Cli;
+import futago.cli.context.CliError;
+import futago.cli.context.CliFailure;
+import futago.cli.context.ExitStatus;
 import futago.engine.EventListener;
 import futago.engine.NoSuchStepException;
 import futago.engine.Plan;
@@ -21,8 +24,9 @@ import java.util.stream.Collectors;
 ///
 /// @param found the check result for each step and node, in plan order
 /// @param outcome whether `apply` could start
-record DryRunResult(List<RunEvent.Checked> found, RunOutcome outcome) {
-  static DryRunResult run(Cli cli, Plan plan, Map<String, RemoteNode> nodes, RunOptions options)
+public record DryRunResult(List<RunEvent.Checked> found, RunOutcome outcome) {
+  public static DryRunResult run(
+      Cli cli, Plan plan, Map<String, RemoteNode> nodes, RunOptions options)
       throws NoSuchStepException {
     var found = new ArrayList<RunEvent.Checked>();
     EventListener listener =
@@ -35,8 +39,31 @@ record DryRunResult(List<RunEvent.Checked> found, RunOutcome outcome) {
     return new DryRunResult(found, runner.dryRun());
   }
 
+  /// Requires that a real run could start.
+  ///
+  /// @throws CliFailure with the conflicts or failures that would stop it
+  void requireRunnable() throws CliFailure {
+    switch (outcome) {
+      case RunOutcome.Done _ -> {}
+      case RunOutcome.Refused refused ->
+          throw new CliFailure(
+              ExitStatus.REFUSED,
+              refused.refusals().stream()
+                  .map(each -> CliError.of(each.conflict().found()))
+                  .toList());
+      case RunOutcome.Failed failed ->
+          throw new CliFailure(
+              ExitStatus.FAILED,
+              failed.failures().stream()
+                  .map(each -> CliError.of(each.what(), each.cure()))
+                  .toList());
+      case RunOutcome.Cancelled _ ->
+          throw new CliFailure(ExitStatus.CANCELLED, "cli.failure.cancelled");
+    }
+  }
+
   /// The steps that are not yet satisfied on every node.
-  Set<StepId> todo() {
+  public Set<StepId> todo() {
     return found.stream()
         .filter(checked -> !(checked.state() instanceof StepState.Satisfied))
         .map(RunEvent.Checked::step)

@@ -1,4 +1,4 @@
-package futago.cli.build;
+package futago.cli.operation;
 
 import futago.cli.context.Cli;
 import futago.cli.context.CliContext;
@@ -36,7 +36,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// @param resumeCommand the command line that resumes after a failure
 /// @param clock the hosts' clock
 /// @param journals the directory under which the journal is stored
-record PlanRun(
+public record PlanRun(
     Cli cli,
     RunSettings settings,
     Map<String, RemoteNode> nodes,
@@ -46,7 +46,7 @@ record PlanRun(
     Clock clock,
     Path journals) {
   /// Creates a run on real hosts.
-  PlanRun(
+  public PlanRun(
       Cli cli,
       RunSettings settings,
       Site site,
@@ -67,7 +67,7 @@ record PlanRun(
   /// Runs the plan to completion.
   ///
   /// @return the exit status
-  int run() throws IOException, NoSuchStepException {
+  public int run() throws IOException, NoSuchStepException {
     CliContext context = cli.context();
     var names = new StepNames(plan, cli.texts());
     try (var journal = Journal.begin(journals, plan.spec().name(), clock.instant())) {

@@ -1,0 +1,29 @@
+package futago.cluster.action;
+
+import futago.cluster.model.ClusterStatus;
+import futago.engine.Guard;
+import futago.operation.ClusterContext;
+import futago.operation.Proposal;
+import futago.spec.ClusterSpec;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Makes the preconditions of the cluster actions available to other operations.
+public final class ActionGuards {
+  private ActionGuards() {}
+
+  /// Returns why an action would be refused in this status; empty if it is possible or unnecessary.
+  public static Optional<Proposal.Refused> refusal(
+      ClusterSpec spec, ActionRequest request, ClusterStatus status) {
+    return Planner.plan(spec, request, status) instanceof ActionPlan.Refused refused
+        ? Optional.of(new Proposal.Refused(refused.why(), refused.retryable()))
+        : Optional.empty();
+  }
+
+  /// Creates a guard that lets a step start only if the action would not be refused.
+  ///
+  /// @param patience how long to wait for a retryable refusal to clear
+  public static Guard allowing(ClusterContext cluster, ActionRequest request, Duration patience) {
+    return cluster.refusingGuard(patience, status -> refusal(cluster.spec(), request, status));
+  }
+}
