@@ -5,6 +5,7 @@ import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The ordered stages and steps to run on a cluster.
 ///
@@ -83,8 +84,10 @@ public record Plan(
     return hostsOf(steps());
   }
 
-  /// Returns the plan's nodes, plus the witness if any of these steps involves it.
+  /// Returns the plan's nodes, plus the witness and any named host that these steps involve.
   public List<NodeSpec> hostsOf(List<Step> some) {
-    return some.stream().anyMatch(Step::involvesWitness) ? spec.hosts() : nodes;
+    List<NodeSpec> own = some.stream().anyMatch(Step::involvesWitness) ? spec.hosts() : nodes;
+    Stream<NodeSpec> named = some.stream().flatMap(step -> step.namedNode().stream());
+    return Stream.concat(own.stream(), named).distinct().toList();
   }
 }

@@ -67,8 +67,8 @@ public record ClusterContext(
   /// Returns a connection for each host, by name. Each one connects at its first command, and
   /// closing it has no effect.
   public Map<String, RemoteNode> hosts() {
-    return spec.hosts().stream()
-        .collect(Collectors.toMap(NodeSpec::name, host -> new OnDemand(host.name(), nodes)));
+    return nodes.names().stream()
+        .collect(Collectors.toMap(name -> name, name -> new OnDemand(name, nodes)));
   }
 
   /// Creates a guard that judges the current status, and waits for as long as there is a problem.

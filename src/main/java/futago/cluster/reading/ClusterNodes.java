@@ -4,22 +4,34 @@ import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /// The connections to the two nodes and the witness, opened lazily and then reused. A failed
 /// connection attempt is repeated on the next call.
 public final class ClusterNodes implements AutoCloseable {
-  private final Map<String, LazyConnection> connections = new LinkedHashMap<>();
+  private final Map<String, LazyConnection> connections = new ConcurrentHashMap<>();
+  private final Function<NodeSpec, NodeAccess> access;
 
   /// Creates the holder without connecting.
   ///
   /// @param access how to connect to each node
   public ClusterNodes(ClusterSpec spec, Function<NodeSpec, NodeAccess> access) {
-    spec.hosts()
-        .forEach(node -> connections.put(node.name(), new LazyConnection(access.apply(node))));
+    this.access = access;
+    spec.hosts().forEach(this::add);
+  }
+
+  /// Adds a host that is not in the spec, such as a node that is being replaced.
+  public void add(NodeSpec host) {
+    connections.computeIfAbsent(host.name(), _ -> new LazyConnection(access.apply(host)));
+  }
+
+  /// Returns the names of all hosts.
+  public Set<String> names() {
+    return Set.copyOf(connections.keySet());
   }
 
   /// Returns the connection to a node of the spec, and opens it if necessary.
