@@ -2,6 +2,7 @@ package futago.slide;
 
 import futago.engine.Plan;
 import futago.spec.NodeSpec;
+import futago.spec.WitnessSpec;
 
 /// The label of a node on a slide, as in the 2014 talk.
 ///
@@ -12,17 +13,24 @@ public record Badge(Role role, String node) {
     ACT,
     SBY,
     /// The quorum device, which only votes.
-    WITNESS
+    WITNESS,
+    /// A host outside the cluster, such as a node that is being replaced.
+    OTHER
   }
 
   /// Returns the badge of a host in a plan.
   public static Badge of(Plan plan, NodeSpec node) {
-    Role standby = node.name().equals(plan.sby().name()) ? Role.SBY : Role.WITNESS;
+    Role outside = node.name().equals(WitnessSpec.NAME) ? Role.WITNESS : Role.OTHER;
+    Role standby = node.name().equals(plan.sby().name()) ? Role.SBY : outside;
     return new Badge(node.name().equals(plan.act().name()) ? Role.ACT : standby, node.name());
   }
 
   @Override
   public String toString() {
-    return role == Role.WITNESS ? role.name() : role + " " + node;
+    return switch (role) {
+      case ACT, SBY -> role + " " + node;
+      case WITNESS -> role.name();
+      case OTHER -> node;
+    };
   }
 }
