@@ -26,6 +26,8 @@ import futago.cli.lab.LabCommand;
 import futago.cli.progress.Style;
 import futago.cli.shell.CompletionCommand;
 import futago.cli.shell.ManualCommand;
+import futago.cli.upkeep.GrowCommand;
+import futago.cli.upkeep.UpdateCommand;
 import futago.log.DebugLog;
 import futago.site.FutagoVersion;
 import futago.text.Message;
@@ -148,6 +150,8 @@ public final class FutagoCommand implements Callable<Integer> {
     all.put("history", HistoryCommand::new);
     all.putAll(ActionSubcommands.all());
     all.put("verify-disks", VerifyDisksCommand::new);
+    all.put("update", UpdateCommand::new);
+    all.put("grow", GrowCommand::new);
     all.put("probe", ProbeCommand::new);
     all.put("drill", DrillCommand::new);
     all.put("backup", BackupCommand::new);

@@ -3,6 +3,7 @@ package futago.spec;
 import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -71,9 +72,20 @@ final class DiskRules {
 
   /// Validates DRBD's `resync-rate`: KiB per second, or a number with a unit.
   static Optional<Message> resyncRate(String value) {
+    OptionalLong kib = rateInKib(value);
+    if (kib.isEmpty()) {
+      return Optional.of(Message.of("spec.rate.form", DisplayText.of(value)));
+    }
+    return 1 <= kib.getAsLong() && kib.getAsLong() <= LARGEST_RATE_KIB
+        ? Optional.empty()
+        : Optional.of(Message.of("spec.rate.range", value));
+  }
+
+  /// Converts a `resync-rate` to KiB per second; empty if it is malformed.
+  static OptionalLong rateInKib(String value) {
     var rate = RATE.matcher(value);
     if (!rate.matches()) {
-      return Optional.of(Message.of("spec.rate.form", DisplayText.of(value)));
+      return OptionalLong.empty();
     }
     long factor =
         switch (rate.group(2)) {
@@ -81,10 +93,7 @@ final class DiskRules {
           case "g", "G" -> 1024 * 1024;
           default -> 1;
         };
-    long kib = Long.parseLong(rate.group(1)) * factor;
-    return 1 <= kib && kib <= LARGEST_RATE_KIB
-        ? Optional.empty()
-        : Optional.of(Message.of("spec.rate.range", value));
+    return OptionalLong.of(Long.parseLong(rate.group(1)) * factor);
   }
 
   private static boolean isInSystemTree(String path) {

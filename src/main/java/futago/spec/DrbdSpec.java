@@ -17,6 +17,11 @@ public record DrbdSpec(
     String mount,
     DiskSpec disk,
     Optional<String> resyncRate) {
+  /// Returns the resynchronization rate in bytes per second.
+  public long resyncBytesPerSecond() {
+    return DiskRules.rateInKib(resyncRate.orElse("40M")).orElseThrow() * 1024;
+  }
+
   /// Returns the minor number, such as 0 for `/dev/drbd0`.
   public int minor() {
     return Integer.parseInt(device.substring("/dev/drbd".length()));

@@ -57,7 +57,7 @@ class TextsTest {
 
   /// The remedy for a finding or a node error uses the same key with the suffix `.cure`.
   private static final String CURE =
-      "((?:alerts|backups|cluster|health|operation|remote|storage)\\..*)\\.cure";
+      "((?:alerts|backups|cluster|growth|health|operation|remote|storage|updates)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
       Pattern.compile(

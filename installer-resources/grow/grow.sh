@@ -1,0 +1,27 @@
+# shellcheck shell=bash
+# The active node's part of "futago grow". Futago sends it with the parts of futago-storage, whose functions it uses.
+
+# While PostgreSQL fails to start on a full disk, Pacemaker would move the file system between the nodes.
+# Argument: the peer.
+keep_mounted() {
+  ban=
+  accepts_queries || ban_peer "$1" || fail no-pacemaker
+  await_mount || fail not-mounted
+}
+
+# DRBD resizes only while one node is Primary. It then copies the added space to the peer.
+do_resize_drbd() {
+  keep_mounted "$1"
+  drbdadm resize "$RESOURCE"
+}
+
+do_resize_file_system() {
+  keep_mounted "$1"
+  resize2fs "$DEVICE"
+}
+
+do_start_postgresql() {
+  keep_mounted "$1"
+  [ -z "$ban" ] || start_postgresql || fail not-started
+  prove_commit
+}

@@ -1,0 +1,182 @@
+# shellcheck shell=bash
+# The node's part of "futago update". Futago sends it with apt.sh or dnf.sh, so nothing needs to be installed.
+# Arguments: a verb, which calls do_VERB, and the verb's arguments.
+set -u -o pipefail
+shopt -s nullglob
+export LC_ALL=C
+
+MOUNT={{mount}}
+PG_BIN={{programs}}
+EXCLUDED={{excluded}}
+STATE_DIRECTORY=/var/lib/futago/update
+VERSIONS=$STATE_DIRECTORY/previous-versions
+RUN_DIRECTORY=/run/futago-update
+LOG=/var/log/futago-update.log
+REBOOT_MARK=/run/reboot-required
+BACKUP_PROGRAM=/usr/local/sbin/futago-backup
+UNIT=futago-update.service
+# Packages that every process uses or that only a boot loads. Most packages do not ask for a reboot themselves.
+REBOOT_PACKAGES='^(linux-image-|kernel(-core|-uek)?$|linux-firmware$|libc6$|glibc$|systemd$|dbus(-broker)?$|libssl[0-9]'
+REBOOT_PACKAGES+='|openssl-libs$|.*microcode|kmod-drbd|drbd-dkms$)'
+
+fail() {
+  echo "$*" >&2
+  exit 1
+}
+
+wait_for_installation() {
+  while systemctl is-active --quiet "$UNIT"; do sleep 1; done
+}
+
+# Reads the output of list_pending.
+includes_reboot_package() {
+  awk -v pattern="$REBOOT_PACKAGES" '$1 == "package" && $2 ~ pattern { found = 1 } END { exit !found }'
+}
+
+# A kernel that was installed before the last boot and is not running has been passed over on purpose.
+reboot_is_due() {
+  local booted kernel
+  [ ! -e "$REBOOT_MARK" ] || return 0
+  booted=$(sed -n 's/^btime //p' /proc/stat)
+  for kernel in /boot/vmlinuz-[0-9]*; do
+    (($(stat -c %Z "$kernel") <= booted)) || return 0
+  done
+  return 1
+}
+
+runs_replaced_program() {
+  [ -n "$(find /proc/[0-9]*/exe -maxdepth 0 \( -lname "$PG_BIN/postgres* (deleted)" -o -lname '*/corosync* (deleted)' \
+    -o -lname '*/pacemakerd* (deleted)' \) 2>/dev/null)" ]
+}
+
+# NodeUpdates.java reads this output.
+do_survey() {
+  local pending version interrupted=
+  wait_for_installation
+  refresh_lists >&2 || exit
+  if [ -e "$STATE_DIRECTORY/installing" ] || is_half_installed; then interrupted=yes; fi
+  # The package manager might be unable to plan until the interrupted installation is repaired.
+  pending=$(EXCLUDED='' list_pending) || [ -n "$interrupted" ] || exit
+  echo "$pending"
+  [ -z "$interrupted" ] || echo interrupted
+  [ ! -e "$STATE_DIRECTORY/in-progress" ] || echo in-progress
+  ! runs_replaced_program || echo restart
+  if reboot_is_due || includes_reboot_package <<<"$pending"; then echo reboot; fi
+  [ ! -e /proc/drbd ] || sed -n 's/^version: \([0-9]*\).*/drbd \1/p' /proc/drbd
+  # "-o" runs a command on the repository host, and ":" discards the options that it appends.
+  if [ -n "$EXCLUDED" ] && version=$("$BACKUP_PROGRAM" -o 'pgbackrest version; :'); then
+    echo "repository ${version##* }"
+  fi
+  echo end
+}
+
+do_download() {
+  download_all && sync
+}
+
+do_upgrade_excluded() {
+  upgrade_one "$EXCLUDED"
+}
+
+# Reads the output of list_pending. A resumed update keeps the versions from before its first attempt.
+record_versions() {
+  local kind name version
+  while read -r kind name version _; do
+    if [[ $kind == package && $version != - && $'\n'$(<"$VERSIONS") != *$'\n'"$name="* ]]; then
+      echo "$name=$version" >>"$VERSIONS"
+    fi
+  done
+}
+
+do_begin() {
+  mkdir -p "$STATE_DIRECTORY" && : >"$VERSIONS" && touch "$STATE_DIRECTORY/in-progress" && sync
+}
+
+# Package scripts would start the cluster software while it is half installed, and a crash of it gets the node fenced.
+# These drop-in files make systemd skip such a start. They vanish at a reboot, and do nothing without the flag.
+block_cluster_start() {
+  local service directory
+  for service in corosync corosync-qdevice pacemaker; do
+    directory=/run/systemd/system/$service.service.d
+    mkdir -p "$directory" &&
+      printf '[Unit]\nConditionPathExists=!%s\n' "$RUN_DIRECTORY/blocked" >"$directory/futago-update.conf" || return
+  done
+  touch "$RUN_DIRECTORY/blocked" && systemctl daemon-reload
+}
+
+install_packages() {
+  local pending
+  trap 'rm -f "$RUN_DIRECTORY/blocked"' EXIT
+  date '+futago update, %F %T %Z'
+  block_cluster_start && systemctl stop pacemaker && systemctl stop corosync || return
+  pending=$(list_pending)
+  record_versions <<<"$pending"
+  touch "$STATE_DIRECTORY/installing" && sync || return
+  if includes_reboot_package <<<"$pending"; then touch "$REBOOT_MARK"; fi
+  upgrade_all && sync && rm "$STATE_DIRECTORY/installing" && sync
+}
+
+# The installation runs as a systemd service, so that losing the SSH connection cannot interrupt it.
+do_install() {
+  local script=$RUN_DIRECTORY/install.sh size pid
+  [[ $(</proc/mounts) != *" $MOUNT "* ]] || fail "$MOUNT is mounted, so this node is not the standby."
+  wait_for_installation
+  {
+    echo 'set -u -o pipefail; export LC_ALL=C'
+    declare -p EXCLUDED STATE_DIRECTORY VERSIONS RUN_DIRECTORY REBOOT_MARK REBOOT_PACKAGES
+    declare -f
+    echo "install_packages >>$LOG 2>&1 && touch $RUN_DIRECTORY/installed"
+  } >"$script" || exit
+  rm -f "$RUN_DIRECTORY/installed"
+  touch "$LOG" && size=$(stat -c %s "$LOG") || exit
+  # Daemons that package scripts start must outlive the service.
+  systemd-run --quiet --collect --unit="$UNIT" --property=KillMode=process /bin/bash "$script" || exit
+  pid=$(systemctl show --property=MainPID --value "$UNIT")
+  ((pid == 0)) || tail --pid="$pid" --bytes="+$((size + 1))" --follow "$LOG"
+  wait_for_installation
+  [ -e "$RUN_DIRECTORY/installed" ] || fail "$(tail -c "+$((size + 1))" "$LOG" | grep -Ev '^(pm|dl)status:' | tail -n 12)"
+}
+
+do_reboot_is_due() {
+  reboot_is_due
+}
+
+# GRUB boots the newest kernel by default. A container has none of its own.
+next_kernel() {
+  local kernel kernels=(/boot/vmlinuz-[0-9]*)
+  if command -v grubby >/dev/null; then
+    kernel=$(grubby --default-kernel) || return
+  elif ((${#kernels[@]} > 0)); then
+    kernel=$(printf '%s\n' "${kernels[@]}" | sort -V | tail -n 1)
+  else
+    kernel=$(uname -r)
+  fi
+  echo "${kernel##*vmlinuz-}"
+}
+
+# check-kernel SERIES: DRBD 8 and 9 need different configuration files and metadata.
+do_check_kernel() {
+  local kernel version
+  kernel=$(next_kernel) || fail "Cannot determine the kernel of the next boot."
+  version=$(modinfo -k "$kernel" -F version drbd) || fail "Kernel $kernel has no DRBD module."
+  [ "${version%%.*}" = "$1" ] || fail "Kernel $kernel has DRBD $version, but the cluster uses DRBD $1."
+  echo "Kernel $kernel has DRBD $version."
+}
+
+# The standby does not run PostgreSQL, so without this test a broken server would show only at the switchover.
+do_test_postgresql() {
+  local answer
+  scratch=$(mktemp -d /var/tmp/futago-update.XXXXXX) || exit
+  trap 'rm -rf "$scratch"' EXIT
+  chown postgres: "$scratch" && cd "$scratch" || exit
+  runuser -u postgres -- "$PG_BIN/initdb" --no-sync --locale=C --auth=reject --pgdata=data >/dev/null || exit
+  answer=$(runuser -u postgres -- "$PG_BIN/postgres" --single -D data postgres <<<'SELECT 6 * 7 AS answer') || exit
+  [[ $answer == *'answer = "42"'* ]] || fail "PostgreSQL did not answer a test query: $answer"
+  "$PG_BIN/psql" --version && "$PG_BIN/pg_ctl" --version
+}
+
+do_finish() {
+  rm -f "$STATE_DIRECTORY/in-progress" && sync
+}
+
+mkdir -p "$RUN_DIRECTORY" && cd / && "do_${1//-/_}" "${@:2}" </dev/null
