@@ -10,10 +10,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// Polls a node until a condition holds or its timeout expires.
 record ConditionWaiter(RunContext context) {
-  void until(WaitFor wait, StepId step, MeteredNode remote, BooleanSupplier stop)
+  /// @param onPoll receives the result of each completed poll
+  void until(
+      WaitFor wait,
+      StepId step,
+      MeteredNode remote,
+      BooleanSupplier stop,
+      Consumer<CommandResult> onPoll)
       throws StepFailedException, StoppedException, InterruptedException {
     String node = remote.name();
     Instant start = context.reporter().now();
@@ -27,6 +34,7 @@ record ConditionWaiter(RunContext context) {
       Duration elapsed = context.reporter().since(start);
       Optional<CommandResult> polled = poll(wait, step, remote, elapsed);
       Duration took = context.reporter().since(start).minus(elapsed);
+      polled.ifPresent(onPoll);
       if (polled.isPresent() && polled.get().succeeded()) {
         return;
       }

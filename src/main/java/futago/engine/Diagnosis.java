@@ -1,7 +1,5 @@
 package futago.engine;
 
-import futago.platform.BackupCause;
-import futago.platform.BackupProgram;
 import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
@@ -89,9 +87,7 @@ public record Diagnosis(Predicate<String> hasText) {
   /// takes precedence, then the step's own `step.ID.cure` message, then generic advice.
   Message remedy(StepId step, String node, int status, String error, String output) {
     Optional<Message> specific =
-        BackupProgram.errorMessage(error)
-            .map(complaint -> BackupCause.of(complaint).on(node))
-            .or(() -> remedyForOutput(node, error))
+        remedyForOutput(node, error)
             .or(
                 () ->
                     status == COMMAND_NOT_FOUND

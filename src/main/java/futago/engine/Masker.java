@@ -9,6 +9,7 @@ import futago.command.Run;
 import futago.command.Secret;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
+import futago.remote.CommandResult;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import futago.text.TerminalText;
@@ -97,6 +98,11 @@ final class Masker {
   /// Sanitizes multiline text and drops a trailing line break.
   String text(String text) {
     return text.lines().map(this::line).collect(Collectors.joining("\n"));
+  }
+
+  /// Sanitizes the output of a command.
+  CommandResult result(CommandResult result) {
+    return new CommandResult(result.status(), text(result.output()), text(result.error()));
   }
 
   /// Sanitizes the arguments of a message, which might come from a node.

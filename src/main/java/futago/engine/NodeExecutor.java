@@ -8,7 +8,6 @@ import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
-import futago.platform.BackupProgram;
 import futago.remote.CommandResult;
 import futago.remote.OutputListener;
 import futago.remote.RemoteException;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /// Executes the actions of one step on one node, in order.
@@ -24,6 +24,7 @@ final class NodeExecutor {
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
 
   private final StepId step;
+  private final OutputReader reader;
   private final String node;
   private final MeteredNode remote;
   private final Reporter reporter;
@@ -38,8 +39,9 @@ final class NodeExecutor {
   /// Creates the executor for one step and node.
   ///
   /// @param stop checked before each action; true prevents further commands
-  NodeExecutor(StepId step, MeteredNode remote, RunContext context, BooleanSupplier stop) {
-    this.step = step;
+  NodeExecutor(Step performed, MeteredNode remote, RunContext context, BooleanSupplier stop) {
+    this.step = performed.id();
+    this.reader = performed.outputReader();
     this.node = remote.name();
     this.remote = remote;
     this.reporter = context.reporter();
@@ -62,7 +64,13 @@ final class NodeExecutor {
   void perform(List<Action> actions)
       throws StepFailedException, StoppedException, InterruptedException {
     for (Action action : actions) {
-      perform(action);
+      try {
+        perform(action);
+      } catch (StepFailedException e) {
+        // The failure of a conditional action has been explained already.
+        boolean own = e.failure().action().equals(Optional.of(reporter.masker().shown(action)));
+        throw own ? new StepFailedException(reader.explain(e.failure(), action)) : e;
+      }
     }
   }
 
@@ -71,7 +79,7 @@ final class NodeExecutor {
       throws StepFailedException, StoppedException, InterruptedException {
     Instant start = reporter.now();
     for (WaitFor condition : conditions) {
-      waiter.until(condition, step, remote, stop);
+      await(condition);
     }
     reporter.emit(at -> new RunEvent.Verified(at, step, node, reporter.since(start)));
   }
@@ -89,7 +97,7 @@ final class NodeExecutor {
       case Run run -> {
         CommandResult result = runWithRetries(files.resolveInput(run), action);
         finished(number, start, result.status(), true);
-        reportResults(run, result);
+        reportNotices(result);
         check(run, action, result);
       }
       case WriteFile file -> file(FileScripts.write(file), action, number, start);
@@ -99,7 +107,7 @@ final class NodeExecutor {
         finished(number, start, 0, true);
       }
       case WaitFor wait -> {
-        waiter.until(wait, step, remote, stop);
+        await(wait);
         finished(number, start, 0, false);
       }
       case OnlyIf onlyIf -> {
@@ -117,16 +125,24 @@ final class NodeExecutor {
     }
   }
 
-  /// Reports the results that the backup program prints. Only the node knows the name under which a
-  /// table was restored.
-  private void reportResults(Run run, CommandResult result) {
-    if (run.argv().getFirst().equals(BackupProgram.PATH)) {
-      reporter
-          .masker()
-          .text(result.output())
-          .lines()
-          .flatMap(line -> BackupProgram.result(line).stream())
-          .forEach(notice -> reporter.emit(at -> new RunEvent.Noticed(at, step, node, notice)));
+  private void await(WaitFor wait)
+      throws StepFailedException, StoppedException, InterruptedException {
+    var shown = new AtomicReference<>("");
+    waiter.until(
+        wait,
+        step,
+        remote,
+        stop,
+        poll ->
+            reader
+                .pollLine(reporter.masker().result(poll))
+                .filter(line -> !line.equals(shown.getAndSet(line)))
+                .ifPresent(line -> print(OutputListener.Stream.OUT, line)));
+  }
+
+  private void reportNotices(CommandResult result) {
+    for (Message notice : reader.notices(reporter.masker().result(result))) {
+      reporter.emit(at -> new RunEvent.Noticed(at, step, node, notice));
     }
   }
 
@@ -189,10 +205,14 @@ final class NodeExecutor {
 
   private void show(OutputListener.Stream stream, String line) {
     ProgressReader.read(line).ifPresent(progress -> waiter.reportProgress(step, node, progress));
-    BackupProgram.waitMessage(line).ifPresent(why -> waiter.reportDelay(step, node, why));
-    if (!ProgressReader.isMachineReadable(line)) {
-      reporter.emit(at -> new RunEvent.OutputLine(at, step, node, stream, line));
+    reader.delay(line).ifPresent(why -> waiter.reportDelay(step, node, why));
+    if (!ProgressReader.isMachineReadable(line) && !reader.hides(line)) {
+      print(stream, line);
     }
+  }
+
+  private void print(OutputListener.Stream stream, String line) {
+    reporter.emit(at -> new RunEvent.OutputLine(at, step, node, stream, line));
   }
 
   private void finished(int number, Instant start, int status, boolean changed) {

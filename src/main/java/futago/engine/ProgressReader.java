@@ -15,8 +15,8 @@ final class ProgressReader {
   /// Matches `done:50.40` in the output of `drbdsetup status`.
   private static final Pattern DRBDSETUP = Pattern.compile("\\bdone:(\\d+(?:\\.\\d+)?)");
 
-  /// Matches the progress lines of Futago's backup program.
-  private static final Pattern BACKUP = Pattern.compile("progress:(\\d+)");
+  /// Matches `progress:PERCENT`, which any of Futago's node programs can print.
+  private static final Pattern OWN = Pattern.compile("progress:(\\d+)");
 
   private ProgressReader() {}
 
@@ -24,12 +24,12 @@ final class ProgressReader {
   static boolean isMachineReadable(String line) {
     return line.startsWith("pmstatus:")
         || line.startsWith("dlstatus:")
-        || BACKUP.matcher(line).matches();
+        || OWN.matcher(line).matches();
   }
 
   /// Returns the progress that a line or a complete output reports, if any.
   static Optional<Completion> read(String text) {
-    Matcher status = (text.startsWith("progress:") ? BACKUP : APT).matcher(text);
+    Matcher status = (text.startsWith("progress:") ? OWN : APT).matcher(text);
     if (isMachineReadable(text) && status.matches()) {
       return Optional.of(new Completion(percent(status), Optional.empty()));
     }

@@ -86,6 +86,12 @@ public final class Runner {
     return execute(StepLoop::run);
   }
 
+  /// Like {@link #run}, but takes no locks. This is for failure drills, whose commands take down
+  /// the nodes that would hold them.
+  public RunOutcome runWithoutLocks() {
+    return execute(loop -> loop.withoutLocks().run());
+  }
+
   /// Checks all steps without changing anything, and reports their states as events. The outcome is
   /// `Done` if a run could start, or `Refused` if a conflict would stop it.
   ///

@@ -37,6 +37,11 @@ public interface Step {
     return false;
   }
 
+  /// Returns the interpreter for the output of the step's programs.
+  default OutputReader outputReader() {
+    return OutputReader.PLAIN;
+  }
+
   /// Returns the actions for a node, in order. Has no side effects.
   List<Action> actions(NodeSpec node);
 

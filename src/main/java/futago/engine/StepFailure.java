@@ -22,4 +22,15 @@ public record StepFailure(
     String error,
     String output,
     Message what,
-    Message cure) {}
+    Message cure) {
+  /// Whether the command did not run to completion, for example because the connection was lost.
+  public boolean isConnectionFailure() {
+    // A wait that timed out and a failed reboot can lack a status too, but the engine words those.
+    return action.isPresent() && status.isEmpty() && !what.key().startsWith("engine.");
+  }
+
+  /// Returns a copy with another message and remedy.
+  public StepFailure explainedAs(Message otherWhat, Message otherCure) {
+    return new StepFailure(step, node, action, status, error, output, otherWhat, otherCure);
+  }
+}

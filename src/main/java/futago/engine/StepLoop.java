@@ -35,6 +35,8 @@ final class StepLoop {
   /// The index of the first step for which the probe results are missing or stale.
   private int probedUntil;
 
+  private boolean needsLocks = true;
+
   /// Stale locks that this run has broken and not yet reported.
   private List<NodeLocks.Replaced> replacedLocks = List.of();
 
@@ -51,6 +53,11 @@ final class StepLoop {
     this.counter = counter;
     this.answers = new StepChecker(plan, erase, context);
     this.reporter = context.reporter();
+  }
+
+  StepLoop withoutLocks() {
+    needsLocks = false;
+    return this;
   }
 
   Function<RunSummary, RunOutcome> run() {
@@ -139,7 +146,7 @@ final class StepLoop {
     Map<NodeSpec, StepState> states = answers.states(step);
     List<Refusal> refusals = answers.refusals(step, states);
     List<NodeSpec> todo = todo(step, states);
-    if (!context.locks().areAcquired() && refusals.isEmpty() && !todo.isEmpty()) {
+    if (needsLocks && !context.locks().areAcquired() && refusals.isEmpty() && !todo.isEmpty()) {
       // Probe again, because another run might have changed the nodes before they were locked.
       return lock(step).or(() -> probe(index, index + 1)).or(() -> runStep(index));
     }
@@ -250,7 +257,7 @@ final class StepLoop {
     FanOut.NodeTask<Boolean> task =
         node -> {
           try {
-            phase.on(new NodeExecutor(step.id(), context.remote(node), context, stop), node);
+            phase.on(new NodeExecutor(step, context.remote(node), context, stop), node);
             return true;
           } catch (StepFailedException e) {
             broken.set(true);

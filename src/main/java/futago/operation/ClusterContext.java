@@ -7,7 +7,12 @@ import futago.cluster.reading.ClusterReader;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Run;
+import futago.engine.EventListener;
 import futago.engine.Guard;
+import futago.engine.NoSuchStepException;
+import futago.engine.Plan;
+import futago.engine.RunOptions;
+import futago.engine.Runner;
 import futago.remote.CommandResult;
 import futago.remote.OutputListener;
 import futago.remote.ProbeRunner;
@@ -15,13 +20,17 @@ import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
+import futago.text.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -69,6 +78,19 @@ public record ClusterContext(
   public Map<String, RemoteNode> hosts() {
     return nodes.names().stream()
         .collect(Collectors.toMap(name -> name, name -> new OnDemand(name, nodes)));
+  }
+
+  /// Creates the engine's runner for all steps of a plan on this cluster.
+  ///
+  /// @param tokens the subjects of the conflicts that the user has confirmed
+  public Runner runner(Plan plan, Set<String> tokens, EventListener listener) {
+    RunOptions options =
+        RunOptions.defaults().withTexts(Texts.in(Locale.ENGLISH)::has).erasing(tokens).atPace(pace);
+    try {
+      return new Runner(plan, hosts(), listener, options, clock.withZone(ZoneOffset.UTC));
+    } catch (NoSuchStepException e) {
+      throw new IllegalArgumentException("an operation needs at least one step", e);
+    }
   }
 
   /// Creates a guard that judges the current status, and waits for as long as there is a problem.

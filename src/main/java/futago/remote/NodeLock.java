@@ -6,6 +6,7 @@ import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// A lock that prevents two runs from working on the same node concurrently.
 ///
@@ -93,6 +94,11 @@ public record NodeLock(RemoteNode node, LockHolder holder) {
       }
     }
     return held(node.name(), other, age, stale);
+  }
+
+  /// Whether a message is that of a {@link Held} lock.
+  public static boolean isReportedBy(Message message) {
+    return Set.of("remote.lock.stale", "remote.lock.held").contains(message.key());
   }
 
   private static Held held(String node, Optional<LockHolder> other, long age, boolean stale) {

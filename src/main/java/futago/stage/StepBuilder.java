@@ -5,6 +5,7 @@ import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.WaitFor;
 import futago.engine.Guard;
+import futago.engine.OutputReader;
 import futago.engine.Step;
 import futago.engine.StepId;
 import futago.engine.StepState;
@@ -32,6 +33,7 @@ public final class StepBuilder implements Step {
   private Target target = Target.BOTH;
   private Optional<NodeSpec> namedNode = Optional.empty();
   private final List<Guard> guards = new ArrayList<>();
+  private OutputReader outputReader = OutputReader.PLAIN;
   private boolean runsAfterFailure;
   private boolean involvesWitness;
   private boolean verifiesOnly;
@@ -109,6 +111,12 @@ public final class StepBuilder implements Step {
   /// Adds a guard. See {@link Step#guards}.
   public StepBuilder guardedBy(Guard guard) {
     guards.add(guard);
+    return this;
+  }
+
+  /// See {@link Step#outputReader}.
+  public StepBuilder readBy(OutputReader reader) {
+    outputReader = reader;
     return this;
   }
 
@@ -243,6 +251,11 @@ public final class StepBuilder implements Step {
   @Override
   public List<Guard> guards() {
     return List.copyOf(guards);
+  }
+
+  @Override
+  public OutputReader outputReader() {
+    return outputReader;
   }
 
   @Override

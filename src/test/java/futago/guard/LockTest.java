@@ -2,14 +2,14 @@ package futago.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionListener;
 import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
-import futago.cluster.action.ActionResult;
+import futago.engine.EventListener;
 import futago.engine.Refusal;
 import futago.engine.RunEvent;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
+import futago.operation.OperationResult;
 import futago.remote.LockHolder;
 import futago.remote.NodeLock;
 import futago.remote.RemoteNode;
@@ -200,26 +200,22 @@ class LockTest {
   void anActionOnTheClusterIsRefusedLikewiseAndSaysWhoseLockItReplaced() throws Exception {
     cluster.apply();
     SimulatedLock.takenByCarol(simulation, Duration.ofDays(-1));
-    ActionResult refused = cluster.carryOut(switchover(), ActionListener.NONE);
-    assertThat(refused).isInstanceOf(ActionResult.Refused.class);
+    OperationResult refused = cluster.carryOut(switchover(), EventListener.NONE);
+    assertThat(refused).isInstanceOf(OperationResult.Refused.class);
     assertThat(refused.after().groupOn()).contains("alice");
 
     simulation.machine("alice").launcher().run("", "rm", "-rf", NodeLock.PATH);
     LockHolder here = leaveLockOfDeadProcess();
     var noticed = new ArrayList<Message>();
-    ActionResult result =
+    OperationResult result =
         cluster.carryOut(
             switchover(),
-            new ActionListener() {
-              @Override
-              public void line(String line) {}
-
-              @Override
-              public void notice(Message what) {
-                noticed.add(what);
+            event -> {
+              if (event instanceof RunEvent.Noticed notice) {
+                noticed.add(notice.what());
               }
             });
-    assertThat(result).isInstanceOf(ActionResult.Done.class);
+    assertThat(result).isInstanceOf(OperationResult.Done.class);
     assertThat(noticed).extracting(Message::key).containsExactly("remote.lock.replaced");
     assertThat(noticed.getFirst().arguments()).contains(here.user() + "@" + here.host());
   }

@@ -2,15 +2,15 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionListener;
 import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
-import futago.cluster.action.ActionResult;
 import futago.cluster.action.ClusterActions;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.reading.ClusterNodes;
+import futago.engine.EventListener;
+import futago.operation.OperationResult;
 
 /// A cluster action to interrupt with a crash.
 ///
@@ -35,9 +35,9 @@ record ActionDeed(SimulatedCluster cluster, Acted acted) implements Deed {
       ActionPlan plan = actions.plan(request);
       assertThat(plan).isInstanceOf(ActionPlan.Ready.class);
       death.arm();
-      ActionResult result = actions.execute((ActionPlan.Ready) plan, ActionListener.NONE);
+      OperationResult result = actions.execute((ActionPlan.Ready) plan, EventListener.NONE);
       if (!death.isDead()) {
-        assertThat(result).isInstanceOf(ActionResult.Done.class);
+        assertThat(result).isInstanceOf(OperationResult.Done.class);
       }
     }
     return when -> again(request, when);
@@ -56,7 +56,7 @@ record ActionDeed(SimulatedCluster cluster, Acted acted) implements Deed {
       plan = cluster.plan(request);
     }
     if (plan instanceof ActionPlan.Ready ready) {
-      assertThat(cluster.carryOut(ready)).as(when).isInstanceOf(ActionResult.Done.class);
+      assertThat(cluster.carryOut(ready)).as(when).isInstanceOf(OperationResult.Done.class);
     }
     nothingIsLeft(when);
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
-import futago.cluster.action.ActionResult;
 import futago.cluster.drill.Drill;
 import futago.cluster.drill.DrillEvent;
 import futago.cluster.drill.DrillOptions;
@@ -16,6 +15,7 @@ import futago.command.Secret;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.guard.PairState;
+import futago.operation.OperationResult;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.text.Texts;
@@ -111,9 +111,9 @@ record ClusterWork(SimulatedCluster cluster, Secret switches) {
       case ActionPlan.NothingToDo(Message said) -> TEXTS.format(said) + "\n";
       case ActionPlan.Ready ready ->
           switch (cluster.carryOut(ready)) {
-            case ActionResult.Done(_, Message said, _, _) -> TEXTS.format(said) + "\n";
-            case ActionResult.Refused(_, Finding why, _, _) -> refused(Stream.of(words(why)));
-            case ActionResult.Failed(_, Finding why, _) -> refused(Stream.of(words(why)));
+            case OperationResult.Done(_, Message said, _, _) -> TEXTS.format(said) + "\n";
+            case OperationResult.Refused(_, Finding why, _, _) -> refused(Stream.of(words(why)));
+            case OperationResult.Failed(_, Finding why, _) -> refused(Stream.of(words(why)));
           };
     };
   }

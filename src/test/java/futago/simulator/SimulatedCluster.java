@@ -2,10 +2,8 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionListener;
 import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
-import futago.cluster.action.ActionResult;
 import futago.cluster.action.ClusterActions;
 import futago.cluster.drill.DrillEnvironment;
 import futago.cluster.drill.DrillRunner;
@@ -23,6 +21,7 @@ import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.RunSummary;
 import futago.engine.Runner;
+import futago.operation.OperationResult;
 import futago.platform.Platforms;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
@@ -135,22 +134,22 @@ public final class SimulatedCluster implements AutoCloseable {
   }
 
   /// Plans and executes an action, and asserts success.
-  ActionResult.Done act(ActionRequest request) throws InterruptedException {
+  OperationResult.Done act(ActionRequest request) throws InterruptedException {
     ActionPlan plan = plan(request);
     assertThat(plan).isInstanceOf(ActionPlan.Ready.class);
-    ActionResult result = carryOut((ActionPlan.Ready) plan);
-    assertThat(result).isInstanceOf(ActionResult.Done.class);
+    OperationResult result = carryOut((ActionPlan.Ready) plan);
+    assertThat(result).isInstanceOf(OperationResult.Done.class);
     everythingIsModelled();
-    return (ActionResult.Done) result;
+    return (OperationResult.Done) result;
   }
 
   /// Executes a planned action and returns the result, even a failure.
-  ActionResult carryOut(ActionPlan.Ready plan) throws InterruptedException {
-    return carryOut(plan, ActionListener.NONE);
+  OperationResult carryOut(ActionPlan.Ready plan) throws InterruptedException {
+    return carryOut(plan, EventListener.NONE);
   }
 
   /// Executes a planned action and reports its progress to `listener`.
-  public ActionResult carryOut(ActionPlan.Ready plan, ActionListener listener)
+  public OperationResult carryOut(ActionPlan.Ready plan, EventListener listener)
       throws InterruptedException {
     return actions().execute(plan, listener);
   }

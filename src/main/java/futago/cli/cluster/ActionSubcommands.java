@@ -1,7 +1,10 @@
 package futago.cli.cluster;
 
 import futago.cli.context.Cli;
-import futago.cluster.action.ActionPlan;
+import futago.cli.operation.Consent;
+import futago.cli.operation.OperationOptions;
+import futago.cli.operation.OperationRunner;
+import futago.cluster.action.ActionOperation;
 import futago.cluster.action.ActionRequest;
 import futago.cluster.action.ActionRequest.Cleanup;
 import futago.cluster.action.ActionRequest.Maintenance;
@@ -12,6 +15,7 @@ import futago.cluster.action.ActionRequest.Repair;
 import futago.cluster.action.ActionRequest.ServeOldData;
 import futago.cluster.action.ActionRequest.Standby;
 import futago.cluster.action.ActionRequest.Switchover;
+import futago.operation.Proposal;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -67,7 +71,7 @@ public final class ActionSubcommands {
                     new SideChoice.Questions(
                         "cli.serve.type-name", "cli.serve.unnamed", "cli.serve.confirm"),
                     ServeOldData::new,
-                    plan -> plan instanceof ActionPlan.Ready),
+                    plan -> plan instanceof Proposal.Ready),
                 option("--on", "serve-on")));
     return all;
   }
@@ -81,7 +85,7 @@ public final class ActionSubcommands {
             new SideChoice.Questions(
                 "cli.repair.type-name", "cli.repair.unnamed", "cli.repair.confirm"),
             victim -> new Repair(victim, Boolean.TRUE.equals(save.getValue())),
-            plan -> !(plan instanceof ActionPlan.NothingToDo));
+            plan -> !(plan instanceof Proposal.NothingToDo));
     return typed(choice, option("--discard", "discard")).addOption(save);
   }
 
@@ -116,49 +120,33 @@ public final class ActionSubcommands {
 
   private static CommandSpec command(
       Cli cli, Optional<ArgSpec> argument, Function<Optional<String>, ActionRequest> request) {
-    var options = new ActionOptions();
+    var options = new OperationOptions();
+    OptionSpec yes =
+        OptionSpec.builder("-y", "--yes").descriptionKey("yes").type(boolean.class).build();
     Callable<Integer> call =
-        () ->
-            new ClusterCommandSupport(cli, options.file.read(cli), options.fullScripts)
-                .execute(
-                    request.apply(argument.flatMap(ActionSubcommands::value)),
-                    options,
-                    options.yes.given());
-    CommandSpec command =
-        with(
-            call,
-            options.yes,
-            options.file,
-            options.hostKeys,
-            options.lock,
-            options.fullScripts,
-            options.wait);
+        () -> {
+          try (var runner = new OperationRunner(cli, options.file().read(cli), options)) {
+            var action =
+                new ActionOperation(request.apply(argument.flatMap(ActionSubcommands::value)));
+            return runner
+                .showingCommands()
+                .run(action, Consent.yes(Boolean.TRUE.equals(yes.getValue())));
+          }
+        };
+    CommandSpec command = with(call, options).addOption(yes);
     argument.ifPresent(command::add);
     return command;
   }
 
   /// Builds a command that is confirmed by typing a node name.
   private static CommandSpec typed(SideChoice choice, OptionSpec named) {
-    var options = new ActionOptions();
-    return with(
-            () -> choice.execute(options, value(named)),
-            options.file,
-            options.hostKeys,
-            options.lock,
-            options.wait,
-            options.fullScripts)
-        .addOption(named);
+    var options = new OperationOptions();
+    return with(() -> choice.execute(options, value(named)), options).addOption(named);
   }
 
-  /// Builds a command from option mixins.
-  ///
-  /// @param options the mixins, in shell completion order
-  private static CommandSpec with(Callable<Integer> call, Object... options) {
-    CommandSpec command = CommandSpec.wrapWithoutInspection(call);
-    for (Object option : options) {
-      command.addMixin(option.getClass().getSimpleName(), CommandSpec.forAnnotatedObject(option));
-    }
-    return command;
+  private static CommandSpec with(Callable<Integer> call, OperationOptions options) {
+    return CommandSpec.wrapWithoutInspection(call)
+        .addMixin("options", CommandSpec.forAnnotatedObject(options));
   }
 
   private static Optional<String> value(ArgSpec argument) {

@@ -1,6 +1,7 @@
 package futago.cli.cluster;
 
 import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.LoginPrompts;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
@@ -51,7 +52,7 @@ public final class AlertsCommand implements Callable<Integer> {
       }
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.alerts.none");
     }
-    try (ClusterNodes nodes = new ClusterCommandSupport(cli, spec).nodes(hostKeys.accept())) {
+    try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
       List<Finding> failures = test ? send(spec, nodes) : list(spec, nodes);
       if (!failures.isEmpty()) {
         throw new CliFailure(

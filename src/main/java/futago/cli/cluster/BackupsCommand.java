@@ -1,6 +1,7 @@
 package futago.cli.cluster;
 
 import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.LoginPrompts;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
@@ -47,7 +48,7 @@ public final class BackupsCommand implements Callable<Integer> {
     if (spec.backup().isEmpty()) {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.backup.none");
     }
-    try (ClusterNodes nodes = new ClusterCommandSupport(cli, spec).nodes(hostKeys.accept())) {
+    try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
       ClusterStatus status = new ClusterReader(spec, nodes).read();
       Backups backups = status.backups().orElseThrow();
       print(backups);

@@ -1,6 +1,7 @@
 package futago.cli.cluster;
 
 import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.LoginPrompts;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
@@ -47,7 +48,7 @@ public final class HistoryCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     ClusterSpec spec = file.read(cli);
     HistoryLogs logs;
-    try (ClusterNodes nodes = new ClusterCommandSupport(cli, spec).nodes(hostKeys.accept())) {
+    try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
       logs = new HistoryReader(spec, nodes, cli.context().clock()).read();
     }
     if (logs.read().isEmpty()) {

@@ -1,6 +1,7 @@
 package futago.cli.cluster;
 
 import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.LoginPrompts;
 import futago.cli.ask.SpecFile;
 import futago.cli.ask.TimeSpan;
 import futago.cli.context.Cli;
@@ -72,7 +73,7 @@ public final class ProbeCommand implements Callable<Integer> {
     ClusterSpec spec = file.read(cli);
     List<String> routes = routes(spec);
     Optional<Secret> given = PostgresPassword.given(cli.context().environment());
-    try (ClusterNodes nodes = new ClusterCommandSupport(cli, spec).nodes(hostKeys.accept());
+    try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec);
         ProbeTarget target = new RoleTarget(spec, nodes::get, routes, given)) {
       return remove
           ? ProbeRun.removeTable(cli, target)

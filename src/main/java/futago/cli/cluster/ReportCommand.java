@@ -1,6 +1,7 @@
 package futago.cli.cluster;
 
 import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.LoginPrompts;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
@@ -85,7 +86,7 @@ public final class ReportCommand implements Callable<Integer> {
     if (offline) {
       return ReportSource.offline(spec, state, cli.context().clock(), FutagoVersion.text());
     }
-    try (ClusterNodes nodes = new ClusterCommandSupport(cli, spec).nodes(hostKeys.accept())) {
+    try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
       ReportSource source =
           ReportSource.live(spec, nodes, state, cli.context().clock(), FutagoVersion.text());
       if (source.liveStatus().isEmpty()) {

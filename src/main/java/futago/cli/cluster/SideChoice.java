@@ -4,14 +4,17 @@ import futago.cli.ask.Confirmation;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cluster.action.ActionPlan;
+import futago.cli.operation.Consent;
+import futago.cli.operation.OperationOptions;
+import futago.cli.operation.OperationRunner;
+import futago.cluster.action.ActionOperation;
 import futago.cluster.action.ActionRequest;
-import futago.cluster.action.ClusterActions;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.SplitBrainSide;
 import futago.cluster.model.StaleData;
-import futago.cluster.reading.ClusterNodes;
-import futago.cluster.reading.ClusterReader;
+import futago.cluster.reading.SplitBrainSideReader;
+import futago.operation.ClusterContext;
+import futago.operation.Proposal;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import java.util.List;
@@ -19,16 +22,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The dialog of the commands that discard one node's data. It shows what each node has and
 /// requires typing a node name, because "yes" is too easy to answer.
 ///
-/// @param isEligible whether a node with the given plan can be chosen
+/// @param isEligible whether a node with the given proposal can be chosen
 record SideChoice(
     Cli cli,
     Questions questions,
     Function<String, ActionRequest> request,
-    Predicate<ActionPlan> isEligible) {
+    Predicate<Proposal> isEligible) {
   /// The message keys of the dialog.
   ///
   /// @param name the prompt for one of the eligible nodes
@@ -40,47 +44,47 @@ record SideChoice(
   ///
   /// @param named the node given on the command line
   /// @return the exit status
-  int execute(ActionOptions options, Optional<String> named) throws Exception {
-    ClusterSpec spec = options.file.read(cli);
-    var work = new ClusterCommandSupport(cli, spec, options.fullScripts);
-    try (ClusterNodes nodes = work.nodes(options.hostKeys.accept())) {
-      var actions = new ClusterActions(spec, nodes);
-      ClusterStatus status = new ClusterReader(spec, nodes).read();
+  int execute(OperationOptions options, Optional<String> named) throws Exception {
+    ClusterSpec spec = options.file().read(cli);
+    try (var runner = new OperationRunner(cli, spec, options)) {
+      ClusterContext cluster = runner.cluster();
+      ClusterStatus status = cluster.status();
       List<String> both = spec.nodes().stream().map(NodeSpec::name).toList();
       String names =
           both.stream()
-              .filter(node -> isEligible.test(actions.plan(request.apply(node), status)))
+              .filter(node -> isEligible.test(actionOn(node).propose(cluster, status)))
               .collect(Collectors.joining(", "));
       if (names.isEmpty()) {
-        String node =
-            named
-                .filter(both::contains)
-                .or(() -> status.oldData().map(StaleData::node))
-                .orElse(spec.act().name());
-        return work.decline(actions.plan(request.apply(node), status));
+        ActionOperation declined =
+            actionOn(
+                named
+                    .filter(both::contains)
+                    .or(() -> status.oldData().map(StaleData::node))
+                    .orElse(spec.act().name()));
+        return runner.run(declined.name(), declined.propose(cluster, status), Consent.yes(false));
       }
-      show(actions.sides());
+      show(runner, new SplitBrainSideReader(spec, cluster.nodes()).read());
       String node = named.isPresent() ? named.get() : ask(names);
       // A name given as an argument counts as confirmation. A user who was prompted for the name
       // has not seen the commands yet, so ask again.
-      return work.execute(
-          actions,
-          request.apply(node),
-          options,
-          () -> {
-            if (named.isEmpty()) {
-              Confirmation.require(cli, cli.text(questions.confirm(), node));
-            }
-          });
+      Consent consent =
+          named.isPresent()
+              ? Consent.yes(true)
+              : (_, _) -> Confirmation.require(cli, cli.text(questions.confirm(), node));
+      return runner.showingCommands().run(actionOn(node), consent);
     }
   }
 
-  private void show(List<SplitBrainSide> sides) {
+  private ActionOperation actionOn(String node) {
+    return new ActionOperation(request.apply(node));
+  }
+
+  private void show(OperationRunner runner, List<SplitBrainSide> sides) {
     for (SplitBrainSide side : sides) {
-      cli.out(side.node());
-      side.lines(cli.context().clock().getZone())
-          .forEach(line -> cli.out("  " + cli.texts().format(line)));
-      side.identifiers().ifPresent(line -> cli.out("  " + cli.texts().format(line)));
+      runner.print(side.node());
+      Stream.concat(
+              side.lines(cli.context().clock().getZone()).stream(), side.identifiers().stream())
+          .forEach(line -> runner.print("  " + cli.texts().format(line)));
     }
   }
 

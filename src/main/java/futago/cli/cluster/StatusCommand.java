@@ -1,6 +1,7 @@
 package futago.cli.cluster;
 
 import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.LoginPrompts;
 import futago.cli.ask.SpecFile;
 import futago.cli.ask.TimeSpan;
 import futago.cli.context.Cli;
@@ -72,7 +73,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
     ClusterSpec spec = file.read(cli);
     var screens = new StatusScreens(cli);
-    try (ClusterNodes nodes = new ClusterCommandSupport(cli, spec).nodes(hostKeys.accept())) {
+    try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
       return watch ? watch(spec, nodes, screens) : once(spec, nodes, screens);
     }
   }
@@ -94,7 +95,7 @@ public final class StatusCommand implements Callable<Integer> {
         throw new CliFailure(ExitStatus.BAD_INPUT, "cli.status.check-alone");
       }
       ClusterSpec spec = file.read(cli);
-      try (ClusterNodes nodes = new ClusterCommandSupport(cli, spec).nodes(hostKeys.accept())) {
+      try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
         return checkInTime(spec, nodes);
       }
     } catch (IOException e) {

@@ -2,14 +2,16 @@ package futago.cli.cluster;
 
 import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.LockOption;
+import futago.cli.ask.LoginPrompts;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cluster.action.ActionFailedException;
+import futago.cli.operation.OperationRunner;
 import futago.cluster.action.DiskVerification;
 import futago.cluster.action.DiskVerification.Checksums;
 import futago.cluster.action.DiskVerification.Differences;
+import futago.cluster.action.DiskVerificationException;
 import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
@@ -46,10 +48,10 @@ public final class VerifyDisksCommand implements Callable<Integer> {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.verify.overwrite-alone");
     }
     ClusterSpec spec = file.read(cli);
-    try (ClusterNodes nodes = new ClusterCommandSupport(cli, spec).nodes(hostKeys.accept())) {
+    try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
       return verify(plan(spec, nodes));
-    } catch (ActionFailedException e) {
-      throw ClusterCommandSupport.failure(ExitStatus.FAILED, e.why());
+    } catch (DiskVerificationException e) {
+      throw OperationRunner.failure(ExitStatus.FAILED, e.why());
     }
   }
 
@@ -58,8 +60,8 @@ public final class VerifyDisksCommand implements Callable<Integer> {
     DiskVerification disks;
     try {
       disks = DiskVerification.of(spec, nodes, new ClusterReader(spec, nodes).read());
-    } catch (ActionFailedException e) {
-      throw ClusterCommandSupport.failure(ExitStatus.REFUSED, e.why());
+    } catch (DiskVerificationException e) {
+      throw OperationRunner.failure(ExitStatus.REFUSED, e.why());
     }
     if (overwrite.isPresent()) {
       requireStandby(overwrite.get(), disks);
@@ -68,11 +70,11 @@ public final class VerifyDisksCommand implements Callable<Integer> {
   }
 
   private int verify(DiskVerification disks)
-      throws ActionFailedException, CliFailure, InterruptedException {
+      throws DiskVerificationException, CliFailure, InterruptedException {
     Differences found = compare(disks);
     if (found.kib() > 0) {
       if (!repair) {
-        throw new ActionFailedException(Finding.of("storage.differs", found.kib()));
+        throw new DiskVerificationException(Finding.of("storage.differs", found.kib()));
       }
       repair(disks, found);
     }
@@ -81,21 +83,21 @@ public final class VerifyDisksCommand implements Callable<Integer> {
   }
 
   private Differences compare(DiskVerification disks)
-      throws ActionFailedException, InterruptedException {
+      throws DiskVerificationException, InterruptedException {
     cli.out(cli.text("cli.verify.comparing", disks.active(), disks.standby()));
     return disks.verify();
   }
 
   private void repair(DiskVerification disks, Differences found)
-      throws ActionFailedException, CliFailure, InterruptedException {
+      throws DiskVerificationException, CliFailure, InterruptedException {
     if (found.areas().isEmpty()) {
-      throw new ActionFailedException(
+      throw new DiskVerificationException(
           Finding.of("storage.ranges-unknown", disks.active(), disks.standby()));
     }
     cli.out(cli.text("cli.verify.checking", found.kib(), disks.active()));
     switch (disks.checkActiveCopy()) {
       case Checksums.Bad(long pages, String example) ->
-          throw ClusterCommandSupport.failure(
+          throw OperationRunner.failure(
               ExitStatus.REFUSED,
               Finding.of(
                   "storage.active-damaged", disks.active(), disks.standby(), pages, example));
@@ -117,7 +119,7 @@ public final class VerifyDisksCommand implements Callable<Integer> {
     disks.overwriteStandby(lock.breakLock());
     long remaining = compare(disks).kib();
     if (remaining > 0) {
-      throw new ActionFailedException(
+      throw new DiskVerificationException(
           Finding.of("storage.still-differs", remaining, disks.standby()));
     }
   }

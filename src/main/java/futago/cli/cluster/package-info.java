@@ -1,3 +1,3 @@
 /// The commands for a running cluster, such as status, switchover and the other actions, probe and
-/// report. Start with `StatusCommand` and `ClusterCommandSupport`.
+/// report. Start with `StatusCommand` and `ActionSubcommands`.
 package futago.cli.cluster;

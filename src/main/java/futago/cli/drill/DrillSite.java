@@ -1,6 +1,6 @@
 package futago.cli.drill;
 
-import futago.cli.cluster.ClusterCommandSupport;
+import futago.cli.ask.LoginPrompts;
 import futago.cli.context.Cli;
 import futago.cli.lab.LabOption;
 import futago.cluster.drill.Drill;
@@ -28,7 +28,7 @@ record DrillSite(Cli cli, DrillSettings settings, Optional<String> lab, boolean 
     Optional<Secret> given = PostgresPassword.given(cli.context().environment());
     Optional<PowerControl> power =
         lab.isPresent() ? Optional.of(new LabPowerControl(open(lab.get()))) : Optional.empty();
-    try (ClusterNodes nodes = new ClusterCommandSupport(cli, spec).nodes(acceptHostKeys)) {
+    try (ClusterNodes nodes = new LoginPrompts(cli, acceptHostKeys).connectOnDemand(spec)) {
       return new DrillConsole(
               cli,
               settings,

@@ -7,33 +7,36 @@ import futago.cli.context.ExitStatus;
 import futago.operation.Proposal;
 import java.util.Optional;
 
-/// The confirmation that the command line gives in advance.
-///
-/// @param yes whether `--yes` was given; it never replaces a typed confirmation
-/// @param typed the value of `--confirm`
-public record Consent(boolean yes, Optional<String> typed) {
-  /// The consent of a command that has the option `--yes`.
-  public static Consent yes(boolean given) {
-    return new Consent(given, Optional.empty());
-  }
-
-  /// The consent of a command that has the option `--confirm`.
-  public static Consent typed(Optional<String> given) {
-    return new Consent(false, given);
-  }
-
+/// Obtains the user's confirmation of an operation that has been announced.
+@FunctionalInterface
+public interface Consent {
   /// Prompts for the confirmation unless the command line has given it.
   ///
   /// @throws CliFailure if the operation is not confirmed
-  void require(Cli cli, Proposal.Ready proposal) throws CliFailure {
+  void require(Cli cli, Proposal.Ready proposal) throws CliFailure;
+
+  /// The consent of a command that has the option `--yes`, which never replaces a typed
+  /// confirmation.
+  static Consent yes(boolean given) {
+    return (cli, proposal) -> ask(cli, proposal, given, Optional.empty());
+  }
+
+  /// The consent of a command that has the option `--confirm`.
+  static Consent typed(Optional<String> given) {
+    return (cli, proposal) -> ask(cli, proposal, given.isPresent(), given);
+  }
+
+  private static void ask(Cli cli, Proposal.Ready proposal, boolean yes, Optional<String> typed)
+      throws CliFailure {
     if (proposal.confirmation().isPresent()) {
-      requireTyped(cli, proposal.confirmation().get());
-    } else if (!yes && typed.isEmpty()) {
+      requireTyped(cli, proposal.confirmation().get(), typed);
+    } else if (!yes) {
       Confirmation.require(cli, cli.text("cli.cluster.confirm"));
     }
   }
 
-  private void requireTyped(Cli cli, Proposal.TypedConfirmation confirmation) throws CliFailure {
+  private static void requireTyped(
+      Cli cli, Proposal.TypedConfirmation confirmation, Optional<String> typed) throws CliFailure {
     String question = cli.texts().format(confirmation.question()) + " ";
     Optional<String> answer =
         typed.or(() -> cli.context().prompter().flatMap(prompter -> prompter.line(question)));

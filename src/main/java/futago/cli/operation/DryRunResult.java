@@ -13,6 +13,8 @@ import futago.engine.RunOutcome;
 import futago.engine.Runner;
 import futago.engine.StepId;
 import futago.engine.StepState;
+import futago.operation.ClusterContext;
+import futago.operation.Proposal;
 import futago.remote.RemoteNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,14 +31,22 @@ public record DryRunResult(List<RunEvent.Checked> found, RunOutcome outcome) {
       Cli cli, Plan plan, Map<String, RemoteNode> nodes, RunOptions options)
       throws NoSuchStepException {
     var found = new ArrayList<RunEvent.Checked>();
-    EventListener listener =
-        event -> {
-          if (event instanceof RunEvent.Checked checked) {
-            found.add(checked);
-          }
-        };
-    var runner = new Runner(plan, nodes, listener, options, cli.context().clock());
+    var runner = new Runner(plan, nodes, collector(found), options, cli.context().clock());
     return new DryRunResult(found, runner.dryRun());
+  }
+
+  static DryRunResult run(ClusterContext cluster, Proposal.Ready proposal) {
+    var found = new ArrayList<RunEvent.Checked>();
+    return new DryRunResult(
+        found, cluster.runner(proposal.plan(), proposal.tokens(), collector(found)).dryRun());
+  }
+
+  private static EventListener collector(List<RunEvent.Checked> found) {
+    return event -> {
+      if (event instanceof RunEvent.Checked checked) {
+        found.add(checked);
+      }
+    };
   }
 
   /// Requires that a real run could start.

@@ -32,6 +32,11 @@ public final class OperationOptions {
     return file;
   }
 
+  /// Whether `--accept-host-keys` was given.
+  public boolean acceptHostKeys() {
+    return hostKeys.accept();
+  }
+
   /// Whether `--json` was given.
   public boolean json() {
     return settings.json();

@@ -6,12 +6,14 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.cli.progress.Progress;
 import futago.cluster.model.Finding;
-import futago.engine.NoSuchStepException;
+import futago.cluster.reading.ClusterNodes;
 import futago.engine.Plan;
-import futago.engine.RunOptions;
+import futago.engine.RunOutcome;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
+import futago.operation.OperationRun;
 import futago.operation.Proposal;
 import futago.remote.RemoteException;
 import futago.slide.PlanJson;
@@ -19,9 +21,9 @@ import futago.slide.SlideText;
 import futago.slide.Slides;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
-import java.io.IOException;
-import java.util.HashSet;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// Runs any operation from the command line: proposes, announces, confirms and executes it, or
 // shows it as a dry run.
@@ -31,17 +33,19 @@ public final class OperationRunner implements AutoCloseable {
   private final OperationOptions options;
   private final ClusterContext cluster;
 
+  private boolean showsCommands;
+
   /// Prepares the connections. No host is contacted yet.
   public OperationRunner(Cli cli, ClusterSpec spec, OperationOptions options) {
+    this(cli, spec, new LoginPrompts(cli, options.acceptHostKeys()).connectOnDemand(spec), options);
+  }
+
+  /// Uses the given connections, and closes them with this runner.
+  public OperationRunner(Cli cli, ClusterSpec spec, ClusterNodes nodes, OperationOptions options) {
     this.cli = cli;
     this.options = options;
     this.cluster =
-        new ClusterContext(
-            spec,
-            new LoginPrompts(cli, options.hostKeys.accept()).connectOnDemand(spec),
-            cli.context().clock(),
-            1,
-            SecretPrompt.resolver(cli));
+        new ClusterContext(spec, nodes, cli.context().clock(), 1, SecretPrompt.resolver(cli));
   }
 
   /// Returns the cluster, for a command that also reads it.
@@ -49,56 +53,81 @@ public final class OperationRunner implements AutoCloseable {
     return cluster;
   }
 
-  /// Runs an operation.
+  /// Shows the commands and their output instead of the steps, which suits a short operation. The
+  /// options `--json` and `--verbose` override this.
+  public OperationRunner showingCommands() {
+    showsCommands = !options.json() && !options.settings.verbose();
+    return this;
+  }
+
+  /// Runs an operation. Retryable refusals are waited out for the time given by `--wait`.
   ///
   /// @return the exit status
   /// @throws CliFailure if the operation is refused or not confirmed
   public int run(Operation operation, Consent consent)
-      throws CliFailure, IOException, NoSuchStepException, RemoteException, InterruptedException {
-    return switch (cluster.propose(operation, options.wait.timeout(), this::printWaiting)) {
-      case Proposal.Refused refused ->
-          throw new CliFailure(
-              ExitStatus.REFUSED, List.of(CliError.of(refused.why().what(), refused.why().cure())));
+      throws CliFailure, RemoteException, InterruptedException {
+    return run(
+        operation.name(),
+        cluster.propose(operation, options.wait.timeout(), this::printWaiting),
+        consent);
+  }
+
+  /// Like {@link #run(Operation, Consent)}, for a proposal that has been made already.
+  public int run(String name, Proposal proposal, Consent consent)
+      throws CliFailure, InterruptedException {
+    return switch (proposal) {
+      case Proposal.Refused refused -> throw failure(ExitStatus.REFUSED, refused.why());
       case Proposal.NothingToDo nothing -> {
         print(nothing.message());
         yield ExitStatus.DONE;
       }
       case Proposal.Ready ready -> {
         ready.announcement().forEach(this::print);
-        Plan plan = ready.plan().named(operation.name());
-        if (options.dryRun) {
-          yield dryRun(plan, ready);
-        }
-        consent.require(cli, ready);
-        yield execute(plan, ready);
+        yield options.dryRun ? dryRun(ready) : confirmAndExecute(name, ready, consent);
       }
     };
   }
 
-  private int execute(Plan plan, Proposal.Ready proposal)
-      throws IOException, NoSuchStepException, InterruptedException {
-    int status =
-        new PlanRun(
+  private int confirmAndExecute(String name, Proposal.Ready proposal, Consent consent)
+      throws CliFailure, InterruptedException {
+    RunDisplay display =
+        showsCommands
+            ? new CommandDisplay(cli, proposal.plan(), options.fullScripts.wanted())
+            : new StepDisplay(
                 cli,
                 options.settings,
-                cluster.hosts(),
-                plan,
-                runOptions(proposal),
-                options.commandLine(),
+                proposal.plan(),
                 cli.context().clock(),
-                cli.context().stateDirectory())
-            .run();
-    if (status == ExitStatus.DONE) {
-      proposal.conclusion().describe().forEach(this::print);
-    } else if (status != ExitStatus.REFUSED) {
-      proposal.advice().forEach(this::print);
+                options.commandLine());
+    display.preview();
+    consent.require(cli, proposal);
+    OperationRun run;
+    RunOutcome outcome;
+    try (Progress progress = display.progress()) {
+      Optional<Path> state = Optional.of(cli.context().stateDirectory());
+      run = new OperationRun(cluster, name, proposal, options.lock.breakLock(), state, progress);
+      try (var _ =
+          cli.context().interrupts().handle(RunDisplay.stopping(cli, run::cancel, progress))) {
+        outcome = run.run();
+      }
     }
-    return status;
+    run.journalProblem().ifPresent(problem -> cli.err(cli.texts().format(problem)));
+    display.conclude(outcome, run.journal(), conclusion(proposal, outcome));
+    return RunDisplay.exitStatus(outcome);
+  }
+
+  private static List<Message> conclusion(Proposal.Ready proposal, RunOutcome outcome)
+      throws InterruptedException {
+    return switch (outcome) {
+      case RunOutcome.Done _ -> proposal.conclusion().describe();
+      case RunOutcome.Failed _, RunOutcome.Cancelled _ -> proposal.advice();
+      case RunOutcome.Refused _ -> List.of();
+    };
   }
 
   /// Shows the steps, and checks on the nodes which of them are pending.
-  private int dryRun(Plan plan, Proposal.Ready proposal) throws CliFailure, NoSuchStepException {
-    DryRunResult result = DryRunResult.run(cli, plan, cluster.hosts(), runOptions(proposal));
+  private int dryRun(Proposal.Ready proposal) throws CliFailure {
+    Plan plan = proposal.plan();
     if (options.json()) {
       cli.out(PlanJson.of(plan, cli.texts()));
     } else {
@@ -107,25 +136,29 @@ public final class OperationRunner implements AutoCloseable {
           .lines(Slides.of(plan, cli.texts()))
           .forEach(cli::out);
     }
+    DryRunResult result = DryRunResult.run(cluster, proposal);
     result.requireRunnable();
     print(Message.of("cli.operation.dry-run", result.todo().size()));
     return ExitStatus.DONE;
-  }
-
-  private RunOptions runOptions(Proposal.Ready proposal) {
-    var tokens = new HashSet<>(proposal.tokens());
-    tokens.addAll(options.lock.subjects(cluster.spec()));
-    return RunOptions.defaults().withTexts(cli.texts()::has).erasing(tokens);
   }
 
   private void printWaiting(Finding why) {
     print(Message.of("cli.cluster.waiting", why.what(), options.wait.timeout().toSeconds()));
   }
 
-  /// Prints a message. With `--json`, standard output must contain only JSON.
-  private void print(Message message) {
-    (options.json() ? cli.context().err() : cli.context().out())
-        .println(cli.texts().format(message));
+  /// Prints a message to standard output, or with `--json` to standard error.
+  public void print(Message message) {
+    print(cli.texts().format(message));
+  }
+
+  /// Prints a line to standard output, or with `--json` to standard error.
+  public void print(String line) {
+    (options.json() ? cli.context().err() : cli.context().out()).println(line);
+  }
+
+  /// Converts a finding to the error that ends a command.
+  public static CliFailure failure(int status, Finding why) {
+    return new CliFailure(status, List.of(CliError.of(why.what(), why.cure())));
   }
 
   @Override

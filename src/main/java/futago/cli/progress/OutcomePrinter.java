@@ -9,6 +9,7 @@ import futago.text.Texts;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Prints the outcome of a run. If the run did not succeed, it also prints all known details of the
@@ -27,15 +28,15 @@ public final class OutcomePrinter {
   /// Prints the outcome of a run.
   ///
   /// @param outcome the outcome
-  /// @param journal the run's journal file
+  /// @param journal the run's journal file, if it has one
   /// @param resumeCommand the command line that resumes the run, without `--erase` options
-  public void print(RunOutcome outcome, Path journal, String resumeCommand) {
+  public void print(RunOutcome outcome, Optional<Path> journal, String resumeCommand) {
     out.println();
     switch (outcome) {
       case RunOutcome.Done done -> done(done.summary());
       case RunOutcome.Failed failed -> {
         failed.failures().forEach(this::failure);
-        line("cli.outcome.journal", journal);
+        journal.ifPresent(file -> line("cli.outcome.journal", file));
         line("cli.outcome.again", resumeCommand);
       }
       case RunOutcome.Refused refused -> {
@@ -45,11 +46,11 @@ public final class OutcomePrinter {
         if (!eraseOptions.isEmpty()) {
           line("cli.outcome.erase", resumeCommand + eraseOptions);
         }
-        line("cli.outcome.journal", journal);
+        journal.ifPresent(file -> line("cli.outcome.journal", file));
       }
       case RunOutcome.Cancelled cancelled -> {
         line("cli.outcome.cancelled", names.of(cancelled.next()));
-        line("cli.outcome.journal", journal);
+        journal.ifPresent(file -> line("cli.outcome.journal", file));
         line("cli.outcome.go-on", resumeCommand);
       }
     }

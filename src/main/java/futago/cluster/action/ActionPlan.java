@@ -36,9 +36,10 @@ public sealed interface ActionPlan {
 
   /// The commands for one node.
   ///
+  /// @param step the name of the step, whose ID is `action.STEP`
   /// @param node the node that runs them
   /// @param commands the commands, in order
-  record Work(String node, List<Action> commands) {
+  record Work(String step, String node, List<Action> commands) {
     public Work {
       commands = List.copyOf(commands);
     }

@@ -61,9 +61,9 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
 
   /// Creates the verification for the current node roles.
   ///
-  /// @throws ActionFailedException if the disks cannot be compared now
+  /// @throws DiskVerificationException if the disks cannot be compared now
   public static DiskVerification of(ClusterSpec spec, ClusterNodes nodes, ClusterStatus status)
-      throws ActionFailedException {
+      throws DiskVerificationException {
     var preconditions = new Preconditions(spec, status);
     try {
       String active = preconditions.requireActiveNode(preconditions.requireRunning());
@@ -72,12 +72,12 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
       }
       return new DiskVerification(nodes, active, preconditions.peerOf(active));
     } catch (ActionRefusedException e) {
-      throw new ActionFailedException(e.refused().why());
+      throw new DiskVerificationException(e.refused().why());
     }
   }
 
   /// Compares every block, and records the result on the data disk.
-  public Differences verify() throws ActionFailedException, InterruptedException {
+  public Differences verify() throws DiskVerificationException, InterruptedException {
     StorageOutput output = run(active, StorageProgram.call("verify"));
     List<String> result = expect(output.first("verified", "\\d+\t\\d{1,18}"), active);
     List<Area> areas =
@@ -90,7 +90,7 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
   }
 
   /// Reads every table and index from the active node's disk.
-  public Checksums checkActiveCopy() throws ActionFailedException, InterruptedException {
+  public Checksums checkActiveCopy() throws DiskVerificationException, InterruptedException {
     StorageOutput output = run(active, StorageProgram.call("check-checksums"));
     List<String> result =
         expect(output.first("checksums", "(good|off|bad\t\\d{1,18}\t.+)"), active);
@@ -105,7 +105,7 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
   ///
   /// @return their directory on the standby; empty if the kernel log named no blocks
   public Optional<String> saveStandbyBlocks(Differences differences)
-      throws ActionFailedException, InterruptedException {
+      throws DiskVerificationException, InterruptedException {
     String lines =
         differences.areas().orElse(List.of()).stream()
             .map(area -> area.start() + " " + area.sectors() + "\n")
@@ -121,7 +121,7 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
   ///
   /// @param breakLock whether a stale lock may be broken
   public void overwriteStandby(boolean breakLock)
-      throws ActionFailedException, InterruptedException {
+      throws DiskVerificationException, InterruptedException {
     var locks =
         new NodeLocks(
             LockHolder.forCurrentProcess("verify-disks", Instant.now()),
@@ -130,7 +130,7 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
     try {
       List<NodeLocks.Refused> refused = locks.acquire(List.of(nodes.get(active)), _ -> breakLock);
       if (!refused.isEmpty()) {
-        throw new ActionFailedException(
+        throw new DiskVerificationException(
             Finding.of("cluster.locked", refused.getFirst().held().message()));
       }
       try {
@@ -141,35 +141,35 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
     } catch (NodeLock.LockFailedException e) {
       throw failed(e.node(), e.result());
     } catch (RemoteException e) {
-      throw new ActionFailedException(new Finding(e.userMessage(), e.remedy()));
+      throw new DiskVerificationException(new Finding(e.userMessage(), e.remedy()));
     }
   }
 
   private StorageOutput run(String node, Run run)
-      throws ActionFailedException, InterruptedException {
+      throws DiskVerificationException, InterruptedException {
     try {
       CommandResult result = nodes.get(node).run(run.within(DEADLINE));
       var output = new StorageOutput(result.output().lines().toList());
       if (!result.succeeded()) {
         throw output
             .failure(node)
-            .map(ActionFailedException::new)
+            .map(DiskVerificationException::new)
             .orElseGet(() -> failed(node, result));
       }
       return output;
     } catch (RemoteException e) {
-      throw new ActionFailedException(new Finding(e.userMessage(), e.remedy()));
+      throw new DiskVerificationException(new Finding(e.userMessage(), e.remedy()));
     }
   }
 
-  private static ActionFailedException failed(String node, CommandResult result) {
-    return new ActionFailedException(
+  private static DiskVerificationException failed(String node, CommandResult result) {
+    return new DiskVerificationException(
         Finding.of("cluster.failed.command", node, result.status(), result.error().strip()));
   }
 
   private static List<String> expect(Optional<List<String>> result, String node)
-      throws ActionFailedException {
+      throws DiskVerificationException {
     return result.orElseThrow(
-        () -> new ActionFailedException(Finding.of("cluster.unreadable-answer", node)));
+        () -> new DiskVerificationException(Finding.of("cluster.unreadable-answer", node)));
   }
 }

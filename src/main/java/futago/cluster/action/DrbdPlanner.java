@@ -48,7 +48,7 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
       if (node.equals(standAlone.getLast()) && up.size() == 2) {
         here.add(commands.connected());
       }
-      work.add(new Work(node, here));
+      work.add(new Work("reconnect", node, here));
     }
     return new Ready(
         request,
@@ -98,17 +98,18 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
           .map(
               fence ->
                   moves ? fence.remove() : commands.singleNode().allowPromotionOnlyOn(survivor))
-          .ifPresent(lift -> work.add(new Work(view.seenFrom(), List.of(lift))));
+          .ifPresent(lift -> work.add(new Work("unfence", view.seenFrom(), List.of(lift))));
     }
     if (!moves && !work.isEmpty() && !status.service().builtByFutago()) {
       throw preconditions.foreignClusterRefusal();
     }
     if (moves) {
       work.add(
-          new Work(mover(victim, survivor), List.of(commands.move(status.service(), survivor))));
+          new Work(
+              "move", mover(victim, survivor), List.of(commands.move(status.service(), survivor))));
     }
-    work.add(new Work(victim, discard(lost, request.save())));
-    work.add(new Work(survivor, accept(kept)));
+    work.add(new Work("discard", victim, discard(lost, request.save())));
+    work.add(new Work("resync", survivor, accept(kept)));
     Message expectation =
         Message.of(
             moves ? "cluster.expect.repair-moves" : "cluster.expect.repair", victim, survivor);

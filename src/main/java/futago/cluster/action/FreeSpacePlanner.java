@@ -38,7 +38,7 @@ record FreeSpacePlanner(
     return new Ready(
         request,
         Message.of("storage.room.expect", node),
-        List.of(new Work(node, List.of(run))),
+        List.of(new Work("make-room", node, List.of(run))),
         Optional.of(node));
   }
 

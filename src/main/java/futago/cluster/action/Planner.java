@@ -74,13 +74,13 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
       return new NothingToDo(Message.of("cluster.nothing.already-there", to));
     }
     preconditions.requireFailoverReady(view, to);
-    Work move = new Work(view.seenFrom(), List.of(commands.move(view.service(), to)));
+    Work move = new Work("move", view.seenFrom(), List.of(commands.move(view.service(), to)));
     // Skip the checkpoint if Futago did not build the cluster, because the path of psql is unknown.
     return view.service().builtByFutago()
         ? new Ready(
             request,
             Message.of("cluster.expect.switchover", from, to),
-            List.of(new Work(from, List.of(commands.checkpoint())), move),
+            List.of(new Work("checkpoint", from, List.of(commands.checkpoint())), move),
             Optional.of(to))
         : new Ready(
             request,
@@ -116,7 +116,11 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
         moves
             ? Message.of("cluster.expect.standby-moves", node.name(), peer)
             : Message.of("cluster.expect.standby", node.name()),
-        work(view, commands.shell().standby(node.name()), commands.shell().waitUntilIdle()),
+        work(
+            "standby",
+            view,
+            commands.shell().standby(node.name()),
+            commands.shell().waitUntilIdle()),
         moves ? Optional.of(peer) : status.groupOn());
   }
 
@@ -134,7 +138,8 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
     return new Ready(
         request,
         Message.of("cluster.expect.online", node.name()),
-        work(view, commands.shell().online(node.name()), commands.shell().waitUntilIdle()),
+        work(
+            "online", view, commands.shell().online(node.name()), commands.shell().waitUntilIdle()),
         Optional.empty());
   }
 
@@ -165,7 +170,7 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
         resources.isEmpty()
             ? Message.of("cluster.expect.unfence", fence.orElseThrow().id())
             : Message.of("cluster.expect.cleanup", String.join(", ", resources)),
-        List.of(new Work(view.seenFrom(), actions)),
+        List.of(new Work("cleanup", view.seenFrom(), actions)),
         Optional.empty());
   }
 
@@ -184,7 +189,7 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
     return new Ready(
         request,
         Message.of("cluster.expect.reprobe", resource),
-        List.of(new Work(view.seenFrom(), actions)),
+        List.of(new Work("cleanup", view.seenFrom(), actions)),
         Optional.empty());
   }
 
@@ -200,12 +205,16 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
     return new Ready(
         request,
         Message.of(request.on() ? "cluster.expect.maintenance" : "cluster.expect.maintenance-off"),
-        work(view, commands.shell().maintenance(request.on()), commands.shell().waitUntilIdle()),
+        work(
+            "maintenance",
+            view,
+            commands.shell().maintenance(request.on()),
+            commands.shell().waitUntilIdle()),
         request.on() ? status.groupOn() : Optional.empty());
   }
 
-  private static List<Work> work(PacemakerView view, Action... commands) {
-    return List.of(new Work(view.seenFrom(), List.of(commands)));
+  private static List<Work> work(String step, PacemakerView view, Action... commands) {
+    return List.of(new Work(step, view.seenFrom(), List.of(commands)));
   }
 
   /// Returns all valid resource names, both top-level and primitive.

@@ -60,7 +60,7 @@ record ServeOldDataPlanner(
     return new Ready(
         request,
         Message.of(expectation, node, other, StaleDataFindings.since(status)),
-        List.of(new Work(node, work(view, node, other))),
+        List.of(new Work("serve", node, work(view, node, other))),
         Optional.of(node));
   }
 

@@ -1,9 +1,7 @@
 package futago.cluster.drill;
 
-import futago.cluster.action.ActionFailedException;
-import futago.cluster.action.ActionResult;
-import futago.cluster.action.ActionRunner;
 import futago.cluster.action.ClusterActions;
+import futago.cluster.action.ClusterOutput;
 import futago.cluster.drill.DrillStep.AskPowerOn;
 import futago.cluster.drill.DrillStep.AwaitAhead;
 import futago.cluster.drill.DrillStep.AwaitService;
@@ -13,11 +11,21 @@ import futago.cluster.drill.DrillStep.PowerOff;
 import futago.cluster.drill.DrillStep.PowerOn;
 import futago.cluster.model.Finding;
 import futago.cluster.model.PacemakerView;
-import futago.remote.RemoteException;
+import futago.engine.EventListener;
+import futago.engine.InstallStage;
+import futago.engine.Plan;
+import futago.engine.RunOutcome;
+import futago.engine.Runner;
+import futago.engine.Step;
+import futago.operation.ClusterContext;
+import futago.operation.OperationResult;
+import futago.spec.NodeSpec;
+import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Executes the steps of a drill.
 final class DrillStepExecutor {
@@ -26,7 +34,6 @@ final class DrillStepExecutor {
 
   private final DrillEnvironment environment;
   private final ClusterActions actions;
-  private final ActionRunner runner;
   private final WriteTracker rows;
   private final Duration timeout;
   private final DrillObserver observer;
@@ -39,10 +46,6 @@ final class DrillStepExecutor {
       DrillObserver observer) {
     this.environment = environment;
     this.actions = actions;
-    this.runner =
-        new ActionRunner(
-            environment.clock(),
-            time -> environment.time().sleepUntil(environment.time().now().plus(time)));
     this.rows = rows;
     this.timeout = timeout;
     this.observer = observer;
@@ -76,12 +79,11 @@ final class DrillStepExecutor {
   private Optional<Finding> execute(DrillStep step) throws InterruptedException {
     try {
       return switch (step) {
-        case Commands commands -> {
-          run(commands);
-          yield Optional.empty();
-        }
+        case Commands commands -> run(commands);
         case Move move ->
-            failureOf(actions.execute(move.plan(), line -> observer.output("", line)));
+            failureOf(
+                actions.execute(
+                    move.plan(), EventListener.ofOutput(line -> observer.output("", line))));
         case AwaitService _ ->
             await(rows::servedAgain, Message.of("drill.unmet.not-again", timeout.toSeconds()));
         case AwaitAhead ahead -> awaitAhead(ahead.node());
@@ -97,8 +99,6 @@ final class DrillStepExecutor {
         // The phase message has already asked the user. The node's return shows up in the status.
         case AskPowerOn _ -> Optional.empty();
       };
-    } catch (ActionFailedException e) {
-      return Optional.of(e.why());
     } catch (PowerException e) {
       return Optional.of(e.why());
     }
@@ -108,25 +108,39 @@ final class DrillStepExecutor {
     return environment.power().orElseThrow();
   }
 
-  private void run(Commands commands) throws ActionFailedException, InterruptedException {
+  private Optional<Finding> run(Commands commands) throws InterruptedException {
+    ClusterContext cluster = actions.cluster();
+    NodeSpec host = cluster.node(commands.node());
+    Step step =
+        StepBuilder.of("action.drill", host)
+            .always()
+            .runs(commands.actions())
+            .readBy(new ClusterOutput());
+    var plan =
+        new Plan(
+            cluster.spec(),
+            cluster.spec().act(),
+            List.of(new InstallStage("action", List.of(step))),
+            List.of(host));
+    Runner runner =
+        cluster.runner(
+            plan, Set.of(), EventListener.ofOutput(line -> observer.output(host.name(), line)));
     rows.mark();
-    try {
-      runner.run(
-          commands.actions(),
-          environment.nodes().get(commands.node()),
-          (_, line) -> observer.output(commands.node(), line));
-    } catch (RemoteException e) {
-      if (!commands.mayDisconnect()) {
-        throw new ActionFailedException(new Finding(e.userMessage(), e.remedy()));
-      }
+    RunOutcome outcome = runner.runWithoutLocks();
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
     }
+    return outcome instanceof RunOutcome.Failed failed
+            && !(commands.mayDisconnect() && failed.failures().getFirst().isConnectionFailure())
+        ? Optional.of(OperationResult.reasonFor(failed))
+        : Optional.empty();
   }
 
-  static Optional<Finding> failureOf(ActionResult result) {
+  static Optional<Finding> failureOf(OperationResult result) {
     return switch (result) {
-      case ActionResult.Done _ -> Optional.empty();
-      case ActionResult.Refused refused -> Optional.of(refused.why());
-      case ActionResult.Failed failed -> Optional.of(failed.why());
+      case OperationResult.Done _ -> Optional.empty();
+      case OperationResult.Refused refused -> Optional.of(refused.why());
+      case OperationResult.Failed failed -> Optional.of(failed.why());
     };
   }
 

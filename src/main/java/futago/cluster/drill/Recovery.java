@@ -7,6 +7,7 @@ import futago.cluster.drill.DrillEvent.Phase;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeCondition;
+import futago.engine.EventListener;
 import futago.platform.ResourceNames;
 import futago.text.Message;
 import java.time.Duration;
@@ -112,7 +113,7 @@ record Recovery(
     if (actions.plan(new ActionRequest.Cleanup(resource), status)
         instanceof ActionPlan.Ready ready) {
       // Ignore the result: remaining failures show up in a later poll and are cleaned up then.
-      var _ = actions.execute(ready, line -> observer.output("", line));
+      var _ = actions.execute(ready, EventListener.ofOutput(line -> observer.output("", line)));
     }
   }
 
@@ -134,7 +135,8 @@ record Recovery(
     boolean moved =
         actions.plan(request, status) instanceof ActionPlan.Ready ready
             && DrillStepExecutor.failureOf(
-                    actions.execute(ready, line -> observer.output("", line)))
+                    actions.execute(
+                        ready, EventListener.ofOutput(line -> observer.output("", line))))
                 .isEmpty();
     boolean healthyAgain = ClusterHealth.of(awaitHealthy()).healthy();
     return new FinalState(moved && healthyAgain, healthyAgain);

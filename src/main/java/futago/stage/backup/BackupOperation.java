@@ -82,7 +82,7 @@ public record BackupOperation(InstallStage stage) {
     return of(
         "restore",
         step("restore.prepare", point.call("prepare")),
-        StepBuilder.of("restore.replace")
+        BackupOutput.step("restore.replace")
             .on(Target.ACT)
             .rule(_ -> Optional.of(conflict))
             .runs(point.call("replace")),
@@ -127,7 +127,7 @@ public record BackupOperation(InstallStage stage) {
   }
 
   private static StepBuilder step(String id, Run run) {
-    return StepBuilder.of(id)
+    return BackupOutput.step(id)
         .on(Target.ACT)
         .probing(BackupProbes.SET_UP)
         .missingIf(context -> context.yes(BackupProbes.SET_UP), "backups.missing.not-yet")
@@ -141,7 +141,7 @@ public record BackupOperation(InstallStage stage) {
   private static BackupOperation of(String stage, StepBuilder... steps) {
     Probe hasParts = Probe.yesOrNo("backup-parts", "[ -d " + BackupFiles.PARTS + " ]");
     StepBuilder update =
-        StepBuilder.of(stage + ".update")
+        BackupOutput.step(stage + ".update")
             .probing(BackupProbes.SET_UP, hasParts)
             .doneWhen(context -> !context.yes(BackupProbes.SET_UP) || !context.yes(hasParts))
             .runs(BackupFiles.parts());

@@ -36,7 +36,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
 
   /// Reports the result of the repository check ({@link RepositoryCheck}).
   StepBuilder repository() {
-    return StepBuilder.of("backup.place")
+    return BackupOutput.step("backup.place")
         .probing(BackupProbes.database(input.spec()))
         .rule(
             context ->
@@ -95,7 +95,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
     var actions = new ArrayList<>(input.platform().packages().refresh());
     actions.addAll(input.platform().packages().install(List.of("pgbackrest")));
     boolean needsEpel = input.platform().repositories().isPresent();
-    return StepBuilder.of("backup.pgbackrest")
+    return BackupOutput.step("backup.pgbackrest")
         .probing(
             _ ->
                 needsEpel
@@ -139,7 +139,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
     actions.addAll(
         new BackupFiles(input.spec())
             .files(input.platform().postgresqlPrograms(input.spec().postgresql().version())));
-    return StepBuilder.of("backup.program")
+    return BackupOutput.step("backup.program")
         .probing(BackupProbes.VERSION)
         .rule(this::unsupportedVersion)
         .runs(actions);
@@ -171,7 +171,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
   }
 
   StepBuilder secrets() {
-    return StepBuilder.of("backup.secrets")
+    return BackupOutput.step("backup.secrets")
         .doneWhen(
             context ->
                 !backupInput.secrets().key().isEmpty()
@@ -192,7 +192,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
             "backup-host",
             "[ -e %1$s/known_hosts ] || exit 1; ssh-keygen -F %2$s -f %1$s/known_hosts >/dev/null"
                 .formatted(BackupProgram.SETTINGS, Shell.quote(name)));
-    return StepBuilder.of("backup.host-key")
+    return BackupOutput.step("backup.host-key")
         .plannedIf(place.kind().usesSsh())
         .probing(known)
         .missingIf(context -> !context.yes(known), "backups.missing.not-yet")
@@ -201,7 +201,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
 
   StepBuilder timer() {
     Probe runs = Probe.yesOrNo("backup-timer", Services.RUNS + "runs " + BackupFiles.TIMER);
-    return StepBuilder.of("backup.timer")
+    return BackupOutput.step("backup.timer")
         .probing(runs)
         .missingIf(context -> !context.yes(runs), "backups.missing.not-yet")
         .runs(Run.asRoot("systemctl", "enable", "--now", BackupFiles.TIMER));

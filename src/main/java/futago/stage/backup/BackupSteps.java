@@ -103,7 +103,7 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
   }
 
   private StepBuilder firstDrill() {
-    return StepBuilder.of("backup.first-drill")
+    return BackupOutput.step("backup.first-drill")
         .maySkip()
         .probing(BackupProbes.STATE)
         .doneWhen(this::staysReadOnly)
@@ -124,7 +124,7 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
   }
 
   private StepBuilder withDatabase(String id, Action... actions) {
-    return StepBuilder.of(id)
+    return BackupOutput.step(id)
         .probing(BackupProbes.database(input.spec()), BackupProbes.STATE)
         .doneWhen(
             context ->
@@ -149,7 +149,7 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
   /// Disables backups that are no longer in `cluster.json`. The file might be outdated, so this
   /// requires a confirmation token.
   public static StepBuilder disable(ClusterSpec spec) {
-    return StepBuilder.of("backup.off")
+    return BackupOutput.step("backup.off")
         .probing(BackupProbes.SET_UP)
         .doneWhen(context -> !context.yes(BackupProbes.SET_UP))
         .rule(

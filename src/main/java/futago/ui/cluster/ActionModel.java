@@ -1,13 +1,13 @@
 package futago.ui.cluster;
 
-import futago.cluster.action.ActionListener;
 import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
-import futago.cluster.action.ActionResult;
 import futago.cluster.action.ClusterActions;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.SplitBrainSide;
 import futago.cluster.model.Tone;
+import futago.engine.RunEvent;
+import futago.operation.OperationResult;
 import futago.text.Message;
 import futago.ui.theme.Value;
 import java.time.Duration;
@@ -241,7 +241,7 @@ public final class ActionModel {
   /// Breaks the stale lock that the user was shown, and runs the action again.
   void breakLock() {
     if (state.get().orElse(null) instanceof ActionState.Ended ended
-        && ended.result() instanceof ActionResult.Refused refused
+        && ended.result() instanceof OperationResult.Refused refused
         && refused.stale()) {
       ActionOffer now = offerFactory.replan(ended.offer());
       if (now.plan().orElse(null) instanceof ActionPlan.Ready ready) {
@@ -267,22 +267,18 @@ public final class ActionModel {
 
   private void execute(ActionState.Confirming asking, boolean breakLock) {
     try {
-      ActionResult result = actions.execute(asking.plan(), breakLock, new Progress());
+      OperationResult result = actions.execute(asking.plan(), breakLock, this::onEvent);
       fxExecutor.execute(() -> ended(asking.offer(), result));
     } catch (InterruptedException stopped) {
       fxExecutor.execute(() -> stopped(asking.offer()));
     }
   }
 
-  private final class Progress implements ActionListener {
-    @Override
-    public void line(String line) {
-      fxExecutor.execute(() -> print(line));
-    }
-
-    @Override
-    public void notice(Message what) {
-      fxExecutor.execute(() -> model.addEvent(what, Tone.WARN));
+  private void onEvent(RunEvent event) {
+    if (event instanceof RunEvent.OutputLine printed) {
+      fxExecutor.execute(() -> print(printed.line()));
+    } else if (event instanceof RunEvent.Noticed notice) {
+      fxExecutor.execute(() -> model.addEvent(notice.what(), Tone.WARN));
     }
   }
 
@@ -292,14 +288,14 @@ public final class ActionModel {
     output.set(List.copyOf(lines.subList(Math.max(0, lines.size() - KEPT_LINES), lines.size())));
   }
 
-  private void ended(ActionOffer offer, ActionResult result) {
+  private void ended(ActionOffer offer, OperationResult result) {
     worker = Optional.empty();
     model.setActiveOperation(Optional.empty());
     model.update(result.after());
     switch (result) {
-      case ActionResult.Done _ ->
+      case OperationResult.Done _ ->
           model.addEvent(Message.of("ui.cluster.event.ended", offer.label()), Tone.GOOD);
-      case ActionResult.Refused _, ActionResult.Failed _ ->
+      case OperationResult.Refused _, OperationResult.Failed _ ->
           model.addEvent(Message.of("ui.cluster.event.not-ended", offer.label()), Tone.BAD);
     }
     state.set(Optional.of(new ActionState.Ended(offer, result)));

@@ -1,8 +1,8 @@
 package futago.ui.cluster;
 
 import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionResult;
 import futago.cluster.model.Finding;
+import futago.operation.OperationResult;
 import futago.spec.ClusterSpec;
 import futago.ui.step.CodeBlock;
 import futago.ui.theme.Icon;
@@ -60,7 +60,7 @@ final class ActionPanel extends VBox {
   boolean needsFullHeight() {
     return switch (model.state().get().orElse(null)) {
       case ActionState.AwaitingNodeName _ -> true;
-      case ActionState.Ended(_, ActionResult.Done done) -> !done.report().isEmpty();
+      case ActionState.Ended(_, OperationResult.Done done) -> !done.report().isEmpty();
       case null, default -> false;
     };
   }
@@ -161,7 +161,7 @@ final class ActionPanel extends VBox {
     String took = language.format(ended.result().took());
     Button close = close();
     switch (ended.result()) {
-      case ActionResult.Done done -> {
+      case OperationResult.Done done -> {
         getStyleClass().addAll("notice", "good");
         head(Icon.CHECK, language.format("ui.cluster.action.done", done.message(), took), close);
         if (!done.report().isEmpty()) {
@@ -174,12 +174,12 @@ final class ActionPanel extends VBox {
               true);
         }
       }
-      case ActionResult.Refused refused when refused.stale() -> {
+      case OperationResult.Refused refused when refused.stale() -> {
         Button take = button("ui.cluster.action.take-over", model::breakLock, "#action-take-over");
         notDone(ended, refused.why(), took, take, close);
       }
-      case ActionResult.Refused refused -> notDone(ended, refused.why(), took, close);
-      case ActionResult.Failed failed -> notDone(ended, failed.why(), took, close);
+      case OperationResult.Refused refused -> notDone(ended, refused.why(), took, close);
+      case OperationResult.Failed failed -> notDone(ended, failed.why(), took, close);
     }
     if (!model.output().get().isEmpty()) {
       pane(output, "ui.cluster.action.output", "action-log", false);

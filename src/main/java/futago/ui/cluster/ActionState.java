@@ -1,7 +1,7 @@
 package futago.ui.cluster;
 
 import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionResult;
+import futago.operation.OperationResult;
 import java.time.Instant;
 
 /// The state of the action that the user has selected.
@@ -24,5 +24,5 @@ sealed interface ActionState {
   record Running(ActionOffer offer, ActionPlan.Ready plan, Instant since) implements ActionState {}
 
   /// The action has finished.
-  record Ended(ActionOffer offer, ActionResult result) implements ActionState {}
+  record Ended(ActionOffer offer, OperationResult result) implements ActionState {}
 }

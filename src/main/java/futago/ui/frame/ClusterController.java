@@ -92,7 +92,10 @@ final class ClusterController {
     this.model = new ClusterModel(spec, clock, speed);
     this.actions =
         new ActionModel(
-            model, new ClusterActions(spec, nodes, time.clock(), speed), time.clock(), fxExecutor);
+            model,
+            new ClusterActions(spec, nodes, time.clock(), speed).journalingIn(time.state()),
+            time.clock(),
+            fxExecutor);
     if (ground.simulated()) {
       actions.disableSaving();
     }

@@ -96,7 +96,7 @@ class OutcomePrinterTest {
             new StepNames(Events.PLAN, texts),
             texts,
             Style.PLAIN)
-        .print(outcome, JOURNAL, "futago apply cluster.json");
+        .print(outcome, Optional.of(JOURNAL), "futago apply cluster.json");
     return out.toString(StandardCharsets.UTF_8);
   }
 }

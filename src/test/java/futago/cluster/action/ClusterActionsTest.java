@@ -2,27 +2,40 @@ package futago.cluster.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionResult.Done;
-import futago.cluster.action.ActionResult.Failed;
 import futago.cluster.model.Finding;
 import futago.cluster.reading.CapturedNode;
 import futago.cluster.reading.Captures;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.Example;
+import futago.engine.EventListener;
+import futago.engine.JournalReader;
+import futago.engine.RunEvent;
+import futago.engine.RunOutcome;
+import futago.operation.OperationResult.Done;
+import futago.operation.OperationResult.Failed;
+import futago.operation.Proposal;
 import futago.remote.CommandResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class ClusterActionsTest {
   private static final String STACK = Captures.DEBIAN_12;
+
+  /// A pace at which pauses take no time. The tests advance the clock themselves.
+  private static final double NO_PAUSES = 1e6;
+
   private static final String SCORE_OF_BOB =
       """
       <node name="bob">
@@ -35,14 +48,7 @@ class ClusterActionsTest {
   private final CapturedNode alice = new CapturedNode("alice", STACK, "healthy");
   private final CapturedNode bob = new CapturedNode("bob", STACK, "healthy");
   private final ClusterNodes nodes = Example.nodes(() -> alice, () -> bob);
-  private final ClusterActions actions =
-      new ClusterActions(
-          Example.SPEC,
-          nodes,
-          Example.reader(nodes),
-          clock,
-          1,
-          time -> now.updateAndGet(at -> at.plus(time)));
+  private final ClusterActions actions = new ClusterActions(Example.SPEC, nodes, clock, NO_PAUSES);
 
   @AfterEach
   void close() {
@@ -56,7 +62,7 @@ class ClusterActionsTest {
     bob.shows(STACK, "moved-constraints-left");
     alice.takes("crm_resource --move", () -> pass(Duration.ofSeconds(33)));
 
-    Done done = (Done) actions.execute(ready, ActionListener.NONE);
+    Done done = (Done) actions.execute(ready, EventListener.NONE);
 
     assertThat(done.took()).isEqualTo(Duration.ofSeconds(33));
     assertThat(done.after().groupOn()).contains("bob");
@@ -66,12 +72,13 @@ class ClusterActionsTest {
   @Test
   void aCommandThatFails() throws Exception {
     var ready = ready(new ActionRequest.Switchover(Optional.of("bob")));
-    alice.gives("crm_resource --move", new CommandResult(1, "", "a\npgsql did not\u001b start\n"));
+    alice.gives(
+        "crm_resource --move", new CommandResult(1, "", "a\npgsql did not\u001b[1m start\n"));
 
-    Failed failed = (Failed) actions.execute(ready, ActionListener.NONE);
+    Failed failed = (Failed) actions.execute(ready, EventListener.NONE);
 
     assertThat(failed.why())
-        .isEqualTo(Finding.of("cluster.failed.command", "alice", 1, "pgsql did not  start"));
+        .isEqualTo(Finding.of("cluster.failed.command", "alice", 1, "pgsql did not start"));
     assertThat(failed.after().pacemaker()).isPresent();
   }
 
@@ -84,7 +91,7 @@ class ClusterActionsTest {
         });
     bob.shows(STACK, "offline-bob");
 
-    Failed failed = (Failed) actions.execute(ready, ActionListener.NONE);
+    Failed failed = (Failed) actions.execute(ready, EventListener.NONE);
 
     assertThat(failed.why().what().key()).isEqualTo("remote.timed-out");
     assertThat(failed.after().pacemaker()).isEmpty();
@@ -96,16 +103,21 @@ class ClusterActionsTest {
     alice.shows(STACK, "standby-bob");
     bob.shows(STACK, "standby-bob");
 
-    assertThat(actions.execute(ready, ActionListener.NONE)).isInstanceOf(Done.class);
+    assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Done.class);
     assertThat(alice.ran()).anyMatch(line -> line.endsWith("--name standby --update on"));
   }
 
   @Test
   void aWaitEndsAtItsDeadlineAndSaysWhatItSawLast() throws Exception {
     var ready = ready(new ActionRequest.Standby("bob"));
-    alice.gives("--wait", new CommandResult(1, "Pending actions:\n", "Timeout occurred\n"));
+    alice.does(
+        "--wait",
+        _ -> {
+          pass(Duration.ofMinutes(1));
+          return new CommandResult(1, "Pending actions:\n", "Timeout occurred\n");
+        });
 
-    Failed failed = (Failed) actions.execute(ready, ActionListener.NONE);
+    Failed failed = (Failed) actions.execute(ready, EventListener.NONE);
 
     assertThat(failed.why().what().key()).isEqualTo("cluster.failed.wait");
     assertThat(failed.why().what().arguments()).endsWith(600L, "Timeout occurred");
@@ -117,10 +129,10 @@ class ClusterActionsTest {
     alice.shows(STACK, "group-stopped-silently");
     var ready = ready(new ActionRequest.Cleanup(Optional.empty()));
 
-    assertThat(actions.execute(ready, ActionListener.NONE)).isInstanceOf(Failed.class);
+    assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Failed.class);
 
     alice.shows(STACK, "healthy");
-    assertThat(actions.execute(ready, ActionListener.NONE)).isInstanceOf(Done.class);
+    assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Done.class);
     assertThat(alice.ran()).contains("crm_resource --refresh --resource group_pgsql");
   }
 
@@ -131,7 +143,7 @@ class ClusterActionsTest {
     alice.gives("--locate", new CommandResult(1, "", ""));
     var ready = ready(new ActionRequest.Cleanup(Optional.of("ms_drbd")));
 
-    assertThat(actions.execute(ready, ActionListener.NONE)).isInstanceOf(Done.class);
+    assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Done.class);
     assertThat(alice.ran())
         .contains("crm_resource --cleanup --resource ms_drbd")
         .noneMatch(line -> line.contains("--refresh"));
@@ -141,53 +153,69 @@ class ClusterActionsTest {
   /// it.
   @Test
   void whatPassesByItselfIsWaitedForAndSaidOnce() throws Exception {
-    Instant scored = Example.NOW.plusSeconds(9);
-    alice.whenAsked(
-        run ->
-            now.get().isBefore(scored)
-                ? alice.answerWith(run, SCORE_OF_BOB, "")
-                : alice.answer(run, STACK, "healthy"));
-    var said = new ArrayList<ActionPlan.Refused>();
-
-    var plan =
-        actions.plan(
-            new ActionRequest.Switchover(Optional.of("bob")), Duration.ofMinutes(1), said::add);
-
-    assertThat(plan).isInstanceOf(ActionPlan.Ready.class);
+    scoreBobAfter(Duration.ofSeconds(9));
+    var said = new ArrayList<Finding>();
+    assertThat(proposeSwitchover(said)).isInstanceOf(Proposal.Ready.class);
     assertThat(said)
-        .extracting(each -> each.why().what().key())
+        .extracting(each -> each.what().key())
         .containsExactly("cluster.finding.no-promotion");
-    assertThat(now.get()).isEqualTo(Example.NOW.plusSeconds(10));
+    assertThat(now.get()).isBetween(Example.NOW.plusSeconds(9), Example.NOW.plusSeconds(15));
   }
 
   @Test
   void patienceHasAnEnd() throws Exception {
-    alice.whenAsked(run -> alice.answerWith(run, SCORE_OF_BOB, ""));
-    var said = new ArrayList<ActionPlan.Refused>();
-
-    var plan =
-        actions.plan(
-            new ActionRequest.Switchover(Optional.of("bob")), Duration.ofMinutes(1), said::add);
-
-    assertThat(plan).isEqualTo(said.getFirst());
-    assertThat(now.get()).isEqualTo(Example.NOW.plusSeconds(60));
+    scoreBobAfter(Duration.ofDays(1));
+    var said = new ArrayList<Finding>();
+    assertThat(proposeSwitchover(said)).isEqualTo(new Proposal.Refused(said.getFirst(), true));
+    assertThat(now.get()).isBetween(Example.NOW.plusSeconds(60), Example.NOW.plusSeconds(70));
   }
 
   @Test
   void whatWillNotPassIsRefusedAtOnce() throws Exception {
     alice.shows(STACK, "standby-bob");
     bob.shows(STACK, "standby-bob");
+    var said = new ArrayList<Finding>();
+    assertThat(proposeSwitchover(said)).isInstanceOf(Proposal.Refused.class);
+    assertThat(said).isEmpty();
+  }
 
-    var plan =
-        actions.plan(
-            new ActionRequest.Switchover(Optional.of("bob")),
-            Duration.ofMinutes(1),
-            refused -> {
-              throw new AssertionError(refused);
-            });
+  @Test
+  void anActionIsJournaledWithItsNameAndItsVerdict(@TempDir Path state) throws Exception {
+    var ready = ready(new ActionRequest.Switchover(Optional.empty()));
+    assertThat(actions.journalingIn(state).execute(ready, EventListener.NONE))
+        .isInstanceOf(Failed.class);
+    List<RunEvent> events =
+        JournalReader.read(JournalReader.latest(state, Example.SPEC.name()).orElseThrow());
+    assertThat(((RunEvent.RunStarted) events.getFirst()).operation()).contains("switchover");
+    var outcome = (RunOutcome.Failed) ((RunEvent.RunFinished) events.getLast()).outcome();
+    assertThat(outcome.failures().getFirst().what().key())
+        .isEqualTo("cluster.failed.group-elsewhere");
+  }
 
-    assertThat(plan).isInstanceOf(ActionPlan.Refused.class);
-    assertThat(now.get()).isEqualTo(Example.NOW);
+  @Test
+  void anActionRunsEvenIfNoJournalCanBeWritten(@TempDir Path directory) throws Exception {
+    Path notADirectory = Files.createFile(directory.resolve("state"));
+    var ready = ready(new ActionRequest.Standby("bob"));
+    alice.shows(STACK, "standby-bob");
+    bob.shows(STACK, "standby-bob");
+    assertThat(actions.journalingIn(notADirectory).execute(ready, EventListener.NONE))
+        .isInstanceOf(Done.class);
+  }
+
+  /// Makes each status query take 2 s, and withholds bob's promotion score for the given time.
+  private void scoreBobAfter(Duration time) {
+    alice.whenAsked(
+        run -> {
+          pass(Duration.ofSeconds(2));
+          return now.get().isBefore(Example.NOW.plus(time))
+              ? alice.answerWith(run, SCORE_OF_BOB, "")
+              : alice.answer(run, STACK, "healthy");
+        });
+  }
+
+  private Proposal proposeSwitchover(List<Finding> said) throws Exception {
+    var switchover = new ActionOperation(new ActionRequest.Switchover(Optional.of("bob")));
+    return actions.cluster().propose(switchover, Duration.ofMinutes(1), said::add);
   }
 
   private ActionPlan.Ready ready(ActionRequest request) throws InterruptedException {

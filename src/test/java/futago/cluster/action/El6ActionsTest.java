@@ -2,20 +2,19 @@ package futago.cluster.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionResult.Done;
-import futago.cluster.action.ActionResult.Failed;
 import futago.cluster.reading.CapturedNode;
 import futago.cluster.reading.Captures10;
 import futago.cluster.reading.ClusterNodes;
-import futago.cluster.reading.ClusterReader;
 import futago.cluster.reading.El6Answers;
 import futago.cluster.reading.Example;
 import futago.command.Action;
 import futago.command.Run;
 import futago.command.WaitFor;
+import futago.engine.EventListener;
+import futago.operation.OperationResult.Done;
+import futago.operation.OperationResult.Failed;
 import futago.remote.CommandResult;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,14 +32,7 @@ class El6ActionsTest {
   private final CapturedNode alice = new CapturedNode("alice", El6Answers.showing(ON_ALICE).all());
   private final CapturedNode bob = new CapturedNode("bob", El6Answers.bobShowing(ON_ALICE).all());
   private final ClusterNodes nodes = Example.nodes(() -> alice, () -> bob);
-  private final ClusterActions actions =
-      new ClusterActions(
-          Example.EL6,
-          nodes,
-          new ClusterReader(Example.EL6, nodes, now::get),
-          (InstantSource) now::get,
-          1,
-          time -> now.updateAndGet(at -> at.plus(time)));
+  private final ClusterActions actions = new ClusterActions(Example.EL6, nodes, now::get, 1);
 
   @AfterEach
   void close() {
@@ -77,7 +69,7 @@ class El6ActionsTest {
         .contains("crm resource migrate \"$group\" \"$node\" force", "crm resource unmigrate")
         .endsWith("group_pgsql 300 bob filesystem ipaddr pgsql");
     show(ON_BOB);
-    assertThat(actions.execute(ready, ActionListener.NONE))
+    assertThat(actions.execute(ready, EventListener.NONE))
         .isInstanceOfSatisfying(
             Done.class, done -> assertThat(done.after().groupOn()).contains("bob"));
   }
@@ -90,9 +82,9 @@ class El6ActionsTest {
         .containsExactly("crm node standby alice", "platform.wait.cluster-idle");
     assertThat(ready.groupWillBeOn()).contains("bob");
     show(Captures10.screen("standby-and-online", "00:15:13"));
-    assertThat(actions.execute(ready, ActionListener.NONE)).isInstanceOf(Failed.class);
+    assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Failed.class);
     show(Captures10.screen("standby-and-online", "00:15:24"));
-    assertThat(actions.execute(ready, ActionListener.NONE)).isInstanceOf(Done.class);
+    assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Done.class);
   }
 
   @Test
@@ -108,6 +100,6 @@ class El6ActionsTest {
     assertThat(ready.work().getFirst().node()).isEqualTo("bob");
     assertThat(commands(ready)).contains("crm resource cleanup group_pgsql");
     bob.gives("crm resource cleanup", new CommandResult(1, "", "Timed out\n"));
-    assertThat(actions.execute(ready, ActionListener.NONE)).isInstanceOf(Failed.class);
+    assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Failed.class);
   }
 }

@@ -13,6 +13,7 @@ import futago.cluster.reading.Example;
 import futago.cluster.reading.Situation;
 import futago.remote.RemoteException;
 import futago.text.Texts;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -166,7 +167,7 @@ class EvidenceTest {
         .contains("/data/pg_hba.conf, line 97: invalid IP mask");
     try (ClusterNodes nodes = Example.nodes(() -> null, () -> null)) {
       ActionPlan plan =
-          new ClusterActions(Example.SPEC, nodes)
+          new ClusterActions(Example.SPEC, nodes, InstantSource.system(), 1)
               .plan(new ActionRequest.Switchover(Optional.empty()), status);
       assertThat(plan)
           .isInstanceOfSatisfying(

@@ -147,7 +147,7 @@ public final class CapturedCluster {
   }
 
   public ClusterActions actions() {
-    return new ClusterActions(Example.SPEC, nodes);
+    return new ClusterActions(Example.SPEC, nodes, InstantSource.system(), 1);
   }
 
   private CapturedNode node(String name) {

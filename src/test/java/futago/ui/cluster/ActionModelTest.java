@@ -2,8 +2,8 @@ package futago.ui.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionResult;
 import futago.cluster.reading.CapturedCluster;
+import futago.operation.OperationResult;
 import futago.text.Message;
 import futago.text.Texts;
 import futago.ui.HeldWindow;
@@ -47,7 +47,7 @@ class ActionModelTest {
     return kind.cast(actions.state().get().orElseThrow());
   }
 
-  private ActionResult resultOf(String id) {
+  private OperationResult resultOf(String id) {
     actions.choose(offer(id));
     assertThat(actions.isBusy()).isFalse();
     actions.confirm();
@@ -112,7 +112,7 @@ class ActionModelTest {
     actions.choose(offer("switchover"));
     assertThat(stand(ActionState.Confirming.class).plan().groupWillBeOn()).contains("bob");
 
-    assertThat(resultOf("switchover")).isInstanceOf(ActionResult.Done.class);
+    assertThat(resultOf("switchover")).isInstanceOf(OperationResult.Done.class);
 
     assertThat(model.status().orElseThrow().groupOn()).contains("bob");
     assertThat(model.observedEvents().get())
@@ -130,7 +130,7 @@ class ActionModelTest {
 
     assertThat(resultOf("standby-bob"))
         .isInstanceOfSatisfying(
-            ActionResult.Failed.class,
+            OperationResult.Failed.class,
             failed -> assertThat(failed.why().what().key()).isEqualTo("cluster.failed.command"));
   }
 

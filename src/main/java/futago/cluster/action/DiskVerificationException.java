@@ -2,13 +2,13 @@ package futago.cluster.action;
 
 import futago.cluster.model.Finding;
 
-/// Thrown when a command of an action fails.
-public final class ActionFailedException extends Exception {
+/// Thrown if the disks cannot be compared or repaired.
+public final class DiskVerificationException extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final transient Finding why;
 
-  public ActionFailedException(Finding why) {
+  public DiskVerificationException(Finding why) {
     super(why.what().toString());
     this.why = why;
   }
