@@ -15,7 +15,9 @@ final class CommandSection {
     var blocks = new ArrayList<ReportBlock>();
     for (PastRun run : source.history().runs().reversed()) {
       if (!run.commands().isEmpty()) {
-        blocks.add(new Heading(texts.of("report.commands.run", texts.timeWithZone(run.start()))));
+        blocks.add(
+            new Heading(
+                texts.of("report.commands.run", texts.timeWithZone(run.start()), run.operation())));
         blocks.add(table(run, texts));
       }
     }

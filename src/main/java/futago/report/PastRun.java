@@ -12,6 +12,7 @@ import java.util.Optional;
 /// A run, reconstructed from its journal.
 ///
 /// @param journal the journal's file name
+/// @param operation the name of the operation, such as `switchover`
 /// @param start the start time
 /// @param last the time of the last event
 /// @param planned the planned steps
@@ -21,6 +22,7 @@ import java.util.Optional;
 /// @param failures the step failures
 record PastRun(
     String journal,
+    String operation,
     Instant start,
     Instant last,
     List<StepId> planned,

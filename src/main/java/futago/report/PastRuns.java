@@ -59,6 +59,7 @@ record PastRuns(List<PastRun> runs, List<String> unreadable) {
     return Optional.of(
         new PastRun(
             name,
+            started.operation().orElseGet(() -> commandOf(started.steps())),
             started.at(),
             events.getLast().at(),
             started.steps(),
@@ -66,6 +67,23 @@ record PastRuns(List<PastRun> runs, List<String> unreadable) {
             reading.steps,
             reading.commands.stream().map(Open::closed).toList(),
             reading.failures));
+  }
+
+  /// Infers the command of a run that names no operation. Earlier releases did not name backups and
+  /// restores either.
+  private static String commandOf(List<StepId> steps) {
+    for (StepId step : steps) {
+      if (step.stage().equals("remove") || step.stage().equals("restore")) {
+        return step.stage();
+      }
+      if (step.equals(StepId.of("backup.now"))) {
+        return "backup";
+      }
+      if (step.equals(StepId.of("backup.drill"))) {
+        return "drill restore";
+      }
+    }
+    return "apply";
   }
 
   /// Infers the platform of the most recent build from its step ids.

@@ -40,6 +40,11 @@ record ReportTexts(Texts texts, ZoneId zone) {
     return texts.has(key) ? of(key) : otherwise;
   }
 
+  /// Formats a message, or returns the fallback if this version does not know its key.
+  String orElse(Message message, String otherwise) {
+    return texts.has(message.key()) ? of(message) : otherwise;
+  }
+
   String time(Instant time) {
     return DAY_AND_TIME.format(time.atZone(zone));
   }

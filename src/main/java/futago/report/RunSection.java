@@ -3,6 +3,7 @@ package futago.report;
 import futago.engine.Refusal;
 import futago.engine.RunOutcome;
 import futago.engine.StepFailure;
+import futago.engine.StepId;
 import futago.engine.StepOutcome;
 import futago.report.ReportBlock.Bar;
 import futago.report.ReportBlock.Bars;
@@ -18,7 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The report section on the runs that built the cluster, with the time spent in each stage.
+/// The report section on the runs that built and operated the cluster, with the time that the
+/// longest one spent in each stage.
 final class RunSection {
   private RunSection() {}
 
@@ -61,10 +63,10 @@ final class RunSection {
               done.summary().satisfied(),
               done.summary().changes());
       case RunOutcome.Failed failed ->
-          texts.of("report.runs.failed", step(failed.failures().getFirst().step().value(), texts));
+          texts.of("report.runs.failed", step(failed.failures().getFirst().step(), texts));
       case RunOutcome.Refused refused -> describeOutcome(refused.refusals().getFirst(), texts);
       case RunOutcome.Cancelled cancelled ->
-          texts.of("report.runs.cancelled", step(cancelled.next().value(), texts));
+          texts.of("report.runs.cancelled", step(cancelled.next(), texts));
     };
   }
 
@@ -73,13 +75,13 @@ final class RunSection {
   private static String describeOutcome(Refusal refusal, ReportTexts texts) {
     String subject = refusal.conflict().subject();
     return subject.isEmpty()
-        ? texts.of("report.runs.refused-at", step(refusal.step().value(), texts))
+        ? texts.of("report.runs.refused-at", step(refusal.step(), texts))
         : texts.of("report.runs.refused", subject);
   }
 
   /// Returns a step's title, or its id if this version does not know the step.
-  static String step(String id, ReportTexts texts) {
-    return texts.orElse("step." + id + ".title", id);
+  static String step(StepId id, ReportTexts texts) {
+    return texts.orElse(id.title(), id.value());
   }
 
   private static Table table(List<PastRun> runs, ReportTexts texts) {
@@ -88,6 +90,7 @@ final class RunSection {
       rows.add(
           List.of(
               Cell.number(texts.time(run.start())),
+              Cell.code(run.operation()),
               Cell.number(texts.duration(run.duration())),
               Cell.plain(describeOutcome(run, texts), tone(run)),
               Cell.number(Integer.toString(run.commands().size())),
@@ -96,6 +99,7 @@ final class RunSection {
     return new Table(
         List.of(
             texts.of("report.start"),
+            texts.of("report.runs.operation"),
             texts.of("report.duration"),
             texts.of("report.runs.ending"),
             texts.of("report.runs.actions"),
@@ -143,7 +147,7 @@ final class RunSection {
         Emphasis.DANGER,
         texts.of(
             "report.runs.failure",
-            step(failure.step().value(), texts),
+            step(failure.step(), texts),
             failure.node(),
             texts.of(failure.what())),
         texts.of(failure.cure()) + (failure.error().isBlank() ? "" : "\n" + failure.error()));

@@ -25,7 +25,7 @@ final class VerifySection {
             step.outcome() == StepOutcome.APPLIED || step.outcome() == StepOutcome.SATISFIED;
         rows.add(
             List.of(
-                Cell.plain(RunSection.step(step.id().value(), texts)),
+                Cell.plain(RunSection.step(step.id(), texts)),
                 Cell.plain(texts.orElse("step." + step.id() + ".why", "")),
                 Cell.plain(
                     texts.of(well ? "report.verify.well" : "report.verify.not-well"),

@@ -45,6 +45,7 @@ class SectionsTest {
             List.of(new Refusal(id, "bob", conflict)));
     return new PastRun(
         "run.jsonl",
+        "apply",
         Instant.EPOCH,
         Instant.EPOCH,
         List.of(id),

@@ -1,11 +1,7 @@
 package futago.cli.build;
 
-import futago.cli.ask.HostKeyOption;
-import futago.cli.ask.LockOption;
-import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
-import futago.cli.operation.RunSettings;
-import futago.spec.ClusterSpec;
+import futago.cli.operation.OperationOptions;
 import futago.stage.backup.BackupOperation;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -17,10 +13,7 @@ import picocli.CommandLine.Option;
 public final class BackupCommand implements Callable<Integer> {
   private final Cli cli;
 
-  @Mixin private final SpecFile file = new SpecFile();
-  @Mixin private final HostKeyOption hostKeys = new HostKeyOption();
-  @Mixin private final LockOption lock = new LockOption();
-  @Mixin private final RunSettings settings = new RunSettings();
+  @Mixin private final OperationOptions options = new OperationOptions();
 
   @Option(names = "--full", descriptionKey = "backup-full")
   private boolean full;
@@ -31,10 +24,8 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ClusterSpec spec = file.read(cli).withoutWitness();
-    String resumeCommand = "futago backup " + file.typed() + (full ? " --full" : "");
-    try (var site = new BackupSite(cli, spec, hostKeys.accept(), settings, resumeCommand)) {
-      return site.run(BackupOperation.backUp(full), lock.subjects(spec));
+    try (var site = new BackupSite(cli, options.file().read(cli).withoutWitness(), options)) {
+      return site.run(BackupOperation.backUp(full));
     }
   }
 }

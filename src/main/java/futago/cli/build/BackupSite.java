@@ -6,25 +6,25 @@ import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cli.operation.PlanRun;
-import futago.cli.operation.RunSettings;
+import futago.cli.operation.Consent;
+import futago.cli.operation.OperationOptions;
+import futago.cli.operation.OperationRunner;
 import futago.cluster.model.Backups;
 import futago.command.Secret;
-import futago.engine.NoSuchStepException;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
+import futago.operation.Proposal;
 import futago.platform.BackupProgram;
-import futago.remote.RemoteNode;
+import futago.site.IncompatibleSpecException;
 import futago.site.Site;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupOperation;
+import futago.stage.backup.BackupSteps;
 import futago.stage.backup.RepositoryCheck;
 import futago.stage.backup.RestorePoint;
 import futago.stage.backup.ShareOwner;
-import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,43 +33,36 @@ public final class BackupSite implements AutoCloseable {
   private final Cli cli;
   private final BackupNodes nodes;
   private final ClusterSpec spec;
-  private final RunSettings settings;
-  private final String resumeCommand;
+  private final OperationRunner runner;
+  private final boolean dryRun;
+  private Set<String> tokens = Set.of();
 
   /// Connects to the nodes.
-  ///
-  /// @param resumeCommand the command line that resumes after a failure
-  BackupSite(
-      Cli cli, ClusterSpec spec, boolean acceptHostKeys, RunSettings settings, String resumeCommand)
-      throws Exception {
+  BackupSite(Cli cli, ClusterSpec spec, OperationOptions options)
+      throws CliFailure, InterruptedException {
     if (spec.backup().isEmpty()) {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.backup.none");
     }
     this.cli = cli;
     this.spec = spec;
-    this.settings = settings;
-    this.resumeCommand = resumeCommand;
-    this.nodes = new BackupNodes(cli, spec, acceptHostKeys);
-    nodes.connect();
+    this.dryRun = options.dryRun();
+    this.nodes = new BackupNodes(cli, spec, options.acceptHostKeys());
+    this.runner = new OperationRunner(cli, spec, nodes.connections(), options);
   }
 
   /// Runs `futago drill cluster.json restore`.
   public static int drill(Cli cli, SpecFile file, boolean acceptHostKeys, boolean json)
       throws Exception {
-    try (var site =
-        new BackupSite(
-            cli,
-            file.read(cli).withoutWitness(),
-            acceptHostKeys,
-            new RunSettings(json),
-            "futago drill " + file.typed() + " restore")) {
-      return site.run(BackupOperation.drill(), Set.of());
+    var options =
+        OperationOptions.of(acceptHostKeys, json, "futago drill " + file.typed() + " restore");
+    try (var site = new BackupSite(cli, file.read(cli).withoutWitness(), options)) {
+      return site.run(BackupOperation.drill());
     }
   }
 
   /// Reads the backup status. One reachable node is enough if it is the active node.
   Backups backups() throws InterruptedException, CliFailure {
-    Backups backups = nodes.backups();
+    Backups backups = runner.cluster().status().backups().orElseThrow();
     if (backups.toldBy().isEmpty()) {
       nodes.requireBoth();
     }
@@ -77,27 +70,29 @@ public final class BackupSite implements AutoCloseable {
   }
 
   /// Runs a backup operation and returns the exit status.
-  ///
-  /// @param confirmations the confirmation tokens that the user has given
-  int run(BackupOperation work, Set<String> confirmations) throws Exception {
-    Plan plan =
-        work.plan(spec, backups().toldBy().orElse(spec.act().name()), nodes.connected().size() < 2);
+  int run(BackupOperation work) throws Exception {
+    Plan plan = work.plan(spec, backups().toldBy().orElse(spec.act().name()), !nodes.hasBoth());
     if (plan.nodes().size() > 1) {
       nodes.requireBoth();
     } else {
       cli.report("backups.alone", plan.sby().name(), plan.act().name());
     }
-    return run(plan, nodes.connected(), confirmations);
+    return run(work.name(), plan);
+  }
+
+  /// Whether a run has succeeded and changed the cluster, so that follow-up work can start.
+  boolean isApplied(int status) {
+    return status == ExitStatus.DONE && !dryRun;
   }
 
   /// Restores a copy for reading, on the standby if possible.
-  int copy(RestorePoint point, String database, Set<String> confirmations) throws Exception {
+  int copy(RestorePoint point, String database) throws Exception {
     Backups backups = backups();
     String active = backups.toldBy().orElse(spec.act().name());
     Optional<String> standby =
         backups.clocks().keySet().stream().filter(node -> !node.equals(active)).findFirst();
-    int status = run(BackupOperation.copy(point, standby.isPresent()), confirmations);
-    if (status == ExitStatus.DONE) {
+    int status = run(BackupOperation.copy(point, standby.isPresent()));
+    if (isApplied(status)) {
       cli.report(
           "cli.restore.look",
           standby.orElse(active),
@@ -110,35 +105,33 @@ public final class BackupSite implements AutoCloseable {
 
   /// Makes a read-only cluster the repository's writer, and verifies its first backup with a test
   /// restore.
-  int replaceOriginal(Set<String> confirmations) throws Exception {
-    int status = run(BackupOperation.replaceOriginal(), confirmations);
-    return status == ExitStatus.DONE && nodes.connected().size() == 2
-        ? run(BackupOperation.drill(), confirmations)
-        : status;
+  int replaceOriginal() throws Exception {
+    int status = run(BackupOperation.replaceOriginal());
+    return isApplied(status) && nodes.hasBoth() ? run(BackupOperation.drill()) : status;
   }
 
   /// Restores a read-only cluster again, and completes any work left by an interrupted recovery.
-  int restoreAgain(RestorePoint point, Set<String> confirmations) throws Exception {
-    int status = run(BackupOperation.restoreAll(spec, point, true), confirmations);
-    if (status != ExitStatus.DONE || nodes.connected().size() < 2) {
+  int restoreAgain(RestorePoint point) throws Exception {
+    int status = run(BackupOperation.restoreAll(spec, point, true));
+    if (!isApplied(status) || !nodes.hasBoth()) {
       return status;
     }
-    return build(point, confirmations);
+    return build(point);
   }
 
   /// Performs disaster recovery: builds the missing cluster with the database from the repository.
   /// The database brings its own passwords. Nothing is written to the repository.
-  int recover(RestorePoint point, Set<String> confirmations) throws Exception {
+  int recover(RestorePoint point) throws Exception {
     List<String> replacedBefore = backups().replaced();
-    int status = build(point, confirmations);
-    if (status == ExitStatus.DONE && backups().replaced().equals(replacedBefore)) {
+    int status = build(point);
+    if (isApplied(status) && backups().replaced().equals(replacedBefore)) {
       throw new CliFailure(ExitStatus.REFUSED, "cli.restore.had-it");
     }
     return status;
   }
 
-  private int build(RestorePoint point, Set<String> confirmations) throws Exception {
-    Site site = nodes.site();
+  private int build(RestorePoint point) throws Exception {
+    Site site = site();
     var prompts = new BackupPrompts(cli);
     BackupInput found = prompts.access(site).read(prompts);
     if (found.repositoryCheck() instanceof RepositoryCheck.Empty) {
@@ -146,6 +139,7 @@ public final class BackupSite implements AutoCloseable {
           ExitStatus.REFUSED, "cli.restore.nothing", spec.backup().orElseThrow().to(), spec.name());
     }
     return run(
+        "restore --everything",
         ShareOwner.before(
             site.installation(
                     Secret.password(),
@@ -153,27 +147,32 @@ public final class BackupSite implements AutoCloseable {
                     found.withTarget(point))
                 // Skip alerts, so that a missing webhook URL cannot delay the recovery.
                 .without("alert"),
-            found.repositoryCheck()),
-        site.nodes(),
-        confirmations);
+            found.repositoryCheck()));
   }
 
-  private int run(Plan plan, Map<String, RemoteNode> where, Set<String> confirmations)
-      throws IOException, NoSuchStepException {
-    return new PlanRun(
-            cli,
-            settings,
-            where,
-            plan,
-            RunOptions.defaults().withTexts(cli.texts()::has).erasing(confirmations),
-            resumeCommand,
-            cli.context().clock(),
-            cli.context().stateDirectory())
-        .run();
+  /// Surveys both nodes, in order to build a cluster on them.
+  private Site site() throws Exception {
+    nodes.requireBoth();
+    try {
+      return Site.of(runner.cluster());
+    } catch (IncompatibleSpecException e) {
+      throw SpecFile.unfit(spec, e.platform(), e.problems());
+    }
+  }
+
+  /// Runs a plan. The command has obtained any confirmation already.
+  private int run(String name, Plan plan) throws CliFailure, InterruptedException {
+    Proposal proposal = Proposal.ready(plan, List.of()).overwriting(tokens);
+    return runner.run(name, proposal, Consent.yes(true));
+  }
+
+  /// Records that the user has confirmed replacing the database.
+  void allowReplacingDatabase() {
+    tokens = Set.of(BackupSteps.recoveryToken(spec));
   }
 
   @Override
   public void close() {
-    nodes.close();
+    runner.close();
   }
 }

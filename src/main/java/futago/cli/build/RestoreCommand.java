@@ -1,37 +1,28 @@
 package futago.cli.build;
 
 import futago.cli.ask.Confirmation;
-import futago.cli.ask.HostKeyOption;
-import futago.cli.ask.LockOption;
-import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cli.operation.RunSettings;
+import futago.cli.operation.OperationOptions;
 import futago.cluster.health.BackupMessages;
 import futago.cluster.model.Backups;
-import futago.command.Shell;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupOperation;
-import futago.stage.backup.BackupSteps;
 import futago.stage.backup.RestorePoint;
 import futago.text.Message;
 import futago.text.TimestampParser;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// `futago restore`: point-in-time recovery (PITR), either to a separate copy or in place.
 @Command
@@ -41,11 +32,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private final Cli cli;
 
-  @Mixin private final SpecFile file = new SpecFile();
-  @Mixin private final HostKeyOption hostKeys = new HostKeyOption();
-  @Mixin private final LockOption lock = new LockOption();
-  @Mixin private final RunSettings settings = new RunSettings();
-  @Spec private CommandSpec command;
+  @Mixin private final OperationOptions options = new OperationOptions();
 
   @Option(names = "--to", paramLabel = "TIME", descriptionKey = "restore-to")
   private Optional<String> to = Optional.empty();
@@ -89,38 +76,27 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ClusterSpec spec = file.read(cli);
+    ClusterSpec spec = options.file().read(cli);
     Optional<ZonedDateTime> targetTime =
         to.flatMap(typed -> TimestampParser.read(typed, ZonedDateTime.now(cli.context().clock())));
     checkOptions(spec, targetTime);
-    String resumeCommand =
-        "futago " + Shell.quote(command.root().commandLine().getParseResult().originalArgs());
-    var confirmations = new HashSet<>(lock.subjects(spec));
-    try (var site =
-        new BackupSite(
-            cli,
-            everything ? spec : spec.withoutWitness(),
-            hostKeys.accept(),
-            settings,
-            resumeCommand)) {
+    try (var site = new BackupSite(cli, everything ? spec : spec.withoutWitness(), options)) {
       Backups backups = site.backups();
       if (discard || erase) {
-        return site.run(
-            discard ? BackupOperation.discard() : eraseReplaced(spec, backups), confirmations);
+        return site.run(discard ? BackupOperation.discard() : eraseReplaced(spec, backups));
       }
       if (everything) {
-        return restoreEverything(spec, site, backups, targetTime, confirmations);
+        return restoreEverything(spec, site, backups, targetTime);
       }
       if (replaceOriginal) {
         requireName(spec, cli.text("backups.replace-original", spec.name()));
-        return site.replaceOriginal(confirmations);
+        return site.replaceOriginal();
       }
       RestorePoint point = announced(point(backups, targetTime));
       String name = database.or(spec.postgresql().access()::database).orElse("postgres");
       return restoresPart()
-          ? site.run(
-              BackupOperation.importTables(point, name, relations(), rowsOnly), confirmations)
-          : site.copy(point, name, confirmations);
+          ? site.run(BackupOperation.importTables(point, name, relations(), rowsOnly))
+          : site.copy(point, name);
     }
   }
 
@@ -166,20 +142,16 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private int restoreEverything(
-      ClusterSpec spec,
-      BackupSite site,
-      Backups backups,
-      Optional<ZonedDateTime> targetTime,
-      Set<String> confirmations)
+      ClusterSpec spec, BackupSite site, Backups backups, Optional<ZonedDateTime> targetTime)
       throws Exception {
-    confirmations.add(BackupSteps.recoveryToken(spec));
+    site.allowReplacingDatabase();
     if (!backups.made().isEmpty()) {
       if (rehearse) {
         throw new CliFailure(ExitStatus.REFUSED, "cli.restore.rehearse-here", spec.name());
       }
       RestorePoint point = announced(point(backups, targetTime));
       requireName(spec, cli.text("backups.everything", spec.name()));
-      return site.run(BackupOperation.restoreAll(spec, point, false), confirmations);
+      return site.run(BackupOperation.restoreAll(spec, point, false));
     }
     RestorePoint point = announced(new RestorePoint(label, targetTime));
     String what =
@@ -187,17 +159,15 @@ public final class RestoreCommand implements Callable<Integer> {
     requireName(
         spec,
         replaceOriginal ? what + "\n" + cli.text("backups.replace-original", spec.name()) : what);
-    int status =
-        backups.readOnly()
-            ? site.restoreAgain(point, confirmations)
-            : site.recover(point, confirmations);
-    if (status != ExitStatus.DONE || !site.backups().readOnly()) {
+    int status = backups.readOnly() ? site.restoreAgain(point) : site.recover(point);
+    if (!site.isApplied(status) || !site.backups().readOnly()) {
       return status;
     }
     if (replaceOriginal || (!rehearse && confirmsReplacingOriginal(spec))) {
-      return site.replaceOriginal(confirmations);
+      return site.replaceOriginal();
     }
-    cli.report(rehearse ? "cli.restore.rehearsed" : "cli.restore.read-only", file.typed());
+    cli.report(
+        rehearse ? "cli.restore.rehearsed" : "cli.restore.read-only", options.file().typed());
     return status;
   }
 
@@ -274,6 +244,9 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private void requireName(ClusterSpec spec, String what) throws CliFailure {
     cli.err(what);
+    if (options.dryRun()) {
+      return;
+    }
     Confirmation.requireName(
         cli,
         spec.name(),

@@ -1,11 +1,11 @@
 package futago.cli.operation;
 
 import futago.cli.ask.FullScriptOption;
-import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.LockOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.ask.WaitOption;
 import futago.command.Shell;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -18,14 +18,34 @@ public final class OperationOptions {
   @Option(names = "--dry-run", descriptionKey = "dry-run")
   boolean dryRun;
 
-  @Mixin final HostKeyOption hostKeys = new HostKeyOption();
+  @Option(names = "--accept-host-keys", descriptionKey = "accept-host-keys")
+  private boolean acceptHostKeys;
+
   @Mixin final LockOption lock = new LockOption();
   @Mixin final FullScriptOption fullScripts = new FullScriptOption();
   @Mixin final WaitOption wait = new WaitOption();
-  @Mixin final RunSettings settings = new RunSettings();
+  @Mixin final RunSettings settings;
 
   @Spec(Spec.Target.MIXEE)
-  CommandSpec command;
+  private CommandSpec command;
+
+  private final Optional<String> resumeCommand;
+
+  /// Creates the options for picocli to fill in.
+  public OperationOptions() {
+    this(false, false, Optional.empty());
+  }
+
+  private OperationOptions(boolean acceptHostKeys, boolean json, Optional<String> resumeCommand) {
+    this.acceptHostKeys = acceptHostKeys;
+    this.settings = new RunSettings(json);
+    this.resumeCommand = resumeCommand;
+  }
+
+  /// Creates the options for a command that declares its own.
+  public static OperationOptions of(boolean acceptHostKeys, boolean json, String resumeCommand) {
+    return new OperationOptions(acceptHostKeys, json, Optional.of(resumeCommand));
+  }
 
   /// Returns the argument `cluster.json`.
   public SpecFile file() {
@@ -34,7 +54,7 @@ public final class OperationOptions {
 
   /// Whether `--accept-host-keys` was given.
   public boolean acceptHostKeys() {
-    return hostKeys.accept();
+    return acceptHostKeys;
   }
 
   /// Whether `--json` was given.
@@ -49,6 +69,8 @@ public final class OperationOptions {
 
   /// Returns the command line as it was typed, which also resumes the operation.
   String commandLine() {
-    return "futago " + Shell.quote(command.root().commandLine().getParseResult().originalArgs());
+    return resumeCommand.orElseGet(
+        () ->
+            "futago " + Shell.quote(command.root().commandLine().getParseResult().originalArgs()));
   }
 }

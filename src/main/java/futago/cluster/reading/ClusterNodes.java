@@ -29,6 +29,17 @@ public final class ClusterNodes implements AutoCloseable {
     connections.computeIfAbsent(host.name(), _ -> new LazyConnection(access.apply(host)));
   }
 
+  /// Makes every later request for an unreachable host fail immediately, so that no connection
+  /// timeout is repeated.
+  public void giveUp(RemoteException failure) {
+    connections.put(
+        failure.node(),
+        new LazyConnection(
+            () -> {
+              throw failure;
+            }));
+  }
+
   /// Returns the names of all hosts.
   public Set<String> names() {
     return Set.copyOf(connections.keySet());

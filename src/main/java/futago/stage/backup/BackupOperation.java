@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 
 /// An on-demand backup or restore operation, run as a separate stage. If the database fails over in
 /// the meantime, `futago-backup` refuses to continue.
-public record BackupOperation(InstallStage stage) {
+///
+/// @param name the command that starts the operation, for the journal
+public record BackupOperation(String name, InstallStage stage) {
   /// Creates a backup immediately.
   public static BackupOperation backUp(boolean full) {
     return of(
@@ -30,9 +32,10 @@ public record BackupOperation(InstallStage stage) {
   /// Runs a restore drill.
   public static BackupOperation drill() {
     return of(
-        "backup",
-        step("backup.mark", BackupProgram.call("mark")),
-        step("backup.drill", BackupProgram.call("prove")).on(Target.SBY));
+            "backup",
+            step("backup.mark", BackupProgram.call("mark")),
+            step("backup.drill", BackupProgram.call("prove")).on(Target.SBY))
+        .named("drill restore");
   }
 
   /// Restores a separate copy of the database, which stays available for reading.
@@ -68,9 +71,10 @@ public record BackupOperation(InstallStage stage) {
   /// Makes a restored cluster the repository's writer, in place of the original.
   public static BackupOperation replaceOriginal() {
     return of(
-        "restore",
-        step("restore.adopt", BackupProgram.call("adopt")),
-        step("restore.backup", BackupProgram.call("backup")));
+            "restore",
+            step("restore.adopt", BackupProgram.call("adopt")),
+            step("restore.backup", BackupProgram.call("backup")))
+        .named("restore --replace-original");
   }
 
   /// Restores all databases. Requires the confirmation token from {@link
@@ -80,18 +84,19 @@ public record BackupOperation(InstallStage stage) {
         new StepState.Conflict(
             Message.of("backups.everything", spec.name()), BackupSteps.recoveryToken(spec));
     return of(
-        "restore",
-        step("restore.prepare", point.call("prepare")),
-        BackupOutput.step("restore.replace")
-            .on(Target.ACT)
-            .rule(_ -> Optional.of(conflict))
-            .runs(point.call("replace")),
-        step("restore.backup", BackupProgram.call("backup")).plannedIf(!readOnly));
+            "restore",
+            step("restore.prepare", point.call("prepare")),
+            BackupOutput.step("restore.replace")
+                .on(Target.ACT)
+                .rule(_ -> Optional.of(conflict))
+                .runs(point.call("replace")),
+            step("restore.backup", BackupProgram.call("backup")).plannedIf(!readOnly))
+        .named("restore --everything");
   }
 
   /// Deletes the restored copies.
   public static BackupOperation discard() {
-    return of("restore", discarded());
+    return of("restore", discarded()).named("restore --discard-copy");
   }
 
   /// Permanently deletes the data directories that restores have replaced.
@@ -99,11 +104,13 @@ public record BackupOperation(InstallStage stage) {
   /// @param directories the directories whose deletion the user has reviewed and confirmed
   public static BackupOperation deleteReplaced(List<String> directories) {
     return of(
-        "restore",
-        step(
-            "restore.forget",
-            BackupProgram.call(
-                Stream.concat(Stream.of("forget"), directories.stream()).toArray(String[]::new))));
+            "restore",
+            step(
+                "restore.forget",
+                BackupProgram.call(
+                    Stream.concat(Stream.of("forget"), directories.stream())
+                        .toArray(String[]::new))))
+        .named("restore --erase-replaced");
   }
 
   /// Builds the plan for the operation. Only steps on the standby node, such as the drill, need
@@ -116,6 +123,10 @@ public record BackupOperation(InstallStage stage) {
     boolean enough =
         peerUnreachable && stage.steps().stream().noneMatch(step -> step.target() == Target.SBY);
     return new Plan(spec, act, List.of(stage), enough ? List.of(act) : spec.nodes());
+  }
+
+  private BackupOperation named(String command) {
+    return new BackupOperation(command, stage);
   }
 
   private static StepBuilder copied(RestorePoint point) {
@@ -147,6 +158,6 @@ public record BackupOperation(InstallStage stage) {
             .runs(BackupFiles.parts());
     StepBuilder[] all =
         Stream.concat(Stream.of(update), Stream.of(steps)).toArray(StepBuilder[]::new);
-    return new BackupOperation(new InstallStage(stage, StepBuilder.inOrder(all)));
+    return new BackupOperation(stage, new InstallStage(stage, StepBuilder.inOrder(all)));
   }
 }

@@ -62,6 +62,6 @@ public record LastRun(Instant at, Message what) {
   }
 
   private static Message title(StepId step) {
-    return Message.of("step." + step + ".title");
+    return step.title();
   }
 }
