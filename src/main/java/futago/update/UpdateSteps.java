@@ -8,19 +8,23 @@ import futago.cluster.model.Service;
 import futago.command.OnlyIf;
 import futago.command.Reboot;
 import futago.command.Run;
+import futago.command.Template;
 import futago.command.WaitFor;
 import futago.engine.Guard;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.platform.ClusterShell;
+import futago.platform.ResourceNames;
 import futago.spec.NodeSpec;
 import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The steps of a rolling update.
 record UpdateSteps(ClusterContext cluster, UpdateScript script) {
@@ -124,9 +128,20 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script) {
         timeout);
   }
 
-  /// Moves the database to the updated node.
+  /// Moves the database to the updated node, or lets it return if it cannot start there.
   List<Step> switchover(NodeSpec from, NodeSpec to) {
     var commands = new ActionCommands(cluster.spec(), script.platform());
+    Run move = commands.move(Service.OURS, to.name());
+    List<String> arguments =
+        Stream.concat(
+                Stream.of(to.name(), String.join(" ", ResourceNames.MEMBERS)), move.argv().stream())
+            .toList();
+    Run moveOrReturn =
+        Run.script(Template.render("update/move.sh", Map.of()), arguments)
+            .within(move.timeout())
+            .withBrief(
+                Message.of("updates.brief.move"),
+                move.brief().orElseThrow().commands().toArray(String[]::new));
     return List.of(
         StepBuilder.of("update.switchover", to)
             .on(from)
@@ -134,7 +149,7 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script) {
             .guardedBy(
                 ActionGuards.allowing(
                     cluster, new ActionRequest.Switchover(Optional.of(to.name())), SETTLE))
-            .runs(commands.checkpoint(), commands.move(Service.OURS, to.name())));
+            .runs(commands.checkpoint(), moveOrReturn));
   }
 
   private Guard guard(Function<UpdateGuards, Optional<Finding>> problem) {

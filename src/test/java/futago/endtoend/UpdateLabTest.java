@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,9 +84,9 @@ class UpdateLabTest {
     assertUpdated();
     Instant beforeSwitchover = Instant.now();
     cluster.succeeds("switchover", "--yes");
-    // Two switchovers on a loaded test machine differ by this much.
+    // The same move varies by a third on a busy test machine.
     assertThat(outages.getFirst())
-        .isLessThan(lab.outagesSince(beforeSwitchover).getFirst().plusSeconds(3));
+        .isLessThan(lab.outagesSince(beforeSwitchover).getFirst().multipliedBy(3).dividedBy(2));
   }
 
   @Test
@@ -183,6 +184,21 @@ class UpdateLabTest {
     update(0, "--yes");
     assertThat(bootIds()).isEqualTo(boots);
     assertUpdated();
+  }
+
+  @Test
+  @Order(6)
+  void theDatabaseReturnsIfItCannotStartOnTheUpdatedNode() throws Exception {
+    lab.looks.sql("ALTER SYSTEM SET shared_preload_libraries = auto_explain");
+    offer(POSTGRESQL, "rm usr/lib/postgresql/*/lib/auto_explain.so");
+
+    assertThat(update(1, "--yes")).contains("pgsql failed to start on " + standby);
+
+    assertThat(lab.outagesSince(start))
+        .singleElement(InstanceOfAssertFactories.DURATION)
+        .isLessThan(Duration.ofMinutes(2));
+    assertThat(lab.looks.active()).isEqualTo(active);
+    lab.assertHealthyWithoutLoss();
   }
 
   /// Offers new versions of the packages on both nodes.
