@@ -38,7 +38,12 @@ public final class SecretResolver {
       List<String> variables,
       Optional<Secret> stored,
       Message question,
-      Function<Secret, Optional<Message>> rule) {}
+      Function<Secret, Optional<Message>> rule) {
+    /// Creates the need for a secret that the nodes do not have.
+    public Need(String variable, Message question, Function<Secret, Optional<Message>> rule) {
+      this(List.of(variable), Optional.empty(), question, rule);
+    }
+  }
 
   /// The result of resolving a secret.
   public sealed interface Resolution {}
@@ -68,7 +73,7 @@ public final class SecretResolver {
   }
 
   /// Returns the value of an environment variable, unless it is unset or empty.
-  public Optional<Secret> given(String variable) {
+  public static Optional<Secret> given(Map<String, String> environment, String variable) {
     return Optional.ofNullable(environment.get(variable))
         .filter(value -> !value.isEmpty())
         .map(Secret::of);
@@ -77,7 +82,9 @@ public final class SecretResolver {
   /// Takes a secret from the first source that has it. The user gets three tries.
   public Resolution resolve(Need need) throws InterruptedException {
     Optional<Secret> given =
-        need.variables().stream().flatMap(variable -> given(variable).stream()).findFirst();
+        need.variables().stream()
+            .flatMap(variable -> given(environment, variable).stream())
+            .findFirst();
     if (given.isPresent()) {
       return need.rule()
           .apply(given.get())

@@ -2,6 +2,7 @@ package futago.site;
 
 import futago.command.Run;
 import futago.command.Secret;
+import futago.operation.SecretResolver;
 import futago.platform.AlertProgram;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
@@ -13,6 +14,7 @@ import futago.text.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,13 +86,7 @@ public final class AlertSecrets {
       AlertChannel channel = channels.get(at);
       String variable = VARIABLE + (at + 1);
       Optional<Secret> given =
-          typed
-              .apply(channel)
-              .or(
-                  () ->
-                      Optional.ofNullable(environment.get(variable))
-                          .filter(it -> !it.isEmpty())
-                          .map(Secret::of));
+          typed.apply(channel).or(() -> SecretResolver.given(environment, variable));
       if (channel.hasSecret()) {
         find(channel, variable, given, outputs);
       }
@@ -141,6 +137,26 @@ public final class AlertSecrets {
 
   private static String text(Secret secret) {
     return new String(secret.reveal(), StandardCharsets.UTF_8);
+  }
+
+  /// Obtains the answers to all questions.
+  ///
+  /// @return the required secrets that remain unknown, each with the problem of its last value, if
+  ///   it had one
+  public Map<Question, Optional<Message>> resolve(SecretResolver resolver)
+      throws InterruptedException {
+    var unresolved = new LinkedHashMap<Question, Optional<Message>>();
+    for (Question question : questions) {
+      switch (resolver.resolve(
+          new SecretResolver.Need(question.variable(), question.prompt(), question::validate))) {
+        case SecretResolver.Found(Secret secret) -> answer(question, secret);
+        case SecretResolver.Invalid(Message problem) ->
+            unresolved.put(question, Optional.of(problem));
+        case SecretResolver.Missing() -> unresolved.put(question, Optional.empty());
+      }
+    }
+    unresolved.keySet().removeIf(question -> !question.needed());
+    return unresolved;
   }
 
   /// Returns the secrets that the user must be prompted for.

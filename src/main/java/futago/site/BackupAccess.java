@@ -3,6 +3,7 @@ package futago.site;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Secret;
+import futago.operation.SecretResolver;
 import futago.platform.BackupProgram;
 import futago.remote.ProbeRunner;
 import futago.remote.RemoteException;
@@ -190,8 +191,6 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
   }
 
   private Optional<Secret> given(String variable) {
-    return Optional.ofNullable(environment.get(variable))
-        .filter(value -> !value.isEmpty())
-        .map(Secret::of);
+    return SecretResolver.given(environment, variable);
   }
 }

@@ -13,6 +13,7 @@ import futago.engine.NoSuchStepException;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
 import futago.engine.Step;
+import futago.operation.SecretResolver;
 import futago.text.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -83,9 +84,7 @@ public final class PostgresPassword {
 
   /// Returns the password from the environment, if set.
   public static Optional<Secret> given(Map<String, String> environment) {
-    return Optional.ofNullable(environment.get(VARIABLE))
-        .filter(value -> !value.isEmpty())
-        .map(Secret::of);
+    return SecretResolver.given(environment, VARIABLE);
   }
 
   /// Whether the user must choose a password. This is not necessary if the database exists and

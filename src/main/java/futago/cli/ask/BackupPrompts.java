@@ -18,10 +18,7 @@ public record BackupPrompts(Cli cli) implements BackupAccess.UserPrompt {
 
   @Override
   public Optional<Secret> secret(Message question) {
-    return cli.context()
-        .prompter()
-        .flatMap(prompter -> prompter.secret(cli.texts().format(question) + ": "))
-        .filter(typed -> !typed.isEmpty());
+    return new SecretPrompt(cli).ask(question, Optional.empty()).filter(typed -> !typed.isEmpty());
   }
 
   @Override

@@ -1,12 +1,10 @@
 package futago.cli.build;
 
-import futago.cli.ask.AlertPrompts;
 import futago.cli.ask.BackupPrompts;
 import futago.cli.ask.Confirmation;
-import futago.cli.ask.FenceSecretPrompt;
 import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.InstallSecrets;
 import futago.cli.ask.LockOption;
-import futago.cli.ask.PasswordPrompt;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
@@ -84,6 +82,7 @@ public final class ApplyCommand implements Callable<Integer> {
         CliSite.describe(cli, site);
       }
       ChangeList.lines(cli, site).forEach(settings.json() ? cli::err : cli::out);
+      var secrets = new InstallSecrets(cli, site);
       var prompts = new BackupPrompts(cli);
       BackupAccess access = prompts.access(site);
       List<String> stages =
@@ -91,7 +90,7 @@ public final class ApplyCommand implements Callable<Integer> {
               .map(step -> step.id().stage())
               .toList();
       boolean backsUp = spec.backup().isPresent() && stages.contains("backup");
-      Site siteWithAlerts = stages.contains("alert") ? AlertPrompts.obtain(cli, site) : site;
+      Site siteWithAlerts = stages.contains("alert") ? secrets.withAlerts() : site;
       BackupInput backups = backsUp ? access.resolve(prompts) : BackupInput.unchecked(spec);
       // A repository that fails must not keep the cluster from being built.
       Optional<Message> postponement =
@@ -115,11 +114,11 @@ public final class ApplyCommand implements Callable<Integer> {
             feasible.apply(
                 siteWithAlerts.installation(PostgresPassword.UNKNOWN, Map.of(), backups)));
       }
-      Secret postgres = PasswordPrompt.obtain(cli, site, options);
+      Secret postgres = secrets.postgres(options);
       Plan plan =
           siteWithAlerts.installation(
               postgres,
-              FenceSecretPrompt.obtain(cli, site, options),
+              secrets.fenceDevices(options),
               access.withKey(backups, BackupKey.generate(), prompts));
       int status =
           new PlanRun(

@@ -1,7 +1,7 @@
 package futago.cli.build;
 
 import futago.cli.ask.BackupPrompts;
-import futago.cli.ask.FenceSecretPrompt;
+import futago.cli.ask.InstallSecrets;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
@@ -143,7 +143,7 @@ public final class BackupSite implements AutoCloseable {
         ShareOwner.before(
             site.installation(
                     Secret.password(),
-                    FenceSecretPrompt.obtain(cli, site, RunOptions.defaults()),
+                    new InstallSecrets(cli, site).fenceDevices(RunOptions.defaults()),
                     found.withTarget(point))
                 // Skip alerts, so that a missing webhook URL cannot delay the recovery.
                 .without("alert"),

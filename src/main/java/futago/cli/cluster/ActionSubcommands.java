@@ -145,8 +145,7 @@ public final class ActionSubcommands {
   }
 
   private static CommandSpec with(Callable<Integer> call, OperationOptions options) {
-    return CommandSpec.wrapWithoutInspection(call)
-        .addMixin("options", CommandSpec.forAnnotatedObject(options));
+    return options.addTo(CommandSpec.wrapWithoutInspection(call));
   }
 
   private static Optional<String> value(ArgSpec argument) {

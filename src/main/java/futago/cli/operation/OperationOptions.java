@@ -47,6 +47,12 @@ public final class OperationOptions {
     return new OperationOptions(acceptHostKeys, json, Optional.of(resumeCommand));
   }
 
+  /// Adds the options to a command that is built without annotations.
+  public CommandSpec addTo(CommandSpec owner) {
+    command = owner;
+    return owner.addMixin("options", CommandSpec.forAnnotatedObject(this));
+  }
+
   /// Returns the argument `cluster.json`.
   public SpecFile file() {
     return file;

@@ -60,6 +60,29 @@ class ClusterCommandsTest {
         .isEqualTo(Files.readString(TABLE));
   }
 
+  @Test
+  void aRepairAppearsInTheJournalAndTheReport() throws IOException {
+    var cli = new TestCli(home);
+    String spec = cli.example("--platform", "debian-corosync");
+    Situation cluster = Situation.of(List.of("pacemaker-2.1.5 split-brain-detected"));
+    Map<String, CapturedNode> nodes =
+        Map.of("alice", cluster.node("alice"), "bob", cluster.node("bob"));
+    cli.connector = (node, _, _) -> nodes.get(node.name());
+
+    TestCli.Result result = cli.run("repair", spec, "--discard", "alice", "--json");
+    String events = result.out();
+    assertThat(events.lines()).allMatch(line -> line.startsWith("{\"type\":"));
+    assertThat(events)
+        .as(result.err())
+        .contains("\"operation\":\"repair alice\"", "action.discard@alice");
+
+    Path report = home.resolve("report.md");
+    cli.run("report", spec, "--offline", "--markdown", report.toString());
+    assertThat(report)
+        .content()
+        .contains("repair alice", "drbdadm connect --discard-my-data pgsql");
+  }
+
   private List<String> run(Situation cluster, String line, List<String> typed) throws IOException {
     var cli = new TestCli(home);
     Path spec = Path.of(cli.example("--platform", "debian-corosync"));
