@@ -59,6 +59,9 @@ class BackupHostTest {
         END
         chmod 755 bin/pgbackrest
         """);
+    assertThat(here.must("futago-backup -o 'pgbackrest version; :'"))
+        .as("the version as the update reads it")
+        .isEqualTo("pgBackRest 2.44");
     assertThat(tried()).isEqualTo("host-version");
     assertThat(here.cause("list")).isEqualTo("host-version");
 
