@@ -36,6 +36,20 @@ record ClusterJson(LabSettings settings, LabFiles files, SshPorts ports) {
     return of("", "", NO_FENCING + witness.stripTrailing());
   }
 
+  /// Returns the basic cluster with backups and alerts, which go to the third machine.
+  String withServices() throws LabException {
+    String scheme = settings.suite() == Suite.BOOKWORM ? "pgbackrest" : "sftp";
+    String services =
+        Resources.fill(
+            Resources.read("services.json"),
+            Map.of(
+                "repository",
+                    "%s://nosudo@%s/srv/backups".formatted(scheme, settings.network().witness()),
+                "server", settings.network().witness(),
+                "identity", quoted()));
+    return of("", "", NO_FENCING + services.stripTrailing());
+  }
+
   private String of(String protection1, String protection2, String more) throws LabException {
     var nodes = LabNode.of(settings);
     return Resources.fill(

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 /// The state of a lab is derived only from files and from the kernel, so any Futago process can
 /// resume or remove a lab that another one left behind.
 public final class Lab {
+  /// The file on the third machine that lists the received alerts, one JSON object per line.
+  public static final String INBOX = "/var/lib/futago-lab/inbox";
+
   private final LabSettings settings;
   private final LabFiles files;
   private final LabNamespace namespace;
@@ -102,6 +105,24 @@ public final class Lab {
           power.powerOn(LabNode.witness(settings), image, selector.forExistingLab(record, image));
           return files.witnessJson();
         });
+  }
+
+  /// Adds the third machine, and sets up a backup server and an alert inbox on it.
+  ///
+  /// @return the `cluster.json` that uses both
+  public Path addServices() throws LabException, InterruptedException {
+    addWitness();
+    return withLock(new LabServices(settings, files, ssh)::setUp);
+  }
+
+  /// Writes the SSH client configuration with which a program outside the lab reaches its machines.
+  public Path writeSshConfig() throws IOException {
+    return ssh.writeConfig();
+  }
+
+  /// Whether a machine of this name is powered on.
+  public boolean isOn(String name) {
+    return machines().stream().anyMatch(node -> node.name().equals(name) && power.isOn(node));
   }
 
   /// Starts the lab with the disks of a snapshot.

@@ -112,8 +112,13 @@ public record LabFiles(Path directory) {
   }
 
   /// The spec that includes the witness.
-  Path witnessJson() {
+  public Path witnessJson() {
     return directory.resolve("witness.json");
+  }
+
+  /// The spec with backups and alerts, which go to the third machine.
+  public Path servicesJson() {
+    return directory.resolve("services.json");
   }
 
   static Path publicKey(Path privateKey) {

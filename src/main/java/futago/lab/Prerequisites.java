@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks that the host has everything that a lab needs.
-final class Prerequisites {
+public final class Prerequisites {
   /// Maps each required program or file to the Debian package that provides it.
   static final Map<String, String> PACKAGES =
       new TreeMap<>(
@@ -52,12 +53,43 @@ final class Prerequisites {
   }
 
   private static void check(Map<String, String> packages, String installer) throws LabException {
-    if (!System.getProperty("os.arch").equals("amd64")) {
+    if (!isSupportedProcessor()) {
       throw new LabException(
           Message.of("lab.wrongProcessor", System.getProperty("os.arch")),
           Message.of("lab.wrongProcessor.cure"));
     }
     requireAll(packages, installer, Prerequisites::exists);
+  }
+
+  public static boolean isSupportedProcessor() {
+    return System.getProperty("os.arch").equals("amd64");
+  }
+
+  /// Whether the program that simulates the nodes' fence devices is installed.
+  public static boolean hasFenceDevices() {
+    return exists("ipmi_sim");
+  }
+
+  /// Returns the Debian command that installs what the current user's lab requires, together with
+  /// the optional fence devices; empty if nothing required is missing.
+  public static Optional<String> installCommand() {
+    return installCommand(RootlessLab.isNeeded(), Prerequisites::exists);
+  }
+
+  static Optional<String> installCommand(boolean rootless, Predicate<String> exists) {
+    var missing = new TreeMap<>(PACKAGES);
+    if (rootless) {
+      missing.putAll(USER_PACKAGES);
+    }
+    missing.keySet().removeIf(exists);
+    if (missing.isEmpty()) {
+      return Optional.empty();
+    }
+    var packages = new TreeSet<>(missing.values());
+    if (!exists.test("ipmi_sim")) {
+      packages.add("openipmi");
+    }
+    return Optional.of("sudo apt-get install " + String.join(" ", packages));
   }
 
   /// Checks that this process runs as root on Linux.

@@ -1,6 +1,9 @@
 package futago.lab;
 
+import futago.command.Shell;
 import futago.lab.LocalCommand.Result;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +33,20 @@ record SshAccess(LabNamespace namespace, LabFiles files) {
         List.of(
             "-o", "BatchMode=yes", "-o", "ConnectTimeout=10", "root@" + node.address(), command));
     return LocalCommand.run(timeout, namespace.inside(argv));
+  }
+
+  /// Writes an SSH client configuration for a program that runs outside the lab. A rootless lab
+  /// forwards its SSH ports, but the nodes of root's lab exist only in its network namespace.
+  Path writeConfig() throws IOException {
+    String relay = "exec 3<>/dev/tcp/%h/%p || exit; cat <&0 >&3 2>/dev/null & exec cat <&3";
+    Path config = files.directory().resolve("ssh_config");
+    Resources.write(
+        config,
+        RootlessLab.isNeeded()
+            ? ""
+            : "ProxyCommand " + Shell.quote(namespace.inside(List.of("bash", "-c", relay))) + "\n",
+        "rw-------");
+    return config;
   }
 
   private List<String> options() {

@@ -20,6 +20,8 @@ public final class LabCommand implements Callable<Integer> {
         .addSubcommand("status", new LabStatusCommand(cli))
         .addSubcommand("ssh", new LabSshCommand(cli))
         .addSubcommand("exec", new LabExecCommand(cli))
+        .addSubcommand("power", new LabPowerCommand(cli))
+        .addSubcommand("network", new LabNetworkCommand(cli))
         .addSubcommand("down", new LabDownCommand(cli));
   }
 

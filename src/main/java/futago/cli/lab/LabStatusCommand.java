@@ -28,12 +28,13 @@ final class LabStatusCommand implements Callable<Integer> {
     if (names.isEmpty()) {
       cli.out(cli.text("cli.lab.none"));
     }
+    int worst = ExitStatus.DONE;
     for (String each : names) {
       Lab lab = Lab.named(each, LabOption.home(cli), _ -> {});
-      new AsRoot(cli, lab)
-          .run(() -> print(lab.status()), name.isPresent() ? List.of() : List.of("--name", each));
+      List<String> more = name.isPresent() ? List.of() : List.of("--name", each);
+      worst = Math.max(worst, new AsRoot(cli, lab).run(() -> print(lab.status()), more));
     }
-    return ExitStatus.DONE;
+    return worst;
   }
 
   private int print(LabStatus lab) {

@@ -56,6 +56,9 @@ final class LabUpCommand implements Callable<Integer> {
   @Option(names = "--witness", descriptionKey = "witness")
   private boolean witness;
 
+  @Option(names = "--services", descriptionKey = "lab-services")
+  private boolean services;
+
   LabUpCommand(Cli cli) {
     this.cli = cli;
   }
@@ -75,6 +78,9 @@ final class LabUpCommand implements Callable<Integer> {
     }
     if (witness) {
       cli.out(cli.text("cli.lab.witness", lab.addWitness().toString()));
+    }
+    if (services) {
+      cli.out(cli.text("cli.lab.services", lab.addServices().toString()));
     }
     return ExitStatus.DONE;
   }
