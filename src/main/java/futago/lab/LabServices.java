@@ -1,12 +1,12 @@
 package futago.lab;
 
 import futago.command.Shell;
-/// The backup server and the alert inbox on a lab's third machine.
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+/// The backup server and the alert inbox on a lab's third machine.
 record LabServices(LabSettings settings, LabFiles files, SshAccess ssh) {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 

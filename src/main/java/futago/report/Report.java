@@ -53,6 +53,27 @@ public final class Report {
             sections));
   }
 
+  /// Returns a copy that lists what the GUI observed, and says so in its title if it is simulated.
+  public Report withSession(SessionSection session, Texts texts, ZoneId zone) {
+    var reportTexts = new ReportTexts(texts, zone);
+    var sections = new ArrayList<>(document.sections());
+    session.section(reportTexts).ifPresent(section -> sections.add(1, section));
+    String title =
+        session.simulated()
+            ? reportTexts.of("report.title.simulated", document.title())
+            : document.title();
+    return new Report(
+        new Document(
+            document.language(),
+            title,
+            document.subtitle(),
+            document.verdict(),
+            document.tone(),
+            document.contents(),
+            document.footer(),
+            sections));
+  }
+
   /// Renders the report as a self-contained HTML file.
   public String html() {
     return HtmlPage.of(document);

@@ -2,10 +2,12 @@ package futago.simulated;
 
 import futago.command.Secret;
 import futago.spec.ClusterSpec;
+import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /// Two freshly installed hosts that are simulated in this process, each with an SSH server on
@@ -14,7 +16,7 @@ public interface SimulatedHosts extends AutoCloseable {
   /// The service interface that the simulator's JAR implements.
   interface Starter {
     /// See [SimulatedHosts#start].
-    SimulatedHosts start(PlatformName platform, double speed);
+    SimulatedHosts start(ClusterSpec spec, PlatformName platform, double speed);
   }
 
   /// Starts the two nodes of the 2014 talk.
@@ -23,10 +25,15 @@ public interface SimulatedHosts extends AutoCloseable {
   /// @param speed simulated seconds per real second; 1 for real time
   /// @throws IllegalStateException if the simulator's JAR is missing
   static SimulatedHosts start(PlatformName platform, double speed) {
+    return start(ExampleSpec.of(Optional.of(platform)), platform, speed);
+  }
+
+  /// Starts the hosts of a spec, with its replication network, fence devices and witness.
+  static SimulatedHosts start(ClusterSpec spec, PlatformName platform, double speed) {
     return ServiceLoader.load(Starter.class)
         .findFirst()
         .orElseThrow(() -> new IllegalStateException("lib/ lacks the jar of the simulated hosts"))
-        .start(platform, speed);
+        .start(spec, platform, speed);
   }
 
   /// Returns a cluster spec for these hosts, including their connection settings.
@@ -64,6 +71,13 @@ public interface SimulatedHosts extends AutoCloseable {
 
   /// Ends the network partition.
   void restoreLink();
+
+  /// Cuts or restores only the link between the nodes' interfaces of this name.
+  void cutInterface(String name, boolean cut);
+
+  /// Like [#client], but reaches only this node. In a split brain, both have the virtual IP.
+  SimulatedClient clientOf(String node, Secret password)
+      throws RefusedException, InterruptedException;
 
   /// Connects as `postgres` to the database behind the virtual IP, from a separate host in the
   /// nodes' network.

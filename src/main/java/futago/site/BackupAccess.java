@@ -122,6 +122,26 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
     return new BackupInput(secrets, held, check, RestorePoint.LAST);
   }
 
+  /// Whether the repository is on S3 and neither the environment nor a node has its secret key.
+  public boolean lacksS3Secret() throws RemoteException, InterruptedException {
+    ClusterSpec spec = site.survey().spec();
+    Optional<BackupRepository> repository =
+        spec.backup()
+            .map(BackupSpec::repository)
+            .filter(each -> each.kind() == BackupRepository.Kind.S3);
+    if (repository.isEmpty() || given(PASSWORD).isPresent()) {
+      return false;
+    }
+    for (NodeSpec node : spec.nodes()) {
+      if (BackupSecrets.on(site.nodes().get(node.name()), repository.get())
+          .filter(held -> !held.login().isEmpty())
+          .isPresent()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /// Adds the new key to the resolved input if the repository is empty and has no key. The result
   /// is enough for a real run.
   public BackupInput withKey(BackupInput resolved, Secret key, UserPrompt user)

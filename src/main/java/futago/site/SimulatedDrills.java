@@ -6,6 +6,7 @@ import futago.cluster.probe.ProbeClock;
 import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
 import futago.simulated.SimulatedHosts;
+import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,14 +23,18 @@ public final class SimulatedDrills {
   /// @param password the password of the superuser `postgres` with which the cluster was built
   public static DrillEnvironment ground(
       SimulatedHosts simulation, ClusterNodes nodes, Secret password) {
-    return ground(simulation, nodes, password, simulation.speed());
+    return ground(simulation, simulation.spec(), nodes, password, simulation.speed());
   }
 
   /// Returns the drill environment for a simulation that will run at this speed during the drill.
   public static DrillEnvironment ground(
-      SimulatedHosts simulation, ClusterNodes nodes, Secret password, double speed) {
+      SimulatedHosts simulation,
+      ClusterSpec spec,
+      ClusterNodes nodes,
+      Secret password,
+      double speed) {
     return new DrillEnvironment(
-        simulation.spec(),
+        spec,
         nodes,
         new SimulatedTarget(simulation, password),
         time(simulation),

@@ -7,6 +7,8 @@ import futago.text.Texts;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +17,9 @@ import java.util.stream.Stream;
 ///
 /// @param waits whether waits can be highlighted too
 record GistPoints(GistRules rules, Texts texts, boolean waits) {
+  private static final Pattern WORD_WITH_APOSTROPHES =
+      Pattern.compile("(?m)(?<=-c )'([^'\"$`\\\\!\n]*+(?:'\\\\''[^'\"$`\\\\!\n]*+)++)'$");
+
   private static final String BETWEEN = " · ";
 
   List<Point> of(List<SlideLine> lines) {
@@ -102,7 +107,12 @@ record GistPoints(GistRules rules, Texts texts, boolean waits) {
     return text.isEmpty()
         ? Stream.empty()
         : Stream.of(
-            new Point(String.join(BETWEEN, captions), warning, note, text, copied.stripTrailing()));
+            new Point(
+                String.join(BETWEEN, captions),
+                warning,
+                note,
+                readable(text),
+                copied.stripTrailing()));
   }
 
   private String cut(String text, Function<String, Optional<String>> kept) {
@@ -110,6 +120,15 @@ record GistPoints(GistRules rules, Texts texts, boolean waits) {
         .flatMap(line -> kept.apply(line).stream())
         .limit(rules.has(Kind.SAMPLES) ? 1 : Long.MAX_VALUE)
         .collect(Collectors.joining("\n"));
+  }
+
+  /// Rewrites a single-quoted word that contains apostrophes, such as an SQL statement, with double
+  /// quotes if that means the same.
+  private static String readable(String text) {
+    return WORD_WITH_APOSTROPHES
+        .matcher(text)
+        .replaceAll(
+            word -> Matcher.quoteReplacement('"' + word.group(1).replace("'\\''", "'") + '"'));
   }
 
   private static String comment(String text) {

@@ -75,16 +75,21 @@ public record ClusterSpec(
 
   /// Returns a copy of this spec without the witness.
   public ClusterSpec withoutWitness() {
+    return withHosts(nodes, Optional.empty());
+  }
+
+  /// Returns a copy with other nodes and another witness.
+  public ClusterSpec withHosts(List<NodeSpec> otherNodes, Optional<WitnessSpec> otherWitness) {
     return new ClusterSpec(
         name,
-        nodes,
+        otherNodes,
         virtualIp,
         drbd,
         postgresql,
         pacemaker,
         platform,
         el6,
-        Optional.empty(),
+        otherWitness,
         backup,
         alerts,
         failover);

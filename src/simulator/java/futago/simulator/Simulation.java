@@ -245,10 +245,21 @@ public final class Simulation implements SimulatedHosts {
 
   @Override
   public SimulatedClient client(Secret password) throws RefusedException, InterruptedException {
+    return client(network.machines(), password);
+  }
+
+  @Override
+  public SimulatedClient clientOf(String node, Secret password)
+      throws RefusedException, InterruptedException {
+    return client(List.of(machine(node)), password);
+  }
+
+  private SimulatedClient client(List<Machine> reachable, Secret password)
+      throws RefusedException, InterruptedException {
     String address = spec.virtualIp().address();
     var login =
         new LanClient.Login(
-            network,
+            reachable,
             address,
             spec.postgresql().port(),
             address.replaceFirst("\\d+$", "250"),
@@ -278,6 +289,11 @@ public final class Simulation implements SimulatedHosts {
   @Override
   public void restoreLink() {
     network.cut(false);
+  }
+
+  @Override
+  public void cutInterface(String name, boolean cut) {
+    network.cut(name, cut);
   }
 
   /// The simulated network between the nodes.

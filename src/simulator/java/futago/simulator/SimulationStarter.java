@@ -1,13 +1,14 @@
 package futago.simulator;
 
 import futago.simulated.SimulatedHosts;
+import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 
 /// Service provider through which the product starts a simulation. Registered in
 /// `META-INF/services`.
 public final class SimulationStarter implements SimulatedHosts.Starter {
   @Override
-  public SimulatedHosts start(PlatformName platform, double speed) {
-    return Simulation.start(platform, speed);
+  public SimulatedHosts start(ClusterSpec spec, PlatformName platform, double speed) {
+    return Simulation.start(spec, platform, speed);
   }
 }

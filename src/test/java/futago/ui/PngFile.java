@@ -13,6 +13,10 @@ public final class PngFile {
   private PngFile() {}
 
   public static void save(WritableImage image, Path file) throws IOException {
+    ImageIO.write(pixelsOf(image), "png", file.toFile());
+  }
+
+  static BufferedImage pixelsOf(WritableImage image) {
     int width = (int) image.getWidth();
     int height = (int) image.getHeight();
     var picture = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
@@ -20,6 +24,6 @@ public final class PngFile {
     image
         .getPixelReader()
         .getPixels(0, 0, width, height, PixelFormat.getIntArgbInstance(), pixels, 0, width);
-    ImageIO.write(picture, "png", file.toFile());
+    return picture;
   }
 }

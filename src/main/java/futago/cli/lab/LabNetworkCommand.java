@@ -5,12 +5,12 @@ import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.lab.Lab;
 import java.util.List;
-/// `futago lab network`: cuts or restores the networks between the lab's nodes.
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
+/// `futago lab network`: cuts or restores the networks between the lab's nodes.
 @Command
 final class LabNetworkCommand implements Callable<Integer> {
   private static final List<String> CHOICES = List.of("cut", "cut-replication", "restore");

@@ -5,12 +5,12 @@ import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.lab.Lab;
 import java.util.List;
-/// `futago lab power`: powers a node of the lab on, or cuts its power.
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
+/// `futago lab power`: powers a node of the lab on, or cuts its power.
 @Command
 final class LabPowerCommand implements Callable<Integer> {
   private final Cli cli;

@@ -87,14 +87,19 @@ public record NodeHealth(
     if (mightWriteInIsolation()) {
       return Message.of("cluster.node.isolated");
     }
-    return answers
-        ? condition.label()
-        : Message.of(
-            "cluster.and",
-            condition.label(),
-            before
-                .map(each -> Message.of("cluster.node.silent-for", each.age()))
-                .orElseGet(() -> Message.of("cluster.node.silent")));
+    return answers ? condition.label() : Message.of("cluster.and", condition.label(), silence());
+  }
+
+  /// Like [#label], but does not call a node online that has stopped responding. Pacemaker needs
+  /// some time to notice a failure.
+  public Message diagramLabel() {
+    return !answers && condition == NodeCondition.ONLINE ? silence() : label();
+  }
+
+  private Message silence() {
+    return before
+        .map(each -> Message.of("cluster.node.silent-for", each.age()))
+        .orElseGet(() -> Message.of("cluster.node.silent"));
   }
 
   /// Whether it is known which resources run on the node.

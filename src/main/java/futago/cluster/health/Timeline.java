@@ -15,7 +15,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Merges the logs of both nodes into periods, evaluated by the same rules as the live status.
-
 final class Timeline {
   /// The nodes notice a change up to a few seconds apart. A longer disagreement is a network fault.
   private static final Duration LONGEST_LAG = Duration.ofSeconds(30);

@@ -36,7 +36,7 @@ final class JdbcTarget implements ProbeTarget {
   public ProbeConnection open() throws ProbeException {
     Connection connection;
     try {
-      connection = DriverManager.getConnection(url, properties());
+      connection = DriverManager.getConnection(url, properties(wanted, login));
     } catch (SQLException e) {
       throw new ProbeException(e.getMessage(), e);
     }
@@ -60,7 +60,7 @@ final class JdbcTarget implements ProbeTarget {
 
   /// Restricts the authentication methods, so that a host that has taken over the virtual IP cannot
   /// request the cleartext password.
-  private Properties properties() {
+  static Properties properties(PostgresqlSpec wanted, ProbeLogin login) {
     var properties = new Properties();
     properties.setProperty("user", login.role());
     properties.setProperty(

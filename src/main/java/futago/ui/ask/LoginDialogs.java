@@ -55,12 +55,17 @@ public final class LoginDialogs implements Credentials, HostKeyPolicy {
   ///
   /// @return the secrets in the order requested; empty if the user cancels
   public List<Secret> ask(List<SecretsForm.SecretField> all) {
+    return ask(Message.of("ui.login.secret"), all);
+  }
+
+  /// Like [#ask(List)], with a title that says what the secrets are for.
+  public List<Secret> ask(Message title, List<SecretsForm.SecretField> all) {
     List<CompletableFuture<Optional<Secret>>> answers =
         all.stream().map(_ -> new CompletableFuture<Optional<Secret>>()).toList();
     fxExecutor.execute(
         () -> {
           for (int i = 0; i < all.size(); i++) {
-            form.ask(all.get(i), answers.get(i)::complete);
+            form.ask(title, all.get(i), answers.get(i)::complete);
           }
         });
     return answers.stream().flatMap(answer -> answer.join().stream()).toList();

@@ -82,6 +82,16 @@ public final class Logins {
         });
   }
 
+  /// Whether the user has typed an SSH password for this host.
+  public boolean usedPassword(NodeSpec node) {
+    return cache.keySet().stream()
+        .anyMatch(
+            key ->
+                key instanceof List<?> parts
+                    && parts.subList(0, 2).equals(List.of(node.ssh().host(), node.ssh().port()))
+                    && parts.contains(SecretRequest.Kind.SSH_PASSWORD));
+  }
+
   private Optional<Secret> knownSecret(NodeSpec node, SecretRequest request) {
     return Optional.ofNullable(cache.get(key(node, request)))
         .flatMap(answer -> answer.getNow(Optional.empty()));

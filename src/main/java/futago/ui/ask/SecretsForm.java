@@ -73,7 +73,7 @@ public final class SecretsForm {
   /// Adds a password to the form, opening the form if needed. Call on the JavaFX thread.
   ///
   /// @param answer receives the password, or empty if the user cancels
-  void ask(SecretField wanted, Consumer<Optional<Secret>> answer) {
+  void ask(Message title, SecretField wanted, Consumer<Optional<Secret>> answer) {
     Language language = dialogs.language();
     Optional<Row> groupLeader =
         rows.stream()
@@ -103,10 +103,7 @@ public final class SecretsForm {
           .overlay()
           .open(
               Dialogs.card(
-                  Widgets.wrappingLabel(language.format("ui.login.secret"), "dialog-title"),
-                  list,
-                  cancel,
-                  go),
+                  Widgets.wrappingLabel(language.format(title), "dialog-title"), list, cancel, go),
               fields.getFirst(),
               () -> end(false));
     }

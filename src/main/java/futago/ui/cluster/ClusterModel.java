@@ -6,6 +6,7 @@ import futago.cluster.health.History;
 import futago.cluster.health.PollMemory;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Tone;
+import futago.cluster.model.Usage;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.probe.PolledOutages;
@@ -16,6 +17,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -38,6 +40,7 @@ public final class ClusterModel {
   private final Value<List<EventEntry>> observedEvents = new Value<>(List.of());
   private final Value<History> history = new Value<>(History.NONE);
   private final Value<Optional<Duration>> age = new Value<>(Optional.empty());
+  private final Value<Optional<Usage>> usage = new Value<>(Optional.empty());
   private Optional<ClusterStatus> status = Optional.empty();
   private Instant lastSeen;
   private boolean silent;
@@ -92,6 +95,22 @@ public final class ClusterModel {
   /// The history that the nodes have recorded, including while the GUI was closed.
   ReadOnlyObjectProperty<History> history() {
     return history;
+  }
+
+  /// The size of the databases and the number of connections, while they are known.
+  ReadOnlyObjectProperty<Optional<Usage>> usage() {
+    return usage;
+  }
+
+  void setUsage(Optional<Usage> read) {
+    usage.set(read);
+  }
+
+  /// Returns the times and descriptions of the events that the GUI has observed, oldest first.
+  public List<Map.Entry<Instant, Message>> log() {
+    return observedEvents.get().reversed().stream()
+        .map(event -> Map.entry(event.when(), event.what()))
+        .toList();
   }
 
   /// Updates the model with the nodes' history.
@@ -169,7 +188,7 @@ public final class ClusterModel {
   }
 
   /// Adds an event that the GUI itself caused.
-  void addEvent(Message what, Tone tone) {
+  public void addEvent(Message what, Tone tone) {
     add(List.of(new EventEntry(clock.instant(), what, tone)));
   }
 

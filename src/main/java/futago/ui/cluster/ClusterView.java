@@ -9,6 +9,7 @@ import futago.ui.theme.Language;
 import futago.ui.theme.Scaled;
 import futago.ui.theme.Widgets;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javafx.beans.value.ObservableValue;
@@ -34,9 +35,9 @@ public final class ClusterView extends Columns {
   ///
   /// @param report generates a report of the cluster
   /// @param protection shows the recommended split-brain protection
-  /// @param simulationControls the power and network controls of simulated nodes
+  /// @param practiceControls the fault controls of a practice cluster
   public record Callbacks(
-      Runnable report, Runnable protection, Optional<SimulationControls> simulationControls) {}
+      Runnable report, Runnable protection, Optional<PracticeControls> practiceControls) {}
 
   /// @param probe the test client that measures downtime
   /// @param reducedMotion whether animations are disabled
@@ -77,10 +78,10 @@ public final class ClusterView extends Columns {
             new HeadlineView(model, language),
             Widgets.growHeight(stage));
     callbacks
-        .simulationControls()
+        .practiceControls()
         .ifPresent(
             switches -> {
-              main.getChildren().add(new SimulationControlsView(switches, language));
+              main.getChildren().add(new PracticeControlsView(switches, language));
               switches.off().addListener((_, _, _) -> beside.dismissNotice());
               switches.cut().addListener((_, _, _) -> beside.dismissNotice());
             });
@@ -111,6 +112,16 @@ public final class ClusterView extends Columns {
   public void showInSideColumn(Optional<Region> guest) {
     guest.ifPresent(_ -> panel.dismiss());
     beside.showEmbedded(guest);
+  }
+
+  /// Offers these tabs next to the event list.
+  public void setSideTabs(List<SideTab> tabs) {
+    beside.setTabs(tabs);
+  }
+
+  /// Selects one of the tabs.
+  public void select(SideTab tab) {
+    beside.select(tab);
   }
 
   /// Focuses the first action button.

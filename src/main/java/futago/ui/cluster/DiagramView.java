@@ -63,7 +63,7 @@ final class DiagramView extends Region {
     block(ResourceBlockView.of(diagram.virtualIp(), language, diagram.addressStyle()), nowhere);
     left.show(diagram.nodes().getFirst());
     right.show(diagram.nodes().getLast());
-    lane.show(diagram.health().replication(), diagram.stopped(), nowhere);
+    lane.show(diagram.health(), diagram.stopped(), nowhere);
     Region wanted = nowhere ? lane.slot() : one.hasAddress() ? left.slot() : right.slot();
     if (currentSlot.isPresent() && !currentSlot.get().equals(wanted)) {
       move();

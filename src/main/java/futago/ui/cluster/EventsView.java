@@ -1,5 +1,6 @@
 package futago.ui.cluster;
 
+import futago.cluster.model.ClusterStatus;
 import futago.spec.Advice;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
@@ -8,6 +9,7 @@ import futago.ui.theme.Widgets;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.SimpleStringProperty;
@@ -59,8 +61,12 @@ final class EventsView extends VBox {
     textPane.setMinHeight(90);
     textPane.setPrefHeight(220);
     ToggleButton fold = Widgets.sectionToggle(new SimpleStringProperty("crm_mon -r"), "#crm-fold");
+    Label usage =
+        Widgets.wrappingLabel(
+            language.bindText(this::usage, model.usage(), model.age()), "#cluster-usage", "cure");
     Widgets.setChildren(
         this,
+        Widgets.showWhen(new VBox(6, usage, rule()), usage.textProperty().isNotEmpty()),
         Widgets.row(
             10,
             Widgets.label(language.bind("ui.cluster.events"), "section-title"),
@@ -111,6 +117,33 @@ final class EventsView extends VBox {
     boolean hasText = model.diagram().get().flatMap(Diagram::text).isPresent();
     Widgets.toggleStyle(text, "placeholder", !hasText);
     copy.setDisable(!hasText);
+  }
+
+  private String usage() {
+    var lines = new ArrayList<String>();
+    model
+        .status()
+        .flatMap(ClusterStatus::dataDisk)
+        .ifPresent(
+            disk ->
+                lines.add(
+                    language.format(
+                        "ui.cluster.usage.disk",
+                        language.kib(disk.availableBytes() / 1024),
+                        language.kib(disk.sizeBytes() / 1024))));
+    model
+        .usage()
+        .get()
+        .ifPresent(
+            usage -> {
+              lines.add(
+                  language.format(
+                      "ui.cluster.usage.size", language.kib(usage.databaseBytes() / 1024)));
+              lines.add(
+                  language.format(
+                      "ui.cluster.usage.connections", usage.connections(), usage.maxConnections()));
+            });
+    return String.join("\n", lines);
   }
 
   private String raw(Diagram diagram) {

@@ -15,10 +15,11 @@ import javafx.scene.layout.VBox;
 /// The cluster's headline: its status in one sentence, and what to do.
 final class HeadlineView extends HBox {
 
+  private final Label remedy = Widgets.wrappingLabel("", "cure");
+
   HeadlineView(ClusterModel model, Language language) {
     super(10);
     Label what = Widgets.wrappingLabel("", "now-what");
-    Label remedy = Widgets.wrappingLabel("", "cure");
     VBox labels = Widgets.growWidth(new VBox(what, remedy));
     labels.setAlignment(Pos.CENTER_LEFT);
     // Reserve space for the failover messages so that the diagram does not shift.
@@ -43,5 +44,11 @@ final class HeadlineView extends HBox {
                   model.headline().get().map(Headline::tone).orElse(Tone.PLAIN).style());
         },
         model.headline());
+  }
+
+  /// Hides the advice, which refers to buttons that a slide does not have.
+  HeadlineView withoutRemedy() {
+    Widgets.setShown(remedy, false);
+    return this;
   }
 }

@@ -76,7 +76,7 @@ final class NodeCardView extends VBox {
         node.name()
             + (node.role() == DrbdRole.UNKNOWN ? "" : ", " + roleName(node.role()))
             + ", "
-            + language.format(node.label()));
+            + language.format(node.diagramLabel()));
     getChildren()
         .addAll(
             Widgets.spacer(),
@@ -99,7 +99,7 @@ final class NodeCardView extends VBox {
   }
 
   private Label condition(NodeHealth node) {
-    Label chip = Widgets.label(language.format(node.label()), "chip");
+    Label chip = Widgets.label(language.format(node.diagramLabel()), "chip");
     chip.setGraphic(Widgets.dot(dot(node.tone())));
     return Widgets.noShrink(chip);
   }

@@ -1,6 +1,9 @@
 package futago.ui.cluster;
 
+import futago.cluster.health.ClusterHealth;
+import futago.cluster.health.NodeHealth;
 import futago.cluster.health.Replication;
+import futago.text.Message;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
@@ -47,7 +50,8 @@ final class ReplicationLinkView extends Region {
     return slot;
   }
 
-  void show(Replication link, List<ResourceBlock> stopped, boolean addressIsHere) {
+  void show(ClusterHealth health, List<ResourceBlock> stopped, boolean addressIsHere) {
+    Replication link = health.replication();
     direction = link.direction();
     getStyleClass().setAll("lane", "link-" + link.state().name().toLowerCase(Locale.ROOT));
     nowhere.getChildren().clear();
@@ -67,7 +71,7 @@ final class ReplicationLinkView extends Region {
                   block.tone().style()));
     }
     above.getChildren().setAll(centred("DRBD", "link-title"));
-    below.getChildren().setAll(centred(language.format(link.label()), "link-word"));
+    below.getChildren().setAll(centred(language.format(label(health)), "link-word"));
     link.percent().ifPresent(this::progress);
     link.remaining().ifPresent(left -> detail("ui.cluster.link.left", language.format(left)));
     link.behindKib().ifPresent(kib -> detail("ui.cluster.link.behind", language.kib(kib)));
@@ -80,6 +84,18 @@ final class ReplicationLinkView extends Region {
             + String.join(
                 ", ", below.getChildren().stream().map(ReplicationLinkView::text).toList()));
     requestLayout();
+  }
+
+  /// Replaces DRBD's name for the waiting state, `WFConnection`, with the node that it waits for.
+  private static Message label(ClusterHealth health) {
+    if (health.replication().state() != Replication.State.WAITING) {
+      return health.replication().label();
+    }
+    List<NodeHealth> absent =
+        health.nodes().stream().filter(node -> !node.answers() || node.drbd().isEmpty()).toList();
+    return absent.size() == 1
+        ? Message.of("ui.cluster.link.waiting-for", absent.getFirst().name())
+        : Message.of("ui.cluster.link.waiting");
   }
 
   private void detail(String key, String amount) {

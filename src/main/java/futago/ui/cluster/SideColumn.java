@@ -5,19 +5,24 @@ import futago.cluster.model.Finding;
 import futago.ui.probe.ProbeView;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
+import futago.ui.theme.Segments;
+import futago.ui.theme.Value;
 import futago.ui.theme.Widgets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.controlsfx.control.SegmentedButton;
 
 /// The column next to the cluster diagram. In order of priority, it shows the selected action, the
-/// drills, or the findings, probe results and events.
+/// drills, the selected tab, or the findings, probe results and events.
 final class SideColumn extends VBox {
 
   private final ClusterModel model;
@@ -29,6 +34,9 @@ final class SideColumn extends VBox {
   private final VBox notice = Widgets.styled(new VBox(8), "#notice-good", "card", "cluster-notice");
   private final ScrollPane cards;
   private final StackPane guest = Widgets.growHeight(new StackPane());
+  private final HBox tabRow = new HBox();
+  private final Value<Optional<SideTab>> tab = new Value<>(Optional.empty());
+  private Optional<Region> embedded = Optional.empty();
 
   SideColumn(
       ClusterModel model,
@@ -48,8 +56,9 @@ final class SideColumn extends VBox {
     cards.prefHeightProperty().bind(all.heightProperty());
     guest.setMinSize(0, 0);
     Widgets.setShown(notice, false);
-    Widgets.setChildren(this, cards, Widgets.growHeight(panel), Widgets.growHeight(events), guest);
-    language.observe(this::update, model.headline(), probe.visibleProperty());
+    Widgets.setChildren(
+        this, tabRow, cards, Widgets.growHeight(panel), Widgets.growHeight(events), guest);
+    language.observe(this::update, model.headline(), probe.visibleProperty(), tab);
   }
 
   void notice(ObservableValue<String> message, Node... more) {
@@ -74,12 +83,42 @@ final class SideColumn extends VBox {
   }
 
   void showEmbedded(Optional<Region> view) {
-    guest.getChildren().setAll(view.stream().toList());
+    embedded = view;
     update();
   }
 
+  /// Offers these tabs next to the event list.
+  void setTabs(List<SideTab> tabs) {
+    List<Optional<SideTab>> all =
+        Stream.concat(Stream.of(Optional.<SideTab>empty()), tabs.stream().map(Optional::of))
+            .toList();
+    SegmentedButton choice =
+        Segments.of(
+            all,
+            each -> language.bind(each.map(SideTab::title).orElse("ui.cluster.events")),
+            tab,
+            tab::set);
+    for (int i = 0; i < all.size(); i++) {
+      choice.getButtons().get(i).setId("tab-" + all.get(i).map(SideTab::id).orElse("events"));
+    }
+    Widgets.setChildren(tabRow, choice);
+    update();
+  }
+
+  void select(SideTab wanted) {
+    tab.set(Optional.of(wanted));
+    applyCss();
+    Optional.ofNullable(lookup(wanted.firstControl())).orElse(wanted.content()).requestFocus();
+  }
+
   private void update() {
-    boolean hosting = !guest.getChildren().isEmpty();
+    List<Region> hosted = embedded.or(() -> tab.get().map(SideTab::content)).stream().toList();
+    if (!guest.getChildren().equals(hosted)) {
+      guest.getChildren().setAll(hosted);
+    }
+    boolean hosting = !hosted.isEmpty();
+    Widgets.setShown(
+        tabRow, !tabRow.getChildren().isEmpty() && embedded.isEmpty() && !panel.isOpen());
     List<Finding> rest = model.headline().get().map(Headline::rest).orElse(List.of());
     attention.show(rest);
     Widgets.setShown(attention, !rest.isEmpty() && !panel.isOpen());

@@ -11,6 +11,8 @@ import futago.ui.theme.Widgets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -40,6 +42,7 @@ public final class ConnectView extends Columns {
   /// @param proceed continues to the installation steps
   /// @param back leaves the form
   /// @param draftStatus the status text that says where the draft is saved
+  /// @param preview shows the steps without connecting
   public record Callbacks(
       List<Path> recent,
       Runnable open,
@@ -47,7 +50,8 @@ public final class ConnectView extends Columns {
       Consumer<ClusterSpec> save,
       Consumer<ClusterSpec> proceed,
       Runnable back,
-      ObservableValue<Message> draftStatus) {
+      ObservableValue<Message> draftStatus,
+      Consumer<ClusterSpec> preview) {
     public Callbacks {
       recent = List.copyOf(recent);
     }
@@ -55,7 +59,11 @@ public final class ConnectView extends Columns {
 
   /// @param tester tests the connection to both hosts
   public ConnectView(
-      ConnectModel model, Language language, HostTester tester, Callbacks callbacks) {
+      ConnectModel model,
+      Language language,
+      HostTester tester,
+      BackupAssistant backups,
+      Callbacks callbacks) {
     super(282);
     this.form = new Form(model, language);
     this.callbacks = callbacks;
@@ -66,7 +74,7 @@ public final class ConnectView extends Columns {
             new EqualColumns(14, HostCard.of(0, form), HostCard.of(1, form)),
             SharedCard.of(form),
             ProtectionCard.of(form),
-            BackupCard.of(form),
+            BackupCard.of(form, backups),
             AlertCard.of(form));
     ScrollPane pane = Widgets.scroll(Widgets.styled(all, "form"));
     pane.setMinWidth(0);
@@ -134,8 +142,7 @@ public final class ConnectView extends Columns {
   private Region side(HostTester tester) {
     Language language = form.language();
     Button test =
-        Widgets.button(
-            language.bind("ui.connect.test"), () -> tester.test(form.model()), "#connect-test");
+        Widgets.button(language.bind("ui.connect.test"), () -> test(tester), "#connect-test");
     test.setMaxWidth(Double.MAX_VALUE);
     Button go =
         Widgets.button(
@@ -145,6 +152,12 @@ public final class ConnectView extends Columns {
             "primary");
     go.setMaxWidth(Double.MAX_VALUE);
     go.setDefaultButton(true);
+    Button preview =
+        Widgets.button(
+            language.bind("ui.connect.preview"),
+            () -> submit(callbacks.preview()),
+            "#connect-preview");
+    preview.setMaxWidth(Double.MAX_VALUE);
     otherProblems.setMinWidth(0);
     // In a small window the preview scrolls and the buttons stay in place.
     ScrollPane picture =
@@ -163,11 +176,47 @@ public final class ConnectView extends Columns {
             picture,
             otherProblems,
             count,
-            Widgets.wrappingLabel(language.bind("ui.connect.test.text"), "cure"),
+            Widgets.wrappingLabel(
+                language.bindText(this::testSummary, form.model().check(0), form.model().check(1)),
+                "#connect-test-result",
+                "cure"),
             test,
+            preview,
             go),
         "card",
         "connect-side");
+  }
+
+  /// Tests both hosts, or leads to the field that prevents the test of one.
+  private void test(HostTester tester) {
+    ConnectModel model = form.model();
+    if (model.login(0).isEmpty() && model.login(1).isEmpty()) {
+      model.validateAll().ifPresent(form::focus);
+    }
+    tester.test(model);
+  }
+
+  /// Repeats the result of the test beside its button, because the details can be out of view.
+  private String testSummary() {
+    ConnectModel model = form.model();
+    if (Stream.of(0, 1).allMatch(node -> model.check(node).get() instanceof NodeCheck.None)) {
+      return form.language().format("ui.connect.test.text");
+    }
+    return Stream.of(0, 1).map(this::testSummary).collect(Collectors.joining("\n"));
+  }
+
+  private String testSummary(int node) {
+    String typed = form.model().text(FormField.nodeName(node)).get().strip();
+    Object name =
+        typed.isEmpty() ? Message.of(node == 0 ? "ui.connect.first" : "ui.connect.second") : typed;
+    String key =
+        switch (form.model().check(node).get()) {
+          case NodeCheck.None _ -> "ui.connect.test.skipped";
+          case NodeCheck.Testing _ -> "ui.connect.test.running";
+          case NodeCheck.Failed _ -> "ui.connect.test.failed";
+          case NodeCheck.Found _ -> "ui.connect.test.passed";
+        };
+    return form.language().format(key, name);
   }
 
   private Label clientsWarning(Language language) {

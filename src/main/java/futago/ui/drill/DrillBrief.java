@@ -5,6 +5,8 @@ import futago.cluster.drill.DrillPlan;
 import futago.cluster.drill.DrillStep;
 import futago.cluster.drill.DrillText;
 import futago.cluster.model.Finding;
+import futago.command.Action;
+import futago.ui.step.CodeBlock;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.util.List;
@@ -59,9 +61,26 @@ record DrillBrief(DrillModel model, Language language) {
       return;
     }
     head(all, key);
-    String lines = String.join("\n", text.steps(steps, model.power()));
-    all.getChildren()
-        .add(notice(new VBox(Widgets.wrappingLabel(lines, "action-lines")), "action-log"));
+    VBox block = notice(new VBox(4), "block");
+    for (DrillStep step : steps) {
+      switch (step) {
+        case DrillStep.Commands commands -> addCommands(block, commands.node(), commands.actions());
+        case DrillStep.Move move ->
+            move.plan().work().forEach(work -> addCommands(block, work.node(), work.commands()));
+        default ->
+            text.steps(List.of(step), model.power())
+                .forEach(line -> block.getChildren().add(Widgets.wrappingLabel(line)));
+      }
+    }
+    all.getChildren().add(block);
+  }
+
+  private void addCommands(VBox block, String node, List<Action> commands) {
+    block
+        .getChildren()
+        .addAll(
+            Widgets.wrappingLabel(language.format("drill.text.on", node), "cure"),
+            CodeBlock.of(commands, model.spec(), language.texts()));
   }
 
   private static VBox notice(VBox notice, String... names) {

@@ -11,6 +11,7 @@ import futago.cluster.drill.DrillRunner;
 import futago.cluster.drill.PowerControl;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.spec.ClusterSpec;
 import futago.ui.theme.Value;
 import java.util.List;
 import java.util.Optional;
@@ -101,6 +102,10 @@ public final class DrillModel {
   /// The nodes' power control, if available.
   Optional<PowerControl> power() {
     return ground.power();
+  }
+
+  ClusterSpec spec() {
+    return ground.spec();
   }
 
   /// Whether a drill is running.

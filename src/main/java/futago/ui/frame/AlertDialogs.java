@@ -6,7 +6,6 @@ import futago.site.AlertSecrets;
 import futago.site.Site;
 import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
-import futago.ui.ask.LoginDialogs;
 import futago.ui.ask.SecretsForm;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Prompts for the secrets of alert channels, except for URLs that were pasted into the form.
 final class AlertDialogs {
   private final Map<String, String> environment;
-  private final LoginDialogs dialogs;
 
   /// Full URLs by cluster and channel. They are never written to a file.
   private final Map<List<String>, Secret> pasted = new ConcurrentHashMap<>();
 
-  AlertDialogs(Map<String, String> environment, LoginDialogs dialogs) {
+  AlertDialogs(Map<String, String> environment) {
     this.environment = environment;
-    this.dialogs = dialogs;
   }
 
   /// Remembers the full URLs in a spec that comes from the form.
@@ -39,22 +36,29 @@ final class AlertDialogs {
     return List.of(spec.name(), spec.act().address(), channel.id());
   }
 
-  /// Returns the site with the alert secrets attached. Blocks. If the user cancels, the cluster
-  /// still opens, but its plan stops at the alert steps.
-  Site of(Site site) throws RemoteException, InterruptedException {
+  /// Resolves the secrets from the form, the environment and the nodes. Blocks.
+  AlertSecrets resolve(Site site) throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
-    var secrets =
-        new AlertSecrets(
-            site, environment, channel -> Optional.ofNullable(pasted.get(key(spec, channel))));
-    List<AlertSecrets.Question> questions = secrets.questions();
-    List<Secret> answers =
-        dialogs.ask(
-            questions.stream()
-                .map(each -> SecretsForm.SecretField.of(each.prompt(), false, each::validate))
-                .toList());
-    for (int at = 0; at < answers.size(); at++) {
-      secrets.answer(questions.get(at), answers.get(at));
-    }
-    return site.withAlerts(secrets.fresh());
+    return new AlertSecrets(
+        site, environment, channel -> Optional.ofNullable(pasted.get(key(spec, channel))));
+  }
+
+  /// Returns the prompts for the secrets that are still missing. If the user cancels, the cluster
+  /// still opens, but its plan stops at the alert steps.
+  List<PlanSecrets.Prompt> prompts(ClusterSpec spec, AlertSecrets secrets) {
+    return secrets.questions().stream()
+        .map(
+            question ->
+                new PlanSecrets.Prompt(
+                    SecretsForm.SecretField.of(question.prompt(), false, question::validate),
+                    typed -> {
+                      secrets.answer(question, typed);
+                      // A remembered mail password could not be corrected, but a URL can, in the
+                      // form.
+                      if (question.channel().mail().isEmpty() && !typed.isEmpty()) {
+                        pasted.put(key(spec, question.channel()), typed);
+                      }
+                    }))
+        .toList();
   }
 }

@@ -5,6 +5,7 @@ import futago.engine.Plan;
 import futago.remote.RemoteException;
 import futago.site.BackupAccess;
 import futago.site.Site;
+import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupKey;
@@ -12,6 +13,8 @@ import futago.stage.backup.RepositoryCheck;
 import futago.text.Message;
 import futago.ui.ask.LoginDialogs;
 import futago.ui.ask.SecretsForm;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +30,53 @@ final class BackupDialogs implements BackupAccess.UserPrompt {
   /// must not generate another key.
   private final Map<List<String>, Secret> written = new ConcurrentHashMap<>();
 
+  /// S3 secret keys by repository. One is forgotten when the repository check fails.
+  private final Map<String, Secret> s3Secrets = new ConcurrentHashMap<>();
+
   BackupDialogs(WindowContext context, LoginDialogs dialogs) {
     this.context = context;
     this.dialogs = dialogs;
+  }
+
+  /// Returns the prompt for the S3 secret key, if it is needed and not known yet.
+  List<PlanSecrets.Prompt> prompts(Site site) throws RemoteException, InterruptedException {
+    if (!access(site).lacksS3Secret()) {
+      return List.of();
+    }
+    BackupSpec backup = site.survey().spec().backup().orElseThrow();
+    Message label = Message.of("backups.login.ask", backup.repository().user());
+    return List.of(
+        new PlanSecrets.Prompt(
+            SecretsForm.SecretField.of(label, false, _ -> Optional.empty()),
+            typed -> s3Secrets.put(backup.to(), typed)));
+  }
+
+  private BackupAccess access(Site site) {
+    var environment = new HashMap<>(context.environment());
+    site.survey()
+        .spec()
+        .backup()
+        .map(backup -> s3Secrets.get(backup.to()))
+        .ifPresent(
+            secret ->
+                environment.put(
+                    BackupAccess.PASSWORD, new String(secret.reveal(), StandardCharsets.UTF_8)));
+    return new BackupAccess(site, environment, context.home());
+  }
+
+  /// Tests the repository from both nodes by writing and deleting a small file.
+  RepositoryCheck test(Site site) throws RemoteException, InterruptedException {
+    for (PlanSecrets.Prompt prompt : prompts(site)) {
+      dialogs.ask(List.of(prompt.field())).forEach(prompt.answer());
+    }
+    return checked(site, access(site).resolve(this)).repositoryCheck();
+  }
+
+  private BackupInput checked(Site site, BackupInput input) {
+    if (input.repositoryCheck() instanceof RepositoryCheck.Failed) {
+      site.survey().spec().backup().map(BackupSpec::to).ifPresent(s3Secrets::remove);
+    }
+    return input;
   }
 
   /// Builds the plan with backups, which refuses to run unless the user has the key. If the
@@ -37,8 +84,8 @@ final class BackupDialogs implements BackupAccess.UserPrompt {
   Plan plan(Site site, Function<BackupInput, Plan> planner)
       throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
-    var access = new BackupAccess(site, context.environment(), context.home());
-    BackupInput input = access.resolveQuickly(this);
+    BackupAccess access = access(site);
+    BackupInput input = checked(site, access.resolveQuickly(this));
     if (spec.backup().isEmpty()) {
       return planner.apply(input);
     }

@@ -2,9 +2,9 @@ package futago.ui.frame;
 
 import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
-import futago.engine.NoSuchStepException;
 import futago.remote.RemoteException;
 import futago.remote.ssh.Credentials;
+import futago.site.AlertSecrets;
 import futago.site.ConnectFailedException;
 import futago.site.IncompatibleSpecException;
 import futago.site.Site;
@@ -16,6 +16,7 @@ import futago.text.Message;
 import futago.ui.ask.LoginDialogs;
 import futago.ui.ask.Logins;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +33,7 @@ record ClusterConnector(
         new Logins(context.connector(), context.environment(), dialogs),
         new PlanSecrets(context.environment(), dialogs),
         new BackupDialogs(context, dialogs),
-        new AlertDialogs(context.environment(), dialogs));
+        new AlertDialogs(context.environment()));
   }
 
   /// Thrown if a cluster cannot be opened.
@@ -77,33 +78,61 @@ record ClusterConnector(
         .toList();
   }
 
-  private PlannedCluster open(ClusterSpec spec, Optional<Path> file)
+  /// Connects to the hosts of a spec, collects the secrets, and builds the plan.
+  PlannedCluster open(ClusterSpec spec, Optional<Path> file)
+      throws NotOpenedException, InterruptedException {
+    Site site = site(spec);
+    try {
+      return plan(site, file);
+    } catch (RemoteException e) {
+      site.close();
+      throw new NotOpenedException(List.of(e.userMessage(), e.remedy()));
+    } catch (NotOpenedException | InterruptedException | RuntimeException e) {
+      site.close();
+      throw e;
+    }
+  }
+
+  private PlannedCluster plan(Site site, Optional<Path> file)
+      throws NotOpenedException, RemoteException, InterruptedException {
+    AlertSecrets alertSecrets = alerts.resolve(site);
+    var optional = new ArrayList<>(alerts.prompts(site.survey().spec(), alertSecrets));
+    optional.addAll(backups.prompts(site));
+    PlanSecrets.Given given = secrets.of(site, file, optional);
+    Secret postgres = given.postgres();
+    Site withAlerts = site.withAlerts(alertSecrets.fresh());
+    return new PlannedCluster(
+        backups.plan(
+            site, found -> withAlerts.installation(postgres, given.fencingSecrets(), found)),
+        site.nodes(),
+        postgres.isEmpty() ? Set.of() : Set.of(postgres),
+        file,
+        site::close,
+        Optional.empty());
+  }
+
+  /// Connects to the hosts of a spec and surveys them.
+  Site site(ClusterSpec spec) throws NotOpenedException, InterruptedException {
+    return site(
+        () -> Site.open((node, _, _) -> logins.connect(node), spec, Credentials.NONE, _ -> false),
+        spec);
+  }
+
+  /// Connects to hosts and surveys them.
+  interface SiteOpener {
+    Site open()
+        throws ConnectFailedException,
+            RemoteException,
+            InterruptedException,
+            HostSurvey.UnsupportedHostException,
+            IncompatibleSpecException;
+  }
+
+  /// Opens a site, and converts each kind of failure to messages for the user.
+  static Site site(SiteOpener opener, ClusterSpec spec)
       throws NotOpenedException, InterruptedException {
     try {
-      Site site =
-          Site.open((node, _, _) -> logins.connect(node), spec, Credentials.NONE, _ -> false);
-      try {
-        PlanSecrets.Given given = secrets.of(site, file);
-        Secret postgres = given.postgres();
-        Site withAlerts = alerts.of(site);
-        return new PlannedCluster(
-            backups.plan(
-                site, found -> withAlerts.installation(postgres, given.fencingSecrets(), found)),
-            site.nodes(),
-            postgres.isEmpty() ? Set.of() : Set.of(postgres),
-            file,
-            site::close,
-            Optional.empty());
-      } catch (NotOpenedException
-          | RemoteException
-          | InterruptedException
-          | NoSuchStepException
-          | RuntimeException e) {
-        site.close();
-        throw e;
-      }
-    } catch (NoSuchStepException e) {
-      throw new IllegalStateException("a plan has steps", e);
+      return opener.open();
     } catch (ConnectFailedException e) {
       throw new NotOpenedException(
           e.failures().stream()

@@ -19,8 +19,9 @@ import futago.ui.cluster.ActionModel;
 import futago.ui.cluster.ClusterModel;
 import futago.ui.cluster.ClusterView;
 import futago.ui.cluster.HistoryPoller;
-import futago.ui.cluster.SimulationControls;
+import futago.ui.cluster.PracticeControls;
 import futago.ui.cluster.StatusPoller;
+import futago.ui.cluster.UsagePoller;
 import futago.ui.drill.DrillModel;
 import futago.ui.drill.DrillView;
 import futago.ui.home.ClusterSummary;
@@ -29,13 +30,16 @@ import futago.ui.operations.AlertView;
 import futago.ui.probe.ProbeModel;
 import futago.ui.run.EngineRuns;
 import futago.ui.theme.Language;
+import futago.workshop.PracticeHosts;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 
@@ -60,6 +64,8 @@ final class ClusterController {
   private final BackupModel backups;
   private final AlertModel alerts;
   private final HistoryPoller history;
+  private final UsagePoller usage;
+  private final List<Consumer<ClusterStatus>> listeners = new ArrayList<>();
   private final ReportSaver report;
   private final ClusterView.Callbacks callbacks;
   private final Language language;
@@ -74,13 +80,15 @@ final class ClusterController {
   /// @param ground the cluster; the caller remains responsible for closing its connections
   /// @param time the nodes' clock
   /// @param fxExecutor schedules a task on the JavaFX thread
+  /// @param practice the hosts, if faults may be injected into them
   ClusterController(
       DrillEnvironment ground,
       Language language,
       WindowContext context,
       NodeTime time,
       Executor fxExecutor,
-      Runnable protection) {
+      Runnable protection,
+      Optional<PracticeHosts> practice) {
     this.spec = ground.spec();
     this.nodes = ground.nodes();
     this.fxExecutor = fxExecutor;
@@ -122,13 +130,15 @@ final class ClusterController {
         new ClusterView.Callbacks(
             this::report,
             protection,
-            time.simulation()
-                .map(
-                    each ->
-                        new SimulationControls(
-                            each.hosts(),
-                            model,
-                            drills.state().map(DrillModel.State.Running.class::isInstance))));
+            practice.map(
+                hosts ->
+                    new PracticeControls(
+                        hosts,
+                        model,
+                        nodes,
+                        drills.state().map(DrillModel.State.Running.class::isInstance),
+                        fxExecutor)));
+    this.usage = new UsagePoller(model, nodes, fxExecutor);
     this.backups =
         new BackupModel(
             spec,
@@ -190,9 +200,26 @@ final class ClusterController {
     return alertView;
   }
 
-  /// The power and network controls of simulated nodes.
-  Optional<SimulationControls> simulationControls() {
-    return callbacks.simulationControls();
+  /// The fault controls of a practice cluster.
+  Optional<PracticeControls> practiceControls() {
+    return callbacks.practiceControls();
+  }
+
+  ClusterModel model() {
+    return model;
+  }
+
+  ActionModel actions() {
+    return actions;
+  }
+
+  ProbeModel probe() {
+    return probe;
+  }
+
+  /// Adds a listener that receives each polled status.
+  void addStatusListener(Consumer<ClusterStatus> listener) {
+    listeners.add(listener);
   }
 
   /// The status summary for the Home page and the notification menu.
@@ -217,7 +244,10 @@ final class ClusterController {
   /// Writes a report, and shows the result next to the diagram.
   void saveReport(Path file) {
     view().notice(language.bind("ui.report.making"));
-    report.save(file, message -> view().notice(language.bindText(() -> language.format(message))));
+    report.save(
+        file,
+        model.log(),
+        message -> view().notice(language.bindText(() -> language.format(message))));
   }
 
   /// Whether an action, drill, probe or backup operation is running.
@@ -251,6 +281,8 @@ final class ClusterController {
     model.update(status);
     history.update(status);
     drills.update(status);
+    usage.update(status);
+    listeners.forEach(listener -> listener.accept(status));
     status.alerts().ifPresent(alerts::update);
     status.backups().ifPresent(read -> backups.update(read, status.taken()));
   }
@@ -270,6 +302,7 @@ final class ClusterController {
   void close() {
     poller.ifPresent(StatusPoller::close);
     history.close();
+    practiceControls().ifPresent(PracticeControls::close);
     actions.stop();
     probe.close();
     drills.stop();

@@ -30,7 +30,12 @@ record ClusterMenus(Frame frame, HomeController home) {
           menu.setText(
               simulated
                   ? language.format("ui.top.simulated")
-                  : open.map(each -> each.known().name()).orElse(language.format("ui.home.title")));
+                  : open.map(
+                          each ->
+                              each.isLab()
+                                  ? language.format("ui.welcome.lab")
+                                  : each.known().name())
+                      .orElse(language.format("ui.home.title")));
           Widgets.toggleStyle(menu, "simulated", simulated);
         },
         frame.opened());

@@ -1,19 +1,29 @@
 package futago.ui.frame;
 
+import futago.command.Secret;
+import futago.engine.Plan;
+import futago.platform.Platforms;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
+import futago.site.FencingSecrets;
 import futago.site.HostInspector;
 import futago.site.HostReport;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.spec.NodeSpec;
+import futago.spec.PlatformName;
+import futago.spec.PlatformRules;
 import futago.spec.SpecWriter;
+import futago.stage.PlanInput;
+import futago.stage.Plans;
 import futago.text.Message;
 import futago.ui.connect.ConnectModel;
 import futago.ui.connect.ConnectView;
 import futago.ui.connect.HostTester;
 import futago.ui.home.DraftStore;
 import futago.ui.theme.FileDialogs;
+import futago.ui.theme.Markdown;
+import futago.ui.work.PreviewView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +54,7 @@ final class ConnectController {
             model,
             frame.language().branch(),
             new HostTester(this::inspect, connectTask.fxExecutor()),
+            new BackupSetup(frame, connectTask),
             new ConnectView.Callbacks(
                 frame.settings().files().limit(RECENT).toList(),
                 this::choose,
@@ -51,7 +62,8 @@ final class ConnectController {
                 this::save,
                 this::proceed,
                 before,
-                autosave.status()));
+                autosave.status(),
+                this::preview));
   }
 
   void show() {
@@ -134,6 +146,30 @@ final class ConnectController {
     }
     autosave.markSavedIn(path);
     frame.remember(frame.settings().opened(path.toString()));
+  }
+
+  /// Shows the steps with placeholder secrets. The platform is not known before the hosts answer.
+  private void preview(ClusterSpec spec) {
+    PlatformName platform = spec.platform().orElse(PlatformName.DEBIAN_COROSYNC);
+    try {
+      PlatformRules.requireCompatible(spec, platform);
+    } catch (InvalidSpecException e) {
+      frame.fail(ClusterConnector.problems(e));
+      return;
+    }
+    var secrets =
+        PlanInput.Secrets.fresh(Secret.random(16))
+            .withFenceDevices(FencingSecrets.placeholders(spec));
+    Plan plan =
+        Plans.installation(
+            new PlanInput(spec, spec.act(), Platforms.planned(platform, spec), secrets));
+    frame.show(
+        new PreviewView(
+            plan,
+            platform.family(),
+            frame.language().branch(),
+            (title, text) -> frame.dialogs().showContent(title, Markdown.of(text)),
+            this::show));
   }
 
   private void proceed(ClusterSpec spec) {

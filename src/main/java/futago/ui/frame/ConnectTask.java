@@ -37,56 +37,77 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
   /// Opens a cluster file at the given page.
   void file(Path file, ClusterPage page) {
     Path absolute = file.toAbsolutePath();
-    begin("ui.open.connecting", with -> with.open(absolute), Optional.of(absolute), page);
+    frame.confirmReplacing(
+        () ->
+            begin(
+                "ui.open.connecting",
+                with -> with.open(absolute),
+                Optional.of(absolute),
+                opened -> {
+                  frame.open(opened);
+                  frame.showPage(page);
+                }));
   }
 
   /// Opens two simulated nodes.
-  void simulation(PlatformName platform) {
-    begin(
-        "ui.open.simulating",
-        _ -> SimulationLauncher.open(platform),
-        Optional.empty(),
-        ClusterPage.BUILD);
+  ///
+  /// @param talk whether to start the talk on them
+  void simulation(PlatformName platform, boolean talk) {
+    frame.confirmReplacing(
+        () ->
+            begin(
+                "ui.open.simulating",
+                _ -> SimulationLauncher.open(platform),
+                Optional.empty(),
+                opened -> {
+                  frame.open(opened);
+                  if (talk) {
+                    frame.presentation().startTalk();
+                  }
+                }));
+  }
+
+  /// Opens the cluster of the running lab.
+  void lab(Operation operation) {
+    begin("ui.open.connecting", operation, Optional.empty(), frame::open);
+  }
+
+  /// Plans a changed spec on the hosts of the open practice cluster, and runs the steps.
+  void rebuild(Practice practice, ClusterSpec spec) {
+    begin("ui.open.connecting", _ -> practice.plan(spec), Optional.empty(), frame::openAndBuild);
   }
 
   private void begin(
-      String messageKey, Operation operation, Optional<Path> file, ClusterPage page) {
-    frame.confirmIfBusy(
-        () -> {
-          Runnable back = frame.backAction();
-          Language language = frame.language().branch();
-          VBox waiting =
-              Widgets.styled(
-                  new VBox(
-                      16,
-                      Widgets.label(language.bind(messageKey)),
-                      Widgets.button(language.bind("ui.cancel"), back, "#opening-cancel")),
-                  SHOWN);
-          waiting.setAlignment(Pos.CENTER);
-          frame.show(waiting);
-          // Keep the focus off the Cancel button, so that a second Enter does not cancel.
-          waiting.requestFocus();
-          Thread.ofPlatform()
-              .daemon()
-              .name("futago-open")
-              .start(
-                  () ->
-                      open(
-                          operation,
-                          waiting,
-                          page,
-                          failure -> {
-                            back.run();
-                            failed(failure, file);
-                          }));
-        });
+      String messageKey, Operation operation, Optional<Path> file, Consumer<PlannedCluster> show) {
+    Runnable back = frame.backAction();
+    Language language = frame.language().branch();
+    VBox waiting =
+        Widgets.styled(
+            new VBox(
+                16,
+                Widgets.label(language.bind(messageKey)),
+                Widgets.button(language.bind("ui.cancel"), back, "#opening-cancel")),
+            SHOWN);
+    waiting.setAlignment(Pos.CENTER);
+    frame.show(waiting);
+    // Keep the focus off the Cancel button, so that a second Enter does not cancel.
+    waiting.requestFocus();
+    Consumer<ClusterConnector.NotOpenedException> failed =
+        failure -> {
+          back.run();
+          failed(failure, file);
+        };
+    Thread.ofPlatform()
+        .daemon()
+        .name("futago-open")
+        .start(() -> open(operation, waiting, show, failed));
   }
 
   /// Opens the cluster, and discards the result if the user has navigated away in the meantime.
   private void open(
       Operation operation,
       Node waiting,
-      ClusterPage page,
+      Consumer<PlannedCluster> show,
       Consumer<ClusterConnector.NotOpenedException> failed) {
     try {
       PlannedCluster opened = operation.run(connector);
@@ -96,8 +117,7 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
             if (waiting.getScene() == null) {
               opened.close().run();
             } else {
-              frame.open(opened);
-              frame.showPage(page);
+              show.accept(opened);
             }
           });
     } catch (ClusterConnector.NotOpenedException e) {

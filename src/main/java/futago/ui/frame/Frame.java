@@ -28,7 +28,6 @@ import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -41,13 +40,13 @@ public final class Frame {
   private final SettingsFile file;
   private final Language language;
   private final ObjectProperty<Theme> theme = new SimpleObjectProperty<>(this, "theme");
-  private final BooleanProperty presenting = new SimpleBooleanProperty(this, "presenting");
-
   private final BorderPane body = new BorderPane();
+  private final Presentation presentation = new Presentation(this, body::setCenter);
+  private final BooleanProperty presenting = presentation.presenting();
   private final Overlay overlay = new Overlay(body);
-  private final StackPane layers = new StackPane(body, overlay);
-  private final Scaled root =
-      new Scaled(layers, (width, height) -> Placement.scale(width, height, presenting.get()));
+  private final StackPane layers = new StackPane(body, overlay, presentation.blankLayer());
+  private final Scaled root = new Scaled(layers, this::scaleAt);
+  private final Zoom zoom = new Zoom(root);
   private final Dialogs dialogs;
   private final OpenCluster.Context clusterContext;
   private final ConnectTask connectTask;
@@ -69,8 +68,8 @@ public final class Frame {
     var login = new LoginDialogs(dialogs, language, fxExecutor);
 
     this.connectTask = new ConnectTask(this, new ClusterConnector(context, login), fxExecutor);
-    this.home = new HomeController(this, connectTask);
-    this.clusterContext = new OpenCluster.Context(this, home, context, fxExecutor);
+    this.home = new HomeController(this, connectTask, login);
+    this.clusterContext = new OpenCluster.Context(this, home, connectTask);
     Stylesheets.applyTo(root);
     theme.addListener(
         (_, before, now) -> {
@@ -92,9 +91,27 @@ public final class Frame {
     this.warmUp =
         new ViewWarmUp(
             layers,
-            () -> new SampleViews(context, language.locale().get(), fxExecutor).views(),
+            () ->
+                new SampleViews(
+                        context,
+                        language.locale().get(),
+                        new BackupSetup(this, connectTask),
+                        fxExecutor)
+                    .views(),
             fxExecutor);
     home();
+  }
+
+  private double scaleAt(double width, double height) {
+    return presenting.get() ? Placement.presentedScale(width, height) : zoom.scaleAt(width, height);
+  }
+
+  Zoom zoom() {
+    return zoom;
+  }
+
+  Presentation presentation() {
+    return presentation;
   }
 
   /// The root node of the scene.
@@ -202,10 +219,19 @@ public final class Frame {
 
   /// Opens a planned cluster, and checks which steps are already done.
   void open(PlannedCluster opened) {
+    open(opened, engine(opened));
+  }
+
+  /// Opens a planned cluster, and runs all of its steps.
+  void openAndBuild(PlannedCluster opened) {
+    var cluster = new OpenCluster(clusterContext, opened, engine(opened));
+    open(cluster, ClusterPage.BUILD);
+    cluster.work().ifPresent(WorkModel::runAll);
+  }
+
+  private Runs engine(PlannedCluster opened) {
     NodeTime time = clusterContext.timeOf(opened);
-    open(
-        opened,
-        new EngineRuns(opened.plan(), opened.nodes(), time.state(), time.clock(), time.pace()));
+    return new EngineRuns(opened.plan(), opened.nodes(), time.state(), time.clock(), time.pace());
   }
 
   /// Opens a planned cluster with a custom runner instead of the engine.
@@ -242,6 +268,7 @@ public final class Frame {
     open.get()
         .ifPresent(
             cluster -> {
+              presentation.endTalk();
               currentPage = wanted;
               page.set(Optional.of(wanted));
               cluster.show(wanted, body::setCenter);
@@ -253,17 +280,13 @@ public final class Frame {
     return open.get().filter(_ -> page.get().isPresent());
   }
 
-  /// The page navigation of the displayed cluster.
-  Optional<PresentationRemote> presentationRemote() {
-    return shown().map(cluster -> new PresentationRemote(this, cluster));
-  }
-
   /// Handles Esc: stops the running operation or closes a confirmation or result. If there is none,
   /// leaves presentation mode.
   ///
   /// @return whether the key had an effect
   boolean escape() {
-    if (shown().filter(cluster -> cluster.escape(currentPage)).isPresent()) {
+    if (!presentation.isTalking()
+        && shown().filter(cluster -> cluster.escape(currentPage)).isPresent()) {
       return true;
     }
     boolean shown = presenting.get();
@@ -290,8 +313,15 @@ public final class Frame {
     return open.get().filter(OpenCluster::isBusy).isPresent();
   }
 
-  void togglePresenting() {
-    presenting.set(!presenting.get() && shown().isPresent());
+  /// Runs an action that replaces the open cluster, first asking for confirmation if that would
+  /// interrupt an operation or discard a simulation.
+  void confirmReplacing(Runnable then) {
+    if (!isBusy() && open.get().filter(OpenCluster::hasSimulatedWork).isPresent()) {
+      dialogs.confirm(
+          "ui.discard", language.format("ui.discard.text"), "ui.discard.yes", true, then);
+    } else {
+      confirmIfBusy(then);
+    }
   }
 
   /// Runs an action, first asking for confirmation if it would interrupt an operation.
@@ -319,6 +349,6 @@ public final class Frame {
   /// Releases everything when the window closes.
   void close() {
     closeCluster();
-    home.model().close();
+    home.close();
   }
 }

@@ -1,7 +1,6 @@
 package futago.ui.frame;
 
 import futago.local.OperatingSystem;
-import futago.ui.theme.Keys;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import javafx.application.Application;
 import javafx.application.Platform;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
-import javafx.scene.control.TextInputControl;
 import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
@@ -122,34 +120,9 @@ public final class FutagoWindow {
   }
 
   private void key(KeyEvent event) {
-    if (!frame.isDialogOpen() && handleShortcut(event)) {
+    if (!frame.isDialogOpen() && new Shortcuts(frame).handle(event)) {
       event.consume();
     }
-  }
-
-  /// Runs the action of a shortcut, and returns whether the key was one.
-  private boolean handleShortcut(KeyEvent event) {
-    KeyCode code = event.getCode();
-    // Presentation remotes send Page Up and Page Down, which otherwise scroll a node's output.
-    boolean pages = frame.presenting().get() || event.isAltDown();
-    // On macOS, Alt and an arrow key move by word in a text field.
-    boolean arrows = event.isAltDown() && !(event.getTarget() instanceof TextInputControl);
-    if (Keys.PRESENT.match(event)) {
-      frame.togglePresenting();
-    } else if (Keys.EXPLAIN.match(event)) {
-      frame.explain();
-    } else if (event.isAltDown() && code == KeyCode.HOME) {
-      frame.home();
-    } else if (frame.presenting().get() && !event.isAltDown() && code == KeyCode.PAGE_DOWN) {
-      frame.presentationRemote().ifPresent(PresentationRemote::advance);
-    } else if ((pages && code == KeyCode.PAGE_DOWN) || (arrows && code == KeyCode.RIGHT)) {
-      frame.presentationRemote().ifPresent(remote -> remote.turn(true));
-    } else if ((pages && code == KeyCode.PAGE_UP) || (arrows && code == KeyCode.LEFT)) {
-      frame.presentationRemote().ifPresent(remote -> remote.turn(false));
-    } else {
-      return false;
-    }
-    return true;
   }
 
   /// Handles Esc after the focused control, so that closing a search does not stop a run.

@@ -3,6 +3,7 @@ package futago.ui.frame;
 import futago.local.Folders;
 import futago.site.FutagoVersion;
 import futago.spec.PlatformName;
+import futago.ui.ask.LoginDialogs;
 import futago.ui.home.ClusterCard;
 import futago.ui.home.DraftStore;
 import futago.ui.home.HomeModel;
@@ -14,10 +15,11 @@ import futago.ui.theme.Widgets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javafx.scene.layout.FlowPane;
+import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
 
 /// The Home page's controller: handles the cluster cards and the start options.
 final class HomeController {
@@ -26,8 +28,10 @@ final class HomeController {
   private final ConnectTask connectTask;
   private final DraftStore draftStore;
   private final HomeModel model;
+  private final LabController lab;
 
-  HomeController(Frame frame, ConnectTask connectTask) {
+  HomeController(Frame frame, ConnectTask connectTask, LoginDialogs dialogs) {
+    this.lab = new LabController(frame, connectTask, dialogs);
     this.frame = frame;
     this.connectTask = connectTask;
     WindowContext context = frame.context();
@@ -49,6 +53,16 @@ final class HomeController {
     return model;
   }
 
+  LabController lab() {
+    return lab;
+  }
+
+  /// Stops polling, and shuts down a lab whose cluster was never opened.
+  void close() {
+    model.close();
+    lab.close();
+  }
+
   /// Reloads the list of known clusters.
   void reload() {
     model.reload(frame.settings().files(), frame.opened().get().map(OpenCluster::known));
@@ -62,7 +76,8 @@ final class HomeController {
     var view =
         new HomeView(
             language,
-            startOptions(),
+            practiceOptions(language),
+            ownOptions(),
             model.all().get().stream()
                 .map(each -> new ClusterCard(each, callbacks, language, clock.getZone()))
                 .toList());
@@ -88,14 +103,14 @@ final class HomeController {
   void open(KnownCluster cluster) {
     ClusterPage page = cluster.state().getValue().runs() ? ClusterPage.CLUSTER : ClusterPage.BUILD;
     switch (cluster.kind()) {
-      case OPEN -> frame.showPage(page == ClusterPage.CLUSTER ? page : frame.currentPage());
+      case OPEN, LAB -> frame.showPage(page == ClusterPage.CLUSTER ? page : frame.currentPage());
       case SAVED, BROKEN -> cluster.file().ifPresent(file -> connectTask.file(file, page));
       case DRAFT -> cluster.file().ifPresent(form()::open);
     }
   }
 
   private void forget(KnownCluster cluster) {
-    if (cluster.kind() == KnownCluster.Kind.OPEN) {
+    if (cluster.kind().isOpen()) {
       frame.confirmIfBusy(
           () -> {
             frame.closeCluster();
@@ -135,23 +150,56 @@ final class HomeController {
             });
   }
 
-  private List<HomeView.StartOption> startOptions() {
-    // Links for the current platforms, which the 2014 talk predates.
-    var todays = new FlowPane(12, 0);
-    Arrays.stream(PlatformName.values())
-        .filter(PlatformName::hasCorosync)
-        .map(
-            each -> Widgets.link(each.family(), () -> connectTask.simulation(each), "#try-" + each))
-        .forEach(todays.getChildren()::add);
+  private List<HomeView.StartOption> practiceOptions(Language language) {
+    var todays =
+        new ArrayList<Node>(
+            List.of(talkLink(language, PlatformName.DEBIAN_COROSYNC, "#talk-today")));
+    for (PlatformName other : List.of(PlatformName.UBUNTU_COROSYNC, PlatformName.EL_COROSYNC)) {
+      todays.add(
+          Widgets.link(
+              other.family(), () -> connectTask.simulation(other, false), "#try-" + other));
+    }
     return List.of(
         new HomeView.StartOption(
-            "simulated",
+            "today",
             Icon.SIMULATION,
+            "ui.welcome.today",
+            "ui.welcome.today.text",
+            "ui.welcome.simulated.button",
+            todays,
+            () -> connectTask.simulation(PlatformName.DEBIAN_COROSYNC, false)),
+        new HomeView.StartOption(
+            "simulated",
+            Icon.HISTORY,
             "ui.welcome.simulated",
             "ui.welcome.simulated.text",
             "ui.welcome.simulated.button",
-            List.of(todays),
-            () -> connectTask.simulation(PlatformName.EL6_HEARTBEAT)),
+            List.of(talkLink(language, PlatformName.EL6_HEARTBEAT, "#talk-2014")),
+            () -> connectTask.simulation(PlatformName.EL6_HEARTBEAT, false)),
+        new HomeView.StartOption(
+            "lab",
+            Icon.LAB,
+            "ui.welcome.lab",
+            "ui.welcome.lab.text",
+            "ui.welcome.lab.button",
+            lab.canDelete()
+                ? List.of(link(language, "workshop.lab.delete", lab::delete, "#lab-delete"))
+                : List.of(),
+            lab::start));
+  }
+
+  private Node talkLink(Language language, PlatformName platform, String id) {
+    return link(language, "ui.welcome.talk", () -> connectTask.simulation(platform, true), id);
+  }
+
+  private static Node link(Language language, String text, Runnable action, String id) {
+    Hyperlink link = Widgets.link("", action, id);
+    link.textProperty().bind(language.bind(text));
+    return link;
+  }
+
+  private List<HomeView.StartOption> ownOptions() {
+    return List.of(
         new HomeView.StartOption(
             "hosts",
             Icon.HOSTS,

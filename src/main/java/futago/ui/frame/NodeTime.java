@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The nodes' clock, which runs faster than real time for simulated nodes.
@@ -26,20 +25,15 @@ record NodeTime(Clock clock, double pace, Path state, Optional<Simulated> simula
   /// Simulated nodes.
   ///
   /// @param watched their speed once the cluster is built
-  /// @param ground creates the environment for probes and drills from the connections
-  record Simulated(
-      SimulatedHosts hosts, double watched, Function<ClusterNodes, DrillEnvironment> ground) {}
+  record Simulated(SimulatedHosts hosts, double watched) {}
 
   /// Returns the clock of real nodes, which runs in real time.
   static NodeTime realTime(WindowContext context) {
     return new NodeTime(context.clock(), 1, context.state(), Optional.empty());
   }
 
-  /// Creates the environment for probes and drills.
-  DrillEnvironment ground(ClusterSpec spec, ClusterNodes nodes, WindowContext context) {
-    if (simulation.isPresent()) {
-      return simulation.get().ground().apply(nodes);
-    }
+  /// Creates the environment for probes and drills on the user's own hosts.
+  static DrillEnvironment ground(ClusterSpec spec, ClusterNodes nodes, WindowContext context) {
     List<String> routes =
         Stream.concat(Stream.of(RoleTarget.DIRECTLY), spec.nodes().stream().map(NodeSpec::name))
             .toList();

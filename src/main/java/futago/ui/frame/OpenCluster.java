@@ -1,13 +1,15 @@
 package futago.ui.frame;
 
+import futago.cluster.drill.DrillEnvironment;
 import futago.cluster.reading.ClusterNodes;
+import futago.command.Secret;
 import futago.engine.RunOutcome;
+import futago.site.PostgresPassword;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.home.ClusterSummary;
 import futago.ui.home.DraftStore;
 import futago.ui.home.KnownCluster;
-import futago.ui.operations.NextStepsView;
 import futago.ui.operations.OperationsView;
 import futago.ui.run.RunControl;
 import futago.ui.run.RunModel;
@@ -17,6 +19,7 @@ import futago.ui.theme.Widgets;
 import futago.ui.work.FormOpener;
 import futago.ui.work.WorkModel;
 import futago.ui.work.WorkView;
+import futago.ui.workshop.Workshop;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -37,6 +40,10 @@ final class OpenCluster {
   private final ClusterController controller;
   private final Runnable disconnect;
   private final Optional<ClusterSpec> written;
+  private final DrillEnvironment ground;
+  private final Optional<Practice> practice;
+  private Optional<WorkshopController> workshop = Optional.empty();
+  private Optional<TalkController> talk = Optional.empty();
   private Optional<Path> file;
   private Optional<Session> session = Optional.empty();
   private Optional<WorkView> slides = Optional.empty();
@@ -47,13 +54,19 @@ final class OpenCluster {
   record Session(PlannedCluster opened, WorkModel work) {}
 
   /// The parts of the window that every open cluster uses.
-  ///
-  /// @param fxExecutor schedules a task on the JavaFX thread
-  record Context(Frame frame, HomeController home, WindowContext context, Executor fxExecutor) {
+  record Context(Frame frame, HomeController home, ConnectTask connectTask) {
+    WindowContext context() {
+      return frame.context();
+    }
+
+    /// Schedules a task on the JavaFX thread.
+    Executor fxExecutor() {
+      return connectTask.fxExecutor();
+    }
 
     /// Returns the clock of a cluster's nodes.
     NodeTime timeOf(PlannedCluster opened) {
-      return opened.time().orElseGet(() -> NodeTime.realTime(context));
+      return opened.time().orElseGet(() -> NodeTime.realTime(context()));
     }
   }
 
@@ -67,7 +80,8 @@ final class OpenCluster {
         opened.file(),
         new ClusterNodes(opened.plan().spec(), node -> () -> opened.nodes().get(node.name())),
         opened.close(),
-        shared.timeOf(opened));
+        shared.timeOf(opened),
+        opened.practice());
     var run = new RunModel(opened.plan());
     var control =
         new RunControl(run, runs, shared.fxExecutor(), language.texts()::has, opened.secrets());
@@ -97,7 +111,7 @@ final class OpenCluster {
   /// @param close closes the connections
   OpenCluster(
       Context shared, ClusterSpec spec, Optional<Path> file, ClusterNodes nodes, Runnable close) {
-    this(shared, spec, file, nodes, close, NodeTime.realTime(shared.context()));
+    this(shared, spec, file, nodes, close, NodeTime.realTime(shared.context()), Optional.empty());
   }
 
   private OpenCluster(
@@ -106,8 +120,14 @@ final class OpenCluster {
       Optional<Path> file,
       ClusterNodes nodes,
       Runnable close,
-      NodeTime time) {
+      NodeTime time,
+      Optional<Practice> practice) {
     this.shared = shared;
+    this.practice = practice;
+    ground =
+        practice
+            .map(each -> each.hosts().drillEnvironment(spec, nodes))
+            .orElseGet(() -> NodeTime.ground(spec, nodes, shared.context()));
     this.spec = spec;
     this.file = file;
     written = file.flatMap(DraftStore::spec);
@@ -116,12 +136,13 @@ final class OpenCluster {
     disconnect = close;
     controller =
         new ClusterController(
-            time.ground(spec, nodes, shared.context()),
+            ground,
             language,
             shared.context(),
             time,
             shared.fxExecutor(),
-            () -> shared.frame().showPage(ClusterPage.CARE));
+            () -> shared.frame().showPage(ClusterPage.CARE),
+            practice.map(Practice::hosts));
   }
 
   /// The installation session; empty for a cluster that is only monitored.
@@ -142,13 +163,58 @@ final class OpenCluster {
     return controller;
   }
 
+  /// Present for a simulation and for the lab.
+  Optional<Practice> practice() {
+    return practice;
+  }
+
+  /// The SQL panel and the exercises, which are created on first use.
+  WorkshopController workshop() {
+    if (workshop.isEmpty()) {
+      Optional<Secret> password =
+          session
+              .flatMap(each -> each.opened().secrets().stream().findFirst())
+              .or(() -> PostgresPassword.given(shared.context().environment()));
+      var host =
+          new Workshop.Host(
+              this::isBusy,
+              changed -> shared.connectTask().rebuild(practice.orElseThrow(), changed));
+      workshop =
+          Optional.of(
+              new WorkshopController(
+                  ground, controller, practice, password, host, language, shared.fxExecutor()));
+    }
+    return workshop.get();
+  }
+
+  /// The talk, which is created on first use; empty for a cluster that has no plan.
+  Optional<TalkController> talk() {
+    if (talk.isEmpty() && session.isPresent()) {
+      talk =
+          Optional.of(
+              new TalkController(
+                  shared.frame(), this, ground.nodes(), language, shared.fxExecutor()));
+    }
+    return talk;
+  }
+
+  /// Whether closing would discard a simulation in which steps have run.
+  boolean hasSimulatedWork() {
+    return isSimulated() && work().filter(work -> work.run().position() > 0).isPresent();
+  }
+
+  boolean isLab() {
+    return practice.isPresent() && !isSimulated();
+  }
+
   boolean isSimulated() {
     return time.simulation().isPresent();
   }
 
   /// The cluster's entry on the Home page.
   KnownCluster known() {
-    return KnownCluster.of(KnownCluster.Kind.OPEN, spec, file, summary());
+    return KnownCluster.of(
+        isLab() ? KnownCluster.Kind.LAB : KnownCluster.Kind.OPEN, spec, file, summary());
   }
 
   private ObservableValue<ClusterSummary> summary() {
@@ -170,8 +236,7 @@ final class OpenCluster {
                 run.steps().stream()
                     .dropWhile(step -> !step.equals(next))
                     .anyMatch(step -> step.value().startsWith("pacemaker.")))
-        .map(
-            _ -> Message.of("ui.home.being-built", run.completedCount().get(), run.steps().size()));
+        .map(_ -> Message.of("ui.home.being-built", run.position(), run.steps().size()));
   }
 
   /// Updates the cluster's file if it is the one that was replaced.
@@ -198,16 +263,11 @@ final class OpenCluster {
                         || !written.equals(file.flatMap(DraftStore::spec))));
       }
       case CLUSTER, DRILLS -> {
+        workshop();
         show.accept(controller.view());
         controller.enter(page == ClusterPage.DRILLS);
       }
-      case CARE ->
-          show.accept(
-              new OperationsView(
-                  operationsContext(),
-                  controller.backupView(shared.frame().dialogs()),
-                  controller.alertView(),
-                  language.branch()));
+      case CARE -> show.accept(operations().view(language.branch()));
     }
   }
 
@@ -226,17 +286,18 @@ final class OpenCluster {
     return box;
   }
 
-  private OperationsView.Context operationsContext() {
-
-    return new OperationsView.Context(
-        spec,
-        file,
-        isSimulated(),
-        () -> {
-          shared.frame().showPage(ClusterPage.CLUSTER);
-          controller.report();
-        },
-        messages -> form().ifPresent(form -> form.open("", messages)));
+  private OperationsPage operations() {
+    var context =
+        new OperationsView.Context(
+            spec,
+            file,
+            isSimulated(),
+            () -> {
+              shared.frame().showPage(ClusterPage.CLUSTER);
+              controller.report();
+            },
+            messages -> form().ifPresent(form -> form.open("", messages)));
+    return new OperationsPage(shared, this, context, ground.nodes());
   }
 
   /// Handles Esc on a page: stops the running operation, or closes a confirmation or result.
@@ -260,11 +321,13 @@ final class OpenCluster {
             .view()
             .notice(
                 language.bindText(
-                    () -> language.format("ui.run.done", language.format(run.took()))),
-                new NextStepsView(operationsContext(), language));
+                    () -> language.format("ui.run.done", language.formatUnbroken(run.took()))),
+                workshop().invitation().orElseGet(() -> operations().nextSteps(language)));
       }
       controller.poll();
-      if (frame.shown().isPresent() && frame.currentPage() == ClusterPage.BUILD) {
+      if (frame.shown().isPresent()
+          && !frame.presentation().isTalking()
+          && frame.currentPage() == ClusterPage.BUILD) {
         frame.showPage(ClusterPage.CLUSTER);
       }
     }
@@ -281,6 +344,8 @@ final class OpenCluster {
   /// Stops all operations and closes the connections.
   void close() {
     work().ifPresent(work -> work.control().close());
+    talk.ifPresent(TalkController::hideNotes);
+    workshop.ifPresent(WorkshopController::close);
     controller.close();
     disconnect.run();
   }

@@ -48,9 +48,8 @@ final class Placement {
     return Math.clamp(wanted.orElse(edge + Math.floor(slack / 2)), edge, edge + slack);
   }
 
-  static double scale(double width, double height, boolean presented) {
-    return presented
-        ? Math.min(width / PRESENTED_WIDTH, height / PRESENTED_HEIGHT)
-        : Math.min(1, Math.min(width / MIN_WIDTH, height / MIN_HEIGHT));
+  /// Returns the scale in presentation mode.
+  static double presentedScale(double width, double height) {
+    return Math.min(width / PRESENTED_WIDTH, height / PRESENTED_HEIGHT);
   }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Collects the passwords that a plan needs from the environment, and prompts for the rest in one
@@ -34,13 +35,29 @@ final class PlanSecrets {
   /// @param fencingSecrets the fence device passwords by node name
   record Given(Secret postgres, Map<String, Secret> fencingSecrets) {}
 
+  /// A secret without which the cluster can still be opened.
+  ///
+  /// @param answer receives the input, unless the user cancels
+  record Prompt(SecretsForm.SecretField field, Consumer<Secret> answer) {}
+
   PlanSecrets(Map<String, String> environment, LoginDialogs dialogs) {
     this.environment = environment;
     this.dialogs = dialogs;
   }
 
   /// Collects the passwords. Blocks while the dialog is open.
-  Given of(Site site, Optional<Path> file)
+  ///
+  /// @param optional further secrets to prompt for in the same dialog
+  Given of(Site site, Optional<Path> file, List<Prompt> optional)
+      throws ClusterConnector.NotOpenedException {
+    try {
+      return collect(site, file, optional);
+    } catch (NoSuchStepException e) {
+      throw new IllegalStateException("a plan has steps", e);
+    }
+  }
+
+  private Given collect(Site site, Optional<Path> file, List<Prompt> optional)
       throws ClusterConnector.NotOpenedException, NoSuchStepException {
     String role = PostgresPassword.role(site);
     Object key = List.of(file, role, site.survey().spec().name());
@@ -72,8 +89,11 @@ final class PlanSecrets {
           new SecretsForm.SecretField(
               prompt, "switch", false, Optional.empty(), FencingSecrets::validate));
     }
-    Deque<Secret> answers = new ArrayDeque<>(dialogs.ask(wanted));
-    if (answers.size() < wanted.size()) {
+    int required = wanted.size();
+    optional.forEach(prompt -> wanted.add(prompt.field()));
+    Message title = Message.of("ui.open.secrets", site.survey().spec().name());
+    Deque<Secret> answers = new ArrayDeque<>(dialogs.ask(title, wanted));
+    if (answers.size() < required) {
       throw new ClusterConnector.NotOpenedException(List.of());
     }
     if (asks) {
@@ -81,6 +101,9 @@ final class PlanSecrets {
       chosen.put(key, postgres.get());
     }
     missing.forEach(node -> fencingSecrets.put(node.name(), answers.removeFirst()));
+    if (!answers.isEmpty()) {
+      optional.forEach(prompt -> prompt.answer().accept(answers.removeFirst()));
+    }
     return new Given(postgres.orElse(PostgresPassword.UNKNOWN), fencingSecrets);
   }
 

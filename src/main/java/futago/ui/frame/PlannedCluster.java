@@ -15,10 +15,24 @@ import java.util.Set;
 /// @param file the cluster's spec file, if any
 /// @param close closes the connections
 /// @param time the nodes' clock; empty for real time
+/// @param practice present for a simulation and for the lab
 record PlannedCluster(
     Plan plan,
     Map<String, RemoteNode> nodes,
     Set<Secret> secrets,
     Optional<Path> file,
     Runnable close,
-    Optional<NodeTime> time) {}
+    Optional<NodeTime> time,
+    Optional<Practice> practice) {
+
+  /// A cluster that is not for practice.
+  PlannedCluster(
+      Plan plan,
+      Map<String, RemoteNode> nodes,
+      Set<Secret> secrets,
+      Optional<Path> file,
+      Runnable close,
+      Optional<NodeTime> time) {
+    this(plan, nodes, secrets, file, close, time, Optional.empty());
+  }
+}

@@ -1,15 +1,13 @@
 package futago.ui.frame;
 
-import futago.ui.cluster.SimulationControls;
 import futago.ui.work.WorkModel;
 import futago.ui.work.WorkView;
 import java.util.Optional;
 
-/// Handles the two keys of a presentation remote, which step through the slides, the cluster, each
-/// drill and the Operations page.
+/// Handles the two keys of a presentation remote outside the talk, where they step through the
+/// slides, the cluster, each drill and the Operations page without running anything.
 record PresentationRemote(Frame frame, OpenCluster cluster) {
-
-  /// Goes to the next or previous page without running anything.
+  /// Goes to the next or previous page.
   void turn(boolean forward) {
     ClusterPage page = frame.currentPage();
     Optional<WorkModel> work =
@@ -21,29 +19,11 @@ record PresentationRemote(Frame frame, OpenCluster cluster) {
     }
   }
 
-  /// Advances a presentation, showing the rest of the current page before turning it. On simulated
-  /// nodes only, also runs the step or powers off a node.
+  /// Shows the rest of a long slide, or else turns the page.
   void advance() {
-    boolean stays =
-        switch (frame.currentPage()) {
-          case BUILD -> cluster.slides().filter(WorkView::pageDown).isPresent() || run();
-          case CLUSTER ->
-              cluster
-                  .controller()
-                  .simulationControls()
-                  .filter(SimulationControls::showNext)
-                  .isPresent();
-          case DRILLS, CARE -> false;
-        };
-    if (!stays) {
+    if (frame.currentPage() != ClusterPage.BUILD
+        || cluster.slides().filter(WorkView::pageDown).isEmpty()) {
       turn(true);
     }
-  }
-
-  private boolean run() {
-    Optional<WorkModel> due =
-        cluster.work().filter(work -> cluster.isSimulated() && (work.isBusy() || work.isPending()));
-    due.ifPresent(WorkModel::runChoice);
-    return due.isPresent();
   }
 }

@@ -4,6 +4,7 @@ import futago.cluster.reading.ClusterNodes;
 import futago.report.Report;
 import futago.report.ReportFile;
 import futago.report.ReportSource;
+import futago.report.SessionSection;
 import futago.site.FutagoVersion;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
@@ -11,8 +12,10 @@ import futago.ui.theme.FileDialogs;
 import futago.ui.theme.Language;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -50,16 +53,22 @@ record ReportSaver(
   /// Generates and writes the report on a background thread.
   ///
   /// @param file the destination; the user has already agreed to overwrite it
+  /// @param events what the GUI has observed
   /// @param done receives the result message on the JavaFX thread
-  void save(Path file, Consumer<Message> done) {
-    Thread.ofVirtual().name("report").start(() -> write(file, done));
+  void save(Path file, List<Map.Entry<Instant, Message>> events, Consumer<Message> done) {
+    Thread.ofVirtual().name("report").start(() -> write(file, events, done));
   }
 
-  private void write(Path file, Consumer<Message> done) {
+  private void write(Path file, List<Map.Entry<Instant, Message>> events, Consumer<Message> done) {
     try {
       ReportSource source =
           ReportSource.live(spec, nodes, time.state(), time.clock(), FutagoVersion.text());
-      Report report = Report.of(source, language.texts(), time.clock().getZone());
+      Report report =
+          Report.of(source, language.texts(), time.clock().getZone())
+              .withSession(
+                  new SessionSection(time.simulation().isPresent(), events),
+                  language.texts(),
+                  time.clock().getZone());
       boolean markdown = file.toString().toLowerCase(Locale.ROOT).endsWith(MARKDOWN);
       ReportFile.write(file, markdown ? report.markdown() : report.html(), true);
       if (!markdown) {

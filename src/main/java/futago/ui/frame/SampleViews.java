@@ -12,6 +12,7 @@ import futago.spec.PlatformName;
 import futago.stage.PlanInput;
 import futago.stage.Plans;
 import futago.text.Message;
+import futago.ui.connect.BackupAssistant;
 import futago.ui.connect.ConnectModel;
 import futago.ui.connect.ConnectView;
 import futago.ui.connect.HostTester;
@@ -33,7 +34,8 @@ import javafx.scene.Node;
 /// own [Language], so that no listeners leak.
 ///
 /// @param fxExecutor schedules a task on the JavaFX thread
-record SampleViews(WindowContext context, Locale locale, Executor fxExecutor) {
+record SampleViews(
+    WindowContext context, Locale locale, BackupAssistant backups, Executor fxExecutor) {
   /// Returns the views in the order in which a user is likely to open them. Safe on any thread,
   /// because they are not in a scene yet.
   List<Node> views() {
@@ -84,14 +86,15 @@ record SampleViews(WindowContext context, Locale locale, Executor fxExecutor) {
             _ -> {},
             _ -> {},
             () -> {},
-            new Value<>(Message.of("ui.connect.kept")));
+            new Value<>(Message.of("ui.connect.kept")),
+            _ -> {});
     var tester =
         new HostTester(
             node -> {
               throw sampled(node);
             },
             fxExecutor);
-    return new ConnectView(new ConnectModel(), language, tester, callbacks);
+    return new ConnectView(new ConnectModel(), language, tester, backups, callbacks);
   }
 
   private ClusterController controller(Plan plan, Language language) {
@@ -111,7 +114,13 @@ record SampleViews(WindowContext context, Locale locale, Executor fxExecutor) {
             },
             Optional.empty());
     return new ClusterController(
-        ground, language, context, NodeTime.realTime(context), fxExecutor, () -> {});
+        ground,
+        language,
+        context,
+        NodeTime.realTime(context),
+        fxExecutor,
+        () -> {},
+        Optional.empty());
   }
 
   private static IllegalStateException sampled(NodeSpec node) {

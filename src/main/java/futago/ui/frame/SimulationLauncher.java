@@ -1,16 +1,16 @@
 package futago.ui.frame;
 
 import futago.command.Secret;
-import futago.remote.RemoteException;
 import futago.simulated.SimulatedHosts;
-import futago.site.ConnectFailedException;
-import futago.site.IncompatibleSpecException;
-import futago.site.SimulatedDrills;
 import futago.site.SimulationAccess;
 import futago.site.Site;
+import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
-import futago.stage.HostSurvey;
+import futago.workshop.Protection;
+import futago.workshop.SimulatedPracticeHosts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,58 +22,58 @@ final class SimulationLauncher {
   /// The speed once the cluster runs, slow enough to read each message of a failover.
   private static final double WATCHED = 3;
 
-  private SimulationLauncher() {}
+  private final SimulatedHosts simulation;
+  private final SimulatedPracticeHosts hosts;
+  private final SimulationAccess access;
+  private final NodeTime time;
+
+  private SimulationLauncher(SimulatedHosts simulation, double watched) {
+    this.simulation = simulation;
+    hosts = new SimulatedPracticeHosts(simulation, watched);
+    try {
+      access = new SimulationAccess(simulation);
+    } catch (IOException e) {
+      simulation.close();
+      throw new UncheckedIOException(e);
+    }
+    time =
+        new NodeTime(
+            simulation.clock(),
+            simulation.speed(),
+            access.directory(),
+            Optional.of(new NodeTime.Simulated(simulation, watched)));
+  }
 
   /// Starts simulated nodes and connects to them. Closing the result shuts them down.
   ///
   /// @param platform the platform to simulate
-  static PlannedCluster open(PlatformName platform) throws InterruptedException {
-    return open(SimulatedHosts.start(platform, SPEED), WATCHED);
+  static PlannedCluster open(PlatformName platform)
+      throws ClusterConnector.NotOpenedException, InterruptedException {
+    return open(
+        SimulatedHosts.start(SimulatedPracticeHosts.equippedExample(platform), platform, SPEED),
+        WATCHED);
   }
 
-  /// Connects to simulated nodes that are already running.
+  /// Connects to simulated nodes that are already running, and plans an unprotected cluster.
   static PlannedCluster open(SimulatedHosts simulation, double watched)
-      throws InterruptedException {
-    try {
-      return open(simulation, new SimulationAccess(simulation), watched);
-    } catch (IOException
-        | ConnectFailedException
-        | RemoteException
-        | HostSurvey.UnsupportedHostException
-        | IncompatibleSpecException e) {
-      simulation.close();
-      throw new IllegalStateException("simulated nodes can always be connected to", e);
-    }
+      throws ClusterConnector.NotOpenedException, InterruptedException {
+    var launcher = new SimulationLauncher(simulation, watched);
+    return new Practice(launcher.hosts, launcher::plan, launcher.access::close)
+        .plan(Protection.only(simulation.spec(), Set.of()));
   }
 
-  private static PlannedCluster open(
-      SimulatedHosts simulation, SimulationAccess access, double watched)
-      throws InterruptedException,
-          ConnectFailedException,
-          RemoteException,
-          HostSurvey.UnsupportedHostException,
-          IncompatibleSpecException {
-    Site site = access.open();
-    Secret postgres = Secret.password();
+  private PlannedCluster plan(ClusterSpec spec)
+      throws ClusterConnector.NotOpenedException, InterruptedException {
+    Site site = ClusterConnector.site(() -> access.open(spec), spec);
+    Secret postgres = hosts.databasePassword();
+    Map<String, Secret> fenceDevices =
+        Map.of(spec.act().name(), simulation.password(), spec.sby().name(), simulation.password());
     return new PlannedCluster(
-        site.installation(postgres),
+        site.installation(postgres, fenceDevices),
         site.nodes(),
         Set.of(postgres),
         Optional.empty(),
-        () -> {
-          site.close();
-          access.close();
-          simulation.close();
-        },
-        Optional.of(
-            new NodeTime(
-                simulation.clock(),
-                simulation.speed(),
-                access.directory(),
-                Optional.of(
-                    new NodeTime.Simulated(
-                        simulation,
-                        watched,
-                        nodes -> SimulatedDrills.ground(simulation, nodes, postgres, watched))))));
+        site::close,
+        Optional.of(time));
   }
 }

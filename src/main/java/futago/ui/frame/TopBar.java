@@ -63,7 +63,7 @@ final class TopBar extends HBox {
     Button projector =
         Widgets.button(
             language.bind("ui.present", Keys.PRESENT),
-            frame::togglePresenting,
+            frame.presentation()::toggle,
             "#present",
             "small");
     projector.disableProperty().bind(page.map(Optional::isEmpty));

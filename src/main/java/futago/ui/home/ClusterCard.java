@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.WeakChangeListener;
 import javafx.geometry.Pos;
+import javafx.scene.Cursor;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
@@ -52,6 +53,8 @@ public final class ClusterCard extends HBox {
         Widgets.growWidth(new VBox(2, title, statusLabel, remedy, backup, where)),
         buttons(cluster, callbacks, language));
     setAlignment(Pos.CENTER_LEFT);
+    setCursor(Cursor.HAND);
+    setOnMouseClicked(_ -> callbacks.open().accept(cluster));
     language.observe(
         () -> {
           ClusterSummary now = state.get();
@@ -78,10 +81,19 @@ public final class ClusterCard extends HBox {
                           language.format(
                               "ui.recent.last", language.format(last.at(), zone), last.what()))
                   .or(() -> cluster.file().map(Path::toString))
-                  .orElseGet(() -> language.format("ui.top.simulated")));
+                  .orElseGet(
+                      () ->
+                          language.format(
+                              cluster.kind() == KnownCluster.Kind.LAB
+                                  ? "ui.welcome.lab"
+                                  : "ui.top.simulated")));
         },
         state,
         cluster.last());
+  }
+
+  Button openButton() {
+    return (Button) lookup(".card-open");
   }
 
   private static HBox buttons(KnownCluster cluster, Callbacks callbacks, Language language) {
@@ -90,7 +102,7 @@ public final class ClusterCard extends HBox {
         Widgets.button(
             language.bind(
                 switch (kind) {
-                  case OPEN -> "ui.home.back";
+                  case OPEN, LAB -> "ui.home.back";
                   case SAVED, BROKEN -> "ui.welcome.saved.button";
                   case DRAFT -> "ui.run.go-on";
                 }),
@@ -109,7 +121,7 @@ public final class ClusterCard extends HBox {
     Button forget =
         Widgets.iconOnly(
             Icon.CLOSE,
-            language.bind(kind == KnownCluster.Kind.OPEN ? "ui.close" : "ui.home.forget"),
+            language.bind(kind.isOpen() ? "ui.close" : "ui.home.forget"),
             () -> callbacks.forget().accept(cluster),
             "card-forget");
     return Widgets.noShrink(Widgets.row(4, open, form, forget));

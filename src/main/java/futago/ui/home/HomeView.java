@@ -1,31 +1,35 @@
 package futago.ui.home;
 
+import futago.ui.theme.EqualColumns;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/// The Home page: the known clusters and, below them, the start options. The first option is the
-/// default.
+/// The Home page: the known clusters and, below them, the start options. Enter opens the first
+/// cluster or, if there is none, the first option.
 public final class HomeView extends VBox {
-  private Optional<Button> first = Optional.empty();
+  private static final double WIDTH = 936;
+  private static final double GAP = 14;
+
+  private final Language language;
+  private final List<Button> startButtons = new ArrayList<>();
+  private final Button first;
 
   /// A start option. Its texts are message keys.
   ///
   /// @param id identifies the button in tests
   /// @param text describes what will happen
   /// @param button the label of the button
-  /// @param more additional controls below the text
+  /// @param links additional links below the text
   /// @param enter runs when the button is pressed
   public record StartOption(
       String id,
@@ -33,81 +37,107 @@ public final class HomeView extends VBox {
       String title,
       String text,
       String button,
-      List<Node> more,
+      List<Node> links,
       Runnable enter) {
     public StartOption {
-      more = List.copyOf(more);
+      links = List.copyOf(links);
     }
   }
 
-  /// @param options the start options, at least one
+  /// @param practice the options that change no real host
+  /// @param own the options for the user's own hosts
   /// @param clusters the cards of the known clusters
-  public HomeView(Language language, List<StartOption> options, List<ClusterCard> clusters) {
-    HBox cards = new HBox(18);
-    cards.setAlignment(Pos.CENTER);
-    cards.setMaxWidth(936);
-    for (StartOption option : options) {
-      cards.getChildren().add(card(option, language, clusters.isEmpty()));
-    }
-    if (clusters.isEmpty()) {
+  public HomeView(
+      Language language,
+      List<StartOption> practice,
+      List<StartOption> own,
+      List<ClusterCard> clusters) {
+    this.language = language;
+    boolean explained = clusters.isEmpty();
+    var options =
+        new VBox(
+            explained ? GAP : 8,
+            row(practice, option -> card(option, explained)),
+            row(own, option -> strip(option, explained)));
+    options.setMaxWidth(WIDTH);
+    options.setMinHeight(USE_PREF_SIZE);
+    if (explained) {
       Widgets.setChildren(
           this,
           Widgets.label(language.bind("ui.welcome.title"), "#welcome-title", "welcome-title"),
           Widgets.label(language.bind("ui.welcome.text"), "welcome-text"),
-          cards);
+          options);
     } else {
       var list = new VBox(10, Widgets.label(language.bind("ui.home.title"), "slide-title"));
       list.getChildren().addAll(clusters);
       ScrollPane pane =
           Widgets.growHeight(Widgets.readingPane(list, language.bind("ui.home.title")));
-      pane.setMaxWidth(cards.getMaxWidth());
-      cards.setMinHeight(USE_PREF_SIZE);
-      Widgets.setChildren(Widgets.styled(this, "known"), pane, cards);
+      pane.setMaxWidth(WIDTH);
+      Widgets.setChildren(Widgets.styled(this, "known"), pane, options);
     }
+    first = explained ? startButtons.getFirst() : clusters.getFirst().openButton();
+    makeDefault(first);
+    // The two simulations are equal choices.
+    (explained ? startButtons.subList(0, 2) : List.of(first))
+        .forEach(button -> Widgets.styled(button, "primary"));
     setAlignment(Pos.CENTER);
     Widgets.styled(this, "welcome");
   }
 
   /// Focuses the default button.
   public void focus() {
-    first.ifPresent(Node::requestFocus);
+    // A ScrollPane's content joins the scene only after CSS is applied.
+    applyCss();
+    first.requestFocus();
   }
 
-  private Region card(StartOption option, Language language, boolean explained) {
-    Button button =
-        Widgets.button(language.bind(option.button()), option.enter(), "#enter-" + option.id());
+  private static Node row(List<StartOption> options, Function<StartOption, Node> card) {
+    return new EqualColumns(GAP, options.stream().map(card).toArray(Node[]::new));
+  }
+
+  private Node card(StartOption option, boolean explained) {
+    Button button = button(option);
     button.setMaxWidth(Double.MAX_VALUE);
+    var links = new FlowPane(10, 0, option.links().toArray(Node[]::new));
     VBox card =
         Widgets.styled(
-            new VBox(
-                8,
-                option.icon().of(28),
-                Widgets.wrappingLabel(language.bind(option.title()), "card-title"),
-                Widgets.wrappingLabel(language.bind(option.text()), "card-text"),
-                Widgets.spacer(),
-                button),
+            new VBox(4, text(option, explained), links, Widgets.spacer(), button),
             "card",
             "welcome-card");
-    card.getChildren().addAll(3, option.more());
-    card.setPrefWidth(300);
-    if (explained) {
-      card.setMinHeight(252);
-    } else {
-      card.getChildren().remove(2);
-      card.getChildren().removeFirst();
-    }
-    card.setMaxWidth(420);
-    HBox.setHgrow(card, Priority.ALWAYS);
-    if (first.isEmpty()) {
-      makeDefault(button);
-      card.getStyleClass().add("first");
-    }
+    card.setMinWidth(0);
     return card;
   }
 
-  private void makeDefault(Button button) {
-    first = Optional.of(button);
-    button.getStyleClass().add("primary");
+  private Node strip(StartOption option, boolean explained) {
+    return Widgets.styled(
+        Widgets.row(12, Widgets.growWidth(text(option, explained)), button(option)),
+        "card",
+        "welcome-card");
+  }
+
+  private VBox text(StartOption option, boolean explained) {
+    var text =
+        new VBox(
+            4,
+            Widgets.row(
+                8,
+                option.icon().of(22),
+                Widgets.wrappingLabel(language.bind(option.title()), "card-title")));
+    text.setAlignment(Pos.CENTER_LEFT);
+    if (explained) {
+      text.getChildren().add(Widgets.wrappingLabel(language.bind(option.text()), "card-text"));
+    }
+    return text;
+  }
+
+  private Button button(StartOption option) {
+    Button button =
+        Widgets.button(language.bind(option.button()), option.enter(), "#enter-" + option.id());
+    startButtons.add(button);
+    return button;
+  }
+
+  private static void makeDefault(Button button) {
     button.setDefaultButton(true);
     // Wait for the scene; if requested earlier, the focus would go to the top bar.
     button
@@ -118,7 +148,5 @@ public final class HomeView extends VBox {
                 button.requestFocus();
               }
             });
-    button.setGraphic(Icon.RETURN.of(16));
-    button.setContentDisplay(ContentDisplay.RIGHT);
   }
 }

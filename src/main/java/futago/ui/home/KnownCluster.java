@@ -24,12 +24,18 @@ public record KnownCluster(
   public enum Kind {
     /// The open cluster.
     OPEN,
+    /// The open cluster, if it is the practice lab.
+    LAB,
     /// A valid spec file; a click connects to the cluster.
     SAVED,
     /// A draft; a click opens the form.
     DRAFT,
     /// An invalid file; a click shows its problems.
-    BROKEN
+    BROKEN;
+
+    public boolean isOpen() {
+      return this == OPEN || this == LAB;
+    }
   }
 
   KnownCluster(Kind kind, String name, String hosts, Path file, ClusterSummary state) {

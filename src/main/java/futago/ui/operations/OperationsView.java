@@ -8,7 +8,9 @@ import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
@@ -23,6 +25,9 @@ import javafx.scene.layout.VBox;
 public final class OperationsView extends StackPane {
 
   private final Language language;
+
+  /// The cards by the message key of their title.
+  private final Map<String, VBox> cards = new HashMap<>();
 
   /// The cluster that the page shows, and its actions.
   ///
@@ -91,7 +96,11 @@ public final class OperationsView extends StackPane {
                     cluster
                         .file()
                         .map(file -> Message.of("ui.care.file", file.toString()))
-                        .orElse(Message.of("ui.care.no-file"))),
+                        .orElse(
+                            Message.of(
+                                cluster.simulated()
+                                    ? "ui.care.no-file"
+                                    : "workshop.lab.settings"))),
                 cluster
                     .file()
                     .map(
@@ -109,6 +118,13 @@ public final class OperationsView extends StackPane {
         this,
         Widgets.readingPane(
             Widgets.styled(new StackPane(all), "#care", "care"), language.bind("ui.side.care")));
+  }
+
+  /// Adds a control to the end of a card.
+  ///
+  /// @param title the message key of the card's title
+  public void addTo(String title, Node control) {
+    cards.get(title).getChildren().add(control);
   }
 
   private Node backups(Context cluster, Optional<? extends Node> view) {
@@ -172,10 +188,11 @@ public final class OperationsView extends StackPane {
         Widgets.row(
             8, icon.of(20), Widgets.label(language.bind(title), "dialog-title"), Widgets.spacer());
     button.ifPresent(head.getChildren()::add);
-    return Widgets.styled(
+    cards.put(
+        title,
         new VBox(
-            6, head, Widgets.wrappingLabel(language.bindText(() -> language.format(state))), more),
-        "card");
+            6, head, Widgets.wrappingLabel(language.bindText(() -> language.format(state))), more));
+    return Widgets.styled(cards.get(title), "card");
   }
 
   private Label noteLabel(Message message) {

@@ -22,6 +22,8 @@ public final class OutageBar extends HBox {
   private final Label caption = Widgets.label("", "#outage-words", "faint");
   private final Button button = Widgets.styled(new Button("", Icon.TIMER.of(18)), "small");
 
+  private int outagesWhenMeasured;
+
   public OutageBar(ProbeModel probe, PolledOutages watched, Language language) {
     super(12);
     this.probe = probe;
@@ -46,7 +48,18 @@ public final class OutageBar extends HBox {
     boolean measured = probe.state().get() instanceof ProbeModel.State.Running;
     AvailabilityTimeline strip = (measured ? probe.timeline().shown() : watched.shown()).get();
     shown.set(strip);
-    caption.setText(measured ? ProbeStatsView.outage(strip, language) : describe(strip));
+    if (probe.isBusy()) {
+      outagesWhenMeasured = watched.shown().get().outages();
+    }
+    AvailabilityTimeline client = probe.timeline().shown().get();
+    // A measured figure is better than the upper bound from polling, until there is a new outage.
+    boolean lastWasMeasured =
+        client.outages() > 0
+            && !client.down()
+            && !strip.down()
+            && strip.outages() == outagesWhenMeasured;
+    caption.setText(
+        measured || lastWasMeasured ? ProbeStatsView.outage(client, language) : describe(strip));
     Widgets.toggleStyle(caption, "bad", strip.down());
   }
 

@@ -41,9 +41,15 @@ public final class ConflictCard {
       Optional<Button> form,
       Runnable recheck,
       Consumer<Set<String>> erase) {
+    boolean overwrites =
+        refusals.stream().anyMatch(refusal -> !refusal.conflict().subject().isEmpty());
     VBox card =
         Widgets.styled(
-            new VBox(8, Widgets.heading(Icon.WARNING, language.format("ui.conflict.title"))),
+            new VBox(
+                8,
+                Widgets.heading(
+                    Icon.WARNING,
+                    language.format(overwrites ? "ui.conflict.title" : "ui.conflict.fix"))),
             "#conflict-card",
             "card",
             "notice",

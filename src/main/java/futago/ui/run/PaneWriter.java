@@ -21,10 +21,15 @@ final class PaneWriter {
   private final Map<String, StepId> headings = new HashMap<>();
   private final Map<String, Map<Integer, ShownAction>> actions = new HashMap<>();
 
+  private final StepOutputs outputs = new StepOutputs();
   private volatile boolean quiet;
 
   PaneWriter(Map<String, NodePaneModel> panes) {
     this.panes = panes;
+  }
+
+  StepOutputs outputs() {
+    return outputs;
   }
 
   /// Suspends or resumes writing.
@@ -49,6 +54,7 @@ final class PaneWriter {
         add(started.node(), "line-begun", text -> text.runs().action(action));
       }
       case RunEvent.OutputLine line -> {
+        outputs.add(line);
         // Capture only the text, not the event, to save memory on large output.
         String content = line.line();
         boolean out = line.stream() == OutputListener.Stream.OUT;

@@ -124,6 +124,21 @@ public final class RunModel {
         .findFirst();
   }
 
+  /// The last output lines of each step.
+  public StepOutputs outputs() {
+    return writer.outputs();
+  }
+
+  /// Whether the step has nothing to do although an earlier step is still to run.
+  public boolean isNotNeeded(StepId step) {
+    return latest.get(step) == StepStatus.ALREADY_DONE && steps().indexOf(step) > position();
+  }
+
+  /// The number of steps before the first that is still to run.
+  public int position() {
+    return next().map(steps()::indexOf).orElse(latest.size());
+  }
+
   /// The steps that the user has skipped.
   public Set<StepId> skipped() {
     return latest.entrySet().stream()

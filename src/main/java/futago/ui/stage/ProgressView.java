@@ -24,9 +24,9 @@ public final class ProgressView extends VBox {
           Optional<Instant> begun =
               run.started().filter(_ -> run.phase().get() == RunModel.Phase.RUNNING);
           label.setText(
-              language.format("ui.top.steps", run.completedCount().get(), all)
+              language.format("ui.top.steps", run.position(), all)
                   + begun.map(start -> " · " + language.since(start, clock.instant())).orElse(""));
-          bar.setProgress((double) run.completedCount().get() / all);
+          bar.setProgress((double) run.position() / all);
         };
     Widgets.setChildren(Widgets.styled(this, "run-progress"), label, bar);
     Widgets.everySecond(this, draw);

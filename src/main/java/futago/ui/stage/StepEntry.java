@@ -20,6 +20,8 @@ final class StepEntry extends Button {
   private final StackPane mark = Widgets.styled(new StackPane(), "step-mark");
   private final Tooltip tip = new Tooltip();
 
+  private boolean notNeeded;
+
   StepEntry(StepId step, RunModel run, Language language, Runnable select) {
     this.step = step;
     this.run = run;
@@ -40,6 +42,13 @@ final class StepEntry extends Button {
     setTooltip(tip);
     setOnAction(_ -> select.run());
     run.status(step).addListener((_, _, _) -> update());
+    run.completedCount()
+        .addListener(
+            (_, _, _) -> {
+              if (notNeeded != run.isNotNeeded(step)) {
+                update();
+              }
+            });
   }
 
   StepId step() {
@@ -57,21 +66,25 @@ final class StepEntry extends Button {
 
   private void update() {
     StepStatus status = run.status(step).get();
+    notNeeded = run.isNotNeeded(step);
     Widgets.setChildren(
         mark,
         switch (status) {
           case WAITING -> new Circle(3);
           case CHECKING, RUNNING -> Icon.PLAY.of(15);
-          case ALREADY_DONE, DONE -> Icon.CHECK.of(15);
+          case ALREADY_DONE, DONE -> (notNeeded ? Icon.DASH : Icon.CHECK).of(15);
           case FAILED -> Icon.FAILED.of(15);
           case REFUSED -> Icon.WARNING.of(15);
           case STOPPED -> Icon.STOP.of(15);
           case SKIPPED -> Icon.SKIP.of(15);
         });
     getStyleClass().removeIf(style -> style.startsWith("step-"));
-    getStyleClass().add("step-" + status.style());
+    getStyleClass().add("step-" + (notNeeded ? "not-needed" : status.style()));
     String description =
-        language.format("ui.rail.step", getText(), language.format(status.title()));
+        language.format(
+            "ui.rail.step",
+            getText(),
+            language.format(notNeeded ? "ui.status.not-needed" : status.title()));
     tip.setText(description);
     setAccessibleText(description);
   }

@@ -15,6 +15,7 @@ public enum Icon {
   CLOSE(Material2RoundAL.CLOSE),
   COPY(Material2RoundAL.CONTENT_COPY),
   CUT(Material2RoundAL.CONTENT_CUT),
+  DASH(Material2RoundMZ.REMOVE),
   DATABASE(Material2RoundMZ.STORAGE),
   DISK(Material2RoundAL.LAYERS),
   DOWN(Material2RoundAL.KEYBOARD_ARROW_DOWN),
@@ -23,7 +24,9 @@ public enum Icon {
   FOLDER(Material2RoundAL.FOLDER),
   HELP(Material2RoundAL.HELP_OUTLINE),
 
+  HISTORY(Material2RoundAL.HISTORY),
   HOSTS(Material2RoundAL.DNS),
+  LAB(Material2RoundAL.COMPUTER),
   LOCK(Material2RoundAL.LOCK),
   NEXT(Material2RoundAL.CHEVRON_RIGHT),
   PLAY(Material2RoundMZ.PLAY_ARROW),

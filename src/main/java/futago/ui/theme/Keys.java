@@ -9,6 +9,7 @@ import javafx.scene.input.KeyEvent;
 @SuppressWarnings("ImmutableEnumChecker") // a combination of keys never changes
 public enum Keys {
   PRESENT("F5", "Shortcut+Enter"),
+  TALK("Shift+F5", "Shortcut+Shift+Enter"),
   EXPLAIN("F1", "Shortcut+I");
 
   private final KeyCombination alone;

@@ -84,6 +84,11 @@ public final class Language {
     return Durations.format(time, texts);
   }
 
+  /// Formats a duration that a line break must not split.
+  public String formatUnbroken(Duration time) {
+    return format(time).replace(' ', '\u00a0');
+  }
+
   /// Formats the elapsed time in whole seconds.
   public String since(Instant begun, Instant now) {
     return format(Duration.ofSeconds(Math.max(0, Duration.between(begun, now).toSeconds())));

@@ -11,7 +11,16 @@ import javafx.scene.Parent;
 /// The stylesheets, one per topic. A later one can override an earlier one.
 public final class Stylesheets {
   private static final List<String> SUBJECTS =
-      List.of("palette", "controls", "frame", "work", "slide", "cluster", "drill", "connect");
+      List.of(
+          "palette",
+          "controls",
+          "frame",
+          "work",
+          "slide",
+          "cluster",
+          "drill",
+          "connect",
+          "workshop");
 
   /// Fonts are set per operating system. JavaFX uses only the first font of a list, and falls back
   /// to a proportional font if that is missing.

@@ -98,7 +98,7 @@ final class Notices {
                   simple(
                       "good",
                       Icon.CHECK,
-                      language.format("ui.run.done", language.format(model.run().took()))));
+                      language.format("ui.run.done", language.formatUnbroken(model.run().took()))));
       case RunOutcome.Failed failed -> {
         StepFailure first = failed.failures().getFirst();
         yield Optional.of(

@@ -103,11 +103,6 @@ public final class WorkModel {
     return slides.index().get() == slides.slides().size() - 1;
   }
 
-  /// Whether the selected step is still to run.
-  public boolean isPending() {
-    return !run.status(selectedStep()).get().isCompleted();
-  }
-
   /// Performs the main button's action.
   public void runChoice() {
     switch (choice.get()) {
@@ -124,6 +119,18 @@ public final class WorkModel {
     StepId first = stage.getFirst().id();
     StepId last = stage.getLast().id();
     run.next().ifPresent(next -> begin(isAfter(next, last) ? first : next, Optional.of(last)));
+  }
+
+  /// Runs the remaining steps up to and including the given one, if any of them is left.
+  public void runThrough(StepId last) {
+    run.next()
+        .filter(next -> !isAfter(next, last))
+        .ifPresent(next -> begin(next, Optional.of(last)));
+  }
+
+  /// Whether all steps up to and including the given one are done.
+  public boolean isDoneThrough(StepId last) {
+    return run.next().filter(next -> !isAfter(next, last)).isEmpty();
   }
 
   /// Runs all remaining steps.

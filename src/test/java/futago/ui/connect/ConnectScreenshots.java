@@ -49,8 +49,9 @@ class ConnectScreenshots {
                   _ -> {},
                   _ -> {},
                   () -> {},
-                  new Value<>(Message.of("ui.connect.kept")));
-          var view = new ConnectView(model, language, tester, ways);
+                  new Value<>(Message.of("ui.connect.kept")),
+                  _ -> {});
+          var view = new ConnectView(model, language, tester, new StubAssistant(), ways);
           fill.accept(model);
           boolean below = name.matches("protected.*|alerts");
           return new Picturing.Shown(view, language, () -> scroll(view, below));
@@ -158,5 +159,23 @@ class ConnectScreenshots {
             new HostReport.Interface("eth1", "10.0.0.1", 24)),
         ahead,
         name.equals(node) ? List.of() : List.of("corosync 3.1.7-1", "postgresql 15+248"));
+  }
+
+  private static final class StubAssistant implements BackupAssistant {
+    @Override
+    public Key createKey(String cluster) {
+      return new Key(
+          Path.of("/home/user/.config/futago/keys/backup-pgha"), "ssh-ed25519 AAAA futago");
+    }
+
+    @Override
+    public Optional<Path> chooseKey() {
+      return Optional.empty();
+    }
+
+    @Override
+    public void test(ClusterSpec spec, Consumer<TestResult> done) {
+      done.accept(new TestResult(true, List.of(Message.of("ui.backup.test.empty"))));
+    }
   }
 }

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.drill.Drill;
 import futago.engine.StepId;
-import futago.spec.PlatformName;
 import futago.ui.run.StepStatus;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import javafx.scene.input.KeyCode;
@@ -68,24 +66,5 @@ class ProjectorTest extends WindowFixture {
     }
     showsAfter(KeyCode.PAGE_DOWN, ClusterPage.CARE);
     assertThat(window.frame().presenting().get()).isTrue();
-  }
-
-  @Test
-  void inASimulationTheClickerAloneBuildsAndShowsTheFailover() throws Exception {
-    Duration patience = Duration.ofMinutes(5);
-    SimulatedPair.open(window, PlatformName.DEBIAN_COROSYNC, 60);
-    present();
-    for (int presses = 0; presses < 500 && window.has("#slide-title"); presses++) {
-      window.press(KeyCode.PAGE_DOWN);
-      window.await(patience, () -> !window.work().isBusy());
-    }
-    window.await(
-        patience, () -> window.says("#now", "All is well: the database is running on alice"));
-    window.press(KeyCode.PAGE_DOWN);
-    window.await(patience, () -> window.says("#now", "bob took over at"));
-    window.press(KeyCode.PAGE_DOWN);
-    window.await(
-        patience, () -> window.says("#now", "All is well: the database is running on bob"));
-    showsAfter(KeyCode.PAGE_DOWN, ClusterPage.DRILLS);
   }
 }

@@ -2,11 +2,15 @@ package futago.ui.frame;
 
 import futago.simulator.Simulation;
 import futago.spec.PlatformName;
+import futago.workshop.SimulatedPracticeHosts;
 import java.time.Duration;
 
 /// Opens two simulated nodes in a window and builds a cluster on them.
 final class SimulatedPair {
   private static final Duration LONG = Duration.ofMinutes(20);
+
+  private static final double BUILD_SPEED = 40;
+  private static final double FAULT_SPEED = 10;
 
   private SimulatedPair() {}
 
@@ -14,8 +18,20 @@ final class SimulatedPair {
   ///
   /// @param speed simulated seconds per real second
   static Simulation open(TestWindow window, PlatformName platform, double speed) throws Exception {
-    var simulation = Simulation.start(platform, speed);
-    PlannedCluster opened = SimulationLauncher.open(simulation, simulation.speed());
+    return open(window, Simulation.start(platform, speed), speed);
+  }
+
+  /// Opens the simulation that Home offers, but faster.
+  static void openEquipped(TestWindow window, PlatformName platform) throws Exception {
+    open(
+        window,
+        Simulation.start(SimulatedPracticeHosts.equippedExample(platform), platform, BUILD_SPEED),
+        FAULT_SPEED);
+  }
+
+  private static Simulation open(TestWindow window, Simulation simulation, double watched)
+      throws Exception {
+    PlannedCluster opened = SimulationLauncher.open(simulation, watched);
     window.on(() -> window.frame().open(opened));
     window.await(LONG, window::isReady);
     return simulation;

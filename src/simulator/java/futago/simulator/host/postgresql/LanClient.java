@@ -2,7 +2,6 @@ package futago.simulator.host.postgresql;
 
 import futago.simulator.machine.Addresses;
 import futago.simulator.machine.Machine;
-import futago.simulator.machine.Network;
 import futago.simulator.machine.PacketFilter;
 import java.time.Duration;
 import java.util.List;
@@ -16,14 +15,15 @@ public record LanClient(Login login, Session session) {
 
   /// The connection parameters.
   ///
+  /// @param machines the machines that the client can reach
   /// @param address the server's address
   /// @param port the server's port
   /// @param from the client's address
   /// @param user the role
   public record Login(
-      Network network, String address, int port, String from, String user, String password) {
+      List<Machine> machines, String address, int port, String from, String user, String password) {
     private Optional<Machine> machine() {
-      return network.machines().stream()
+      return machines.stream()
           .filter(Machine::isOn)
           .filter(machine -> machine.part(Addresses.class).has(address))
           .findFirst();
@@ -36,7 +36,7 @@ public record LanClient(Login login, Session session) {
       Optional<Machine> found =
           machine().filter(each -> each.part(PacketFilter.class).lets("tcp", port, from));
       if (found.isEmpty()) {
-        network.machines().getFirst().clock().sleep(CONNECT_TIMEOUT);
+        machines.getFirst().clock().sleep(CONNECT_TIMEOUT);
         throw PostgresException.noConnection("The connection attempt timed out.");
       }
       Server server =

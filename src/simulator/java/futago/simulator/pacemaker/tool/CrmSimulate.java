@@ -10,7 +10,6 @@ import java.util.List;
 
 /// Simulates `crm_simulate --live-check --simulate --node-down NODE [--quorum false]`. It prints
 /// only the resources that would be started.
-
 final class CrmSimulate {
   private CrmSimulate() {}
 

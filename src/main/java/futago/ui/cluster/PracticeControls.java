@@ -1,0 +1,175 @@
+package futago.ui.cluster;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Tone;
+import futago.cluster.reading.ClusterNodes;
+import futago.command.Run;
+import futago.remote.RemoteException;
+import futago.spec.NodeSpec;
+import futago.text.Message;
+import futago.ui.theme.Value;
+import futago.workshop.NetworkCut;
+import futago.workshop.PracticeException;
+import futago.workshop.PracticeHosts;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.value.ObservableValue;
+
+/// Injects faults into a practice cluster: power cuts, network cuts and a killed PostgreSQL. Use on
+/// the JavaFX thread only. The commands run in order on a background thread.
+public final class PracticeControls implements AutoCloseable {
+  private static final String KILL = "kill -9 \"$(head -n 1 \"$1/postmaster.pid\")\"";
+
+  private final PracticeHosts hosts;
+  private final ClusterModel cluster;
+  private final ClusterNodes nodes;
+  private final ObservableValue<Boolean> locked;
+  private final Executor fxExecutor;
+  private final ExecutorService worker =
+      Executors.newSingleThreadExecutor(Thread.ofVirtual().name("practice").factory());
+  private final Value<List<String>> off = new Value<>(List.of());
+  private final Value<NetworkCut> cut = new Value<>(NetworkCut.NONE);
+  private final Value<Integer> kills = new Value<>(0);
+  private final Value<Integer> pending = new Value<>(0);
+
+  private interface Fault {
+    void inject() throws PracticeException, RemoteException, InterruptedException;
+  }
+
+  /// @param locked whether the controls are disabled, for example during a drill
+  /// @param fxExecutor schedules a task on the JavaFX thread
+  public PracticeControls(
+      PracticeHosts hosts,
+      ClusterModel cluster,
+      ClusterNodes nodes,
+      ObservableValue<Boolean> locked,
+      Executor fxExecutor) {
+    this.hosts = hosts;
+    this.cluster = cluster;
+    this.nodes = nodes;
+    this.locked = locked;
+    this.fxExecutor = fxExecutor;
+  }
+
+  List<String> nodes() {
+    return cluster.spec().nodes().stream().map(NodeSpec::name).toList();
+  }
+
+  boolean hasReplicationNetwork() {
+    return cluster.spec().hasReplicationNetwork();
+  }
+
+  /// The nodes that are powered off.
+  public ReadOnlyObjectProperty<List<String>> off() {
+    return off;
+  }
+
+  public ReadOnlyObjectProperty<NetworkCut> cut() {
+    return cut;
+  }
+
+  /// How often PostgreSQL was killed.
+  public ReadOnlyObjectProperty<Integer> kills() {
+    return kills;
+  }
+
+  /// Whether a command is still running, such as the boot of a lab node.
+  ObservableValue<Boolean> working() {
+    return pending.map(count -> count > 0);
+  }
+
+  ObservableValue<Boolean> locked() {
+    return locked;
+  }
+
+  /// Powers a node on or off.
+  public void power(String node, boolean on) {
+    cluster.addEvent(
+        Message.of(on ? "ui.power.went-on" : "ui.power.went-off", node),
+        on ? Tone.PLAIN : Tone.WARN);
+    submit(() -> hosts.power(node, on), () -> {});
+  }
+
+  /// Cuts the given networks and reconnects the others.
+  public void cut(NetworkCut wanted) {
+    boolean restores = wanted == NetworkCut.NONE;
+    submit(
+        () -> hosts.cut(wanted),
+        () -> {
+          cut.set(wanted);
+          cluster.addEvent(
+              Message.of(restores ? "ui.power.was-mended" : "ui.power.was-cut"),
+              restores ? Tone.PLAIN : Tone.WARN);
+        });
+  }
+
+  /// Kills PostgreSQL's main process on the active node.
+  public void kill() {
+    Optional<String> active = cluster.status().flatMap(ClusterStatus::groupOn);
+    if (active.isEmpty()) {
+      cluster.addEvent(Message.of("ui.power.nothing-to-kill"), Tone.PLAIN);
+      return;
+    }
+    Run command = Run.script(KILL, cluster.spec().drbd().mount() + "/data");
+    submit(
+        () -> {
+          boolean killed = nodes.get(active.get()).run(command).succeeded();
+          fxExecutor.execute(() -> killed(active.get(), killed));
+        },
+        () -> {});
+  }
+
+  private void killed(String node, boolean succeeded) {
+    if (succeeded) {
+      kills.set(kills.get() + 1);
+      cluster.addEvent(Message.of("ui.power.was-killed", node), Tone.WARN);
+    } else {
+      cluster.addEvent(Message.of("ui.power.nothing-to-kill"), Tone.PLAIN);
+    }
+  }
+
+  /// Rereads the power state, which a fence device or a drill might have changed.
+  public void refresh() {
+    if (pending.get() == 0) {
+      worker.execute(this::readPower);
+    }
+  }
+
+  private void submit(Fault fault, Runnable done) {
+    pending.set(pending.get() + 1);
+    worker.execute(
+        () -> {
+          try {
+            fault.inject();
+            fxExecutor.execute(done);
+          } catch (PracticeException e) {
+            failed(e.userMessage());
+          } catch (RemoteException e) {
+            failed(e.userMessage());
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          } finally {
+            readPower();
+            fxExecutor.execute(() -> pending.set(pending.get() - 1));
+          }
+        });
+  }
+
+  private void failed(Message why) {
+    fxExecutor.execute(() -> cluster.addEvent(why, Tone.BAD));
+  }
+
+  private void readPower() {
+    List<String> now = nodes().stream().filter(node -> !hosts.isOn(node)).toList();
+    fxExecutor.execute(() -> off.set(now));
+  }
+
+  @Override
+  public void close() {
+    worker.shutdownNow();
+  }
+}

@@ -1,0 +1,98 @@
+package futago.ui.cluster;
+
+import futago.ui.theme.Icon;
+import futago.ui.theme.Language;
+import futago.ui.theme.Menus;
+import futago.ui.theme.Widgets;
+import futago.workshop.NetworkCut;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
+
+/// The buttons below the diagram that inject faults into a practice cluster.
+final class PracticeControlsView extends HBox {
+  PracticeControlsView(PracticeControls model, Language language) {
+    super(8);
+    Button network =
+        Widgets.button(
+            Icon.CUT.of(16),
+            language.bindKey(() -> networkLabel(model), model.cut()),
+            () -> toggleNetwork(model),
+            "#power-line",
+            "small");
+    network.setMinWidth(140);
+    MenuButton more = Widgets.noShrink(Widgets.styled(new MenuButton(), "#power-more"));
+    more.textProperty().bind(language.bind("ui.power.more"));
+    Menus.fill(more, () -> otherFaults(model, language));
+    Node spinner = Widgets.spinner(16);
+    var working = new StackPane();
+    working.setMinWidth(16);
+    // A spinner keeps animating while it is invisible, so remove it.
+    model
+        .working()
+        .subscribe(now -> working.getChildren().setAll(now ? List.of(spinner) : List.of()));
+    Widgets.setChildren(
+        this,
+        power(model.nodes().getFirst(), model, language),
+        Widgets.spacer(),
+        network,
+        more,
+        working,
+        Widgets.spacer(),
+        power(model.nodes().getLast(), model, language));
+    setAlignment(Pos.CENTER);
+    setSpacing(4);
+    disableProperty().bind(model.locked());
+  }
+
+  private static String networkLabel(PracticeControls model) {
+    if (model.cut().get() != NetworkCut.NONE) {
+      return "ui.power.mend";
+    }
+    return model.hasReplicationNetwork() ? "ui.power.cut-replication" : "ui.power.cut";
+  }
+
+  /// Cuts the one link that DRBD uses.
+  private static void toggleNetwork(PracticeControls model) {
+    NetworkCut link = model.hasReplicationNetwork() ? NetworkCut.REPLICATION : NetworkCut.ALL;
+    model.cut(model.cut().get() == NetworkCut.NONE ? link : NetworkCut.NONE);
+  }
+
+  private static List<MenuItem> otherFaults(PracticeControls model, Language language) {
+    var items = new ArrayList<MenuItem>();
+    items.add(
+        Menus.item(new Label(language.format("ui.power.kill")), "", model::kill, "#power-kill"));
+    if (model.hasReplicationNetwork()) {
+      items.add(
+          Menus.item(
+              new Label(language.format("ui.power.cut-both")),
+              "",
+              () -> model.cut(NetworkCut.ALL),
+              "#power-cut-both"));
+    }
+    return items;
+  }
+
+  private static Node power(String node, PracticeControls model, Language language) {
+    ObservableValue<Boolean> isOff = model.off().map(off -> off.contains(node));
+    Button button =
+        Widgets.button(
+            Icon.POWER.of(16),
+            language.bindText(
+                () -> language.format(isOff.getValue() ? "ui.power.on" : "ui.power.off", node),
+                isOff),
+            () -> model.power(node, isOff.getValue()),
+            "#power-" + node,
+            "small");
+    isOff.subscribe(now -> Widgets.toggleStyle(button, "danger-outline", !now));
+    return button;
+  }
+}

@@ -1,0 +1,87 @@
+package futago.ui.frame;
+
+import futago.local.Folders;
+import futago.log.DebugLog;
+import futago.remote.RemoteException;
+import futago.remote.ssh.SshKeys;
+import futago.site.Site;
+import futago.spec.ClusterSpec;
+import futago.stage.backup.RepositoryCheck;
+import futago.text.Message;
+import futago.ui.connect.BackupAssistant;
+import futago.ui.theme.FileDialogs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Creates keys and tests repositories for the backup section of the form.
+record BackupSetup(Frame frame, ConnectTask connectTask) implements BackupAssistant {
+  @Override
+  public Key createKey(String cluster) throws IOException {
+    WindowContext context = frame.context();
+    String name = "backup-" + cluster.strip().replaceAll("[^A-Za-z0-9_-]", "_");
+    Path file =
+        new Folders(context.environment(), context.home())
+            .settings()
+            .resolve("keys")
+            .resolve(name)
+            .toAbsolutePath();
+    return new Key(file, SshKeys.publicKeyOfNewOrExisting(file, "futago-" + name));
+  }
+
+  @Override
+  public Optional<Path> chooseKey() {
+    Optional<Path> directory =
+        Optional.of(frame.context().home().resolve(".ssh")).filter(Files::isDirectory);
+    var request =
+        new FileDialogs.ChooserRequest(
+            frame.language().format("ui.backup.identity"), "", directory, List.of());
+    return frame.context().files().open(request, frame.node().getScene().getWindow());
+  }
+
+  @Override
+  public void test(ClusterSpec spec, Consumer<TestResult> done) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("futago-test-repository")
+        .start(
+            () -> {
+              TestResult result = resultOf(spec);
+              connectTask.fxExecutor().execute(() -> done.accept(result));
+            });
+  }
+
+  private TestResult resultOf(ClusterSpec spec) {
+    try (Site site = connectTask.connector().site(spec.withoutWitness())) {
+      return describe(connectTask.connector().backups().test(site));
+    } catch (ClusterConnector.NotOpenedException e) {
+      return new TestResult(false, e.messages());
+    } catch (RemoteException e) {
+      return new TestResult(false, List.of(e.userMessage(), e.remedy()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new TestResult(false, List.of());
+    } catch (RuntimeException e) {
+      return new TestResult(false, List.of(DebugLog.internalError(e)));
+    }
+  }
+
+  private static TestResult describe(RepositoryCheck check) {
+    return switch (check) {
+      case RepositoryCheck.Empty _ ->
+          new TestResult(true, List.of(Message.of("ui.backup.test.empty")));
+      case RepositoryCheck.HasBackups _ ->
+          new TestResult(true, List.of(Message.of("ui.backup.test.in-use")));
+      case RepositoryCheck.WrongKey _ ->
+          new TestResult(false, List.of(Message.of("ui.backup.test.wrong-key")));
+      case RepositoryCheck.Failed(Map<String, Message> why) ->
+          new TestResult(false, why.values().stream().distinct().toList());
+      case RepositoryCheck.FailedInUse(Map<String, Message> why) ->
+          new TestResult(false, why.values().stream().distinct().toList());
+    };
+  }
+}

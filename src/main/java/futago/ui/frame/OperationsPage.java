@@ -1,0 +1,87 @@
+package futago.ui.frame;
+
+import futago.cluster.reading.ClusterNodes;
+import futago.site.KeyInstaller;
+import futago.spec.ClusterSpec;
+import futago.ui.operations.KeyOffer;
+import futago.ui.operations.NextStepsView;
+import futago.ui.operations.OperationsView;
+import futago.ui.theme.Icon;
+import futago.ui.theme.Language;
+import futago.ui.theme.Widgets;
+import futago.ui.workshop.InboxView;
+import futago.ui.workshop.ProtectionButtons;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.layout.VBox;
+
+/// Assembles the Operations page of an open cluster, and the next steps after its build.
+record OperationsPage(
+    OpenCluster.Context shared,
+    OpenCluster cluster,
+    OperationsView.Context context,
+    ClusterNodes nodes) {
+  Node view(Language language) {
+    ClusterController controller = cluster.controller();
+    var view =
+        new OperationsView(
+            context,
+            controller.backupView(shared.frame().dialogs()),
+            controller.alertView(),
+            language);
+    keyOffer(language).ifPresent(offer -> view.addTo("ui.care.settings", offer));
+    cluster
+        .workshop()
+        .workshop()
+        .ifPresent(
+            workshop -> {
+              controller.poll();
+              view.addTo("ui.care.protection", new ProtectionButtons(workshop, language));
+            });
+    cluster
+        .practice()
+        .flatMap(practice -> practice.hosts().inbox())
+        .ifPresent(
+            inbox ->
+                view.addTo(
+                    "stage.alert.title",
+                    new InboxView(
+                        inbox, language, shared.context().clock().getZone(), shared.fxExecutor())));
+    if (cluster.isSimulated()) {
+      view.addTo("stage.backup.title", labReferral(language));
+    }
+    return view;
+  }
+
+  Node nextSteps(Language language) {
+    var steps = new NextStepsView(context, language);
+    keyOffer(language).ifPresent(steps.getChildren()::add);
+    return steps;
+  }
+
+  private Node labReferral(Language language) {
+    return new VBox(
+        6,
+        Widgets.wrappingLabel(language.bind("workshop.backups-in-lab")),
+        Widgets.button(
+            Icon.LAB.of(16),
+            language.bind("ui.welcome.lab.button"),
+            shared.home().lab()::start,
+            "#care-lab",
+            "small"));
+  }
+
+  /// Present if the user had to type a password to log in.
+  private Optional<Node> keyOffer(Language language) {
+    ClusterSpec spec = context.spec();
+    var installer =
+        new KeyInstaller(spec, nodes, shared.context().connector(), shared.context().home());
+    return spec.nodes().stream()
+        .filter(shared.connectTask().connector().logins()::usedPassword)
+        .findFirst()
+        .map(
+            node ->
+                new KeyOffer(
+                    installer.keyFor(node), installer::install, language, shared.fxExecutor()));
+  }
+}

@@ -1,0 +1,133 @@
+package futago.ui.frame;
+
+import futago.cluster.drill.DrillEnvironment;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Tone;
+import futago.cluster.probe.ApplicationClient;
+import futago.command.Secret;
+import futago.spec.ClusterSpec;
+import futago.text.Message;
+import futago.ui.cluster.SideTab;
+import futago.ui.theme.Language;
+import futago.ui.theme.Widgets;
+import futago.ui.workshop.ExerciseView;
+import futago.ui.workshop.GuestBookModel;
+import futago.ui.workshop.SqlPanel;
+import futago.ui.workshop.Workshop;
+import futago.ui.workshop.WorkshopState;
+import futago.workshop.DatabaseGuestBook;
+import futago.workshop.GuestBook;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.layout.VBox;
+
+/// Owns the tabs next to the cluster diagram: the SQL panel and, on a practice cluster, the
+/// exercises.
+final class WorkshopController {
+  private final ClusterController cluster;
+  private final Language language;
+  private final GuestBookModel guestBook;
+  private final Optional<Workshop> workshop;
+  private final SideTab sql;
+  private final Optional<SideTab> exercises;
+  private int reportedLosses;
+
+  /// @param password the password of the application's role, if it is known
+  /// @param host adds protections to a practice cluster
+  WorkshopController(
+      DrillEnvironment ground,
+      ClusterController cluster,
+      Optional<Practice> practice,
+      Optional<Secret> password,
+      Workshop.Host host,
+      Language language,
+      Executor fxExecutor) {
+    this.cluster = cluster;
+    this.language = language;
+    ClusterSpec spec = ground.spec();
+    WorkshopState state = practice.map(Practice::state).orElseGet(WorkshopState::new);
+    Optional<GuestBook> simulated = practice.flatMap(each -> each.hosts().simulatedGuestBook());
+    var client = new ApplicationClient(spec, ground.nodes()::get, password);
+    guestBook =
+        new GuestBookModel(
+            simulated.orElseGet(() -> new DatabaseGuestBook(client)),
+            Optional.of(client).filter(_ -> simulated.isEmpty()),
+            state.book(),
+            ground.clock(),
+            fxExecutor);
+    reportedLosses = state.book().get().lost().size();
+    workshop =
+        practice.map(
+            each ->
+                new Workshop(
+                    spec,
+                    each.hosts(),
+                    state,
+                    guestBook,
+                    cluster.practiceControls().orElseThrow(),
+                    host));
+    sql =
+        new SideTab(
+            "sql",
+            "workshop.sql",
+            new SqlPanel(guestBook, spec.postgresql().access(), language),
+            "#book-message");
+    exercises =
+        workshop.map(
+            each ->
+                new SideTab(
+                    "exercises",
+                    "workshop.exercises",
+                    new ExerciseView(each, language),
+                    "#predict-0"));
+    cluster.view().setSideTabs(Stream.concat(Stream.of(sql), exercises.stream()).toList());
+    if (workshop.filter(Workshop::hasAttempt).isPresent()) {
+      exercises.ifPresent(cluster.view()::select);
+    }
+    cluster.addStatusListener(this::update);
+  }
+
+  private void update(ClusterStatus status) {
+    if (workshop.isPresent()) {
+      List<GuestBook.Entry> lost = guestBook.state().get().lost();
+      if (lost.size() > reportedLosses) {
+        cluster.model().addEvent(Message.of("workshop.book.lost", lost.size()), Tone.BAD);
+      }
+      reportedLosses = lost.size();
+      workshop.get().update(status);
+    } else if (sql.content().getScene() != null) {
+      // The user's own database is queried only while the panel is shown.
+      guestBook.refresh(status, () -> {});
+    }
+  }
+
+  Optional<Workshop> workshop() {
+    return workshop;
+  }
+
+  /// Creates the invitation that follows the build of a practice cluster.
+  Optional<Node> invitation() {
+    return exercises.map(
+        tab ->
+            new VBox(
+                6,
+                Widgets.wrappingLabel(language.bind("workshop.invitation")),
+                Widgets.button(
+                    language.bind("workshop.invitation.row"),
+                    () -> cluster.view().select(sql),
+                    "#start-guest-book",
+                    "small"),
+                Widgets.button(
+                    language.bind("workshop.invitation.exercises"),
+                    () -> cluster.view().select(tab),
+                    "#start-exercises",
+                    "small")));
+  }
+
+  void close() {
+    guestBook.close();
+  }
+}

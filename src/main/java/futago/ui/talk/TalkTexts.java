@@ -1,0 +1,53 @@
+package futago.ui.talk;
+
+import futago.slide.Slide;
+import futago.spec.ClusterSpec;
+import futago.ui.step.SlideModel;
+import futago.ui.talk.TalkPage.Build;
+import futago.ui.talk.TalkPage.Concept;
+import futago.ui.talk.TalkPage.Live;
+import futago.ui.theme.Language;
+import java.util.Locale;
+
+/// The title, the lead sentence and the speaker notes of each slide.
+record TalkTexts(SlideModel slides, Language language) {
+  String title(TalkPage page) {
+    return page instanceof Build build && !build.chapter()
+        ? slide(build).title()
+        : format(page, "title");
+  }
+
+  String lead(TalkPage page) {
+    return page instanceof Build build && !build.chapter()
+        ? slide(build).why()
+        : format(page, "lead");
+  }
+
+  String notes(TalkPage page) {
+    return format(page, "notes");
+  }
+
+  /// The slide of the step whose commands a page shows.
+  Slide slide(Build build) {
+    return slides.slides().get(slides.indexOf(build.shown()));
+  }
+
+  private String format(TalkPage page, String part) {
+    String name =
+        switch (page) {
+          case Concept concept -> concept.name();
+          case Live live -> "live." + live.name();
+          case Build build -> "build." + build.layer().name();
+        };
+    ClusterSpec spec = slides.plan().spec();
+    String key = "talk.page." + name.toLowerCase(Locale.ROOT).replace('_', '-') + "." + part;
+    return language.format(key, spec.act().name(), spec.sby().name(), membership());
+  }
+
+  /// The name of the membership layer.
+  String membership() {
+    return slides.plan().stages().stream().anyMatch(stage -> stage.name().equals("heartbeat"))
+        ? "Heartbeat"
+        : "Corosync";
+  }
+}

@@ -1,0 +1,2 @@
+/// The presentation: concept slides, installation steps, a live failover and speaker notes.
+package futago.ui.talk;

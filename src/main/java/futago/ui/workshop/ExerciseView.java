@@ -1,0 +1,189 @@
+package futago.ui.workshop;
+
+import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import futago.text.Message;
+import futago.ui.cluster.PracticeControls;
+import futago.ui.theme.Icon;
+import futago.ui.theme.Language;
+import futago.ui.theme.Widgets;
+import futago.workshop.Attempt;
+import futago.workshop.Exercise;
+import futago.workshop.ExerciseTask;
+import futago.workshop.NetworkCut;
+import futago.workshop.Protection;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.value.ChangeListener;
+import javafx.beans.value.WeakChangeListener;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// The Exercises tab next to the cluster diagram: the current exercise, with the guest book below.
+public final class ExerciseView extends VBox {
+  private static final List<Exercise> ALL = List.of(Exercise.values());
+
+  private final Workshop workshop;
+  private final Language language;
+  private final VBox card = Widgets.styled(new VBox(6), "#exercise");
+
+  /// A strong reference to the listener, which the workshop's state holds only weakly.
+  private final ChangeListener<Object> onChange = (_, _, _) -> draw();
+
+  public ExerciseView(Workshop workshop, Language language) {
+    this.workshop = workshop;
+    this.language = language;
+    var all =
+        new VBox(
+            10,
+            card,
+            Widgets.styled(new Region(), "rule"),
+            new GuestBookView(workshop.guestBook(), language));
+    Widgets.setChildren(
+        Widgets.styled(this, "card", "cluster-side"),
+        Widgets.growHeight(Widgets.readingPane(all, language.bind("workshop.exercises"))));
+    setMinSize(0, 0);
+    workshop.state().exercise().addListener(new WeakChangeListener<>(onChange));
+    workshop.state().attempt().addListener(new WeakChangeListener<>(onChange));
+    language.observe(this::draw);
+  }
+
+  private void draw() {
+    Exercise exercise = workshop.state().exercise().get();
+    if (card.isFocusWithin()) {
+      // Otherwise the focus would jump to the top bar when its button is removed.
+      card.requestFocus();
+    }
+    Widgets.setChildren(
+        card, header(exercise), text(exercise.title(), "#exercise-title", "section-title"));
+    Optional<Attempt> attempt = workshop.state().attempt().get();
+    Optional<Message> obstacle = workshop.obstacle();
+    if (obstacle.isPresent()) {
+      add(text(obstacle.get(), "#exercise-obstacle"));
+    } else if (attempt.isEmpty()) {
+      prediction(exercise);
+    } else {
+      attempt
+          .get()
+          .task()
+          .ifPresentOrElse(task -> task(attempt.get(), task), () -> result(attempt.get()));
+    }
+  }
+
+  private Node header(Exercise exercise) {
+    return Widgets.row(
+        2,
+        Widgets.label(
+            language.format("workshop.exercise-number", exercise.ordinal() + 1, ALL.size()),
+            "faint"),
+        Widgets.spacer(),
+        turn(exercise, -1, Icon.PREVIOUS, "workshop.previous", "#exercise-previous"),
+        turn(exercise, 1, Icon.NEXT, "workshop.next", "#exercise-skip"));
+  }
+
+  private Button turn(Exercise from, int step, Icon icon, String name, String id) {
+    int to = from.ordinal() + step;
+    Button button =
+        Widgets.iconOnly(icon, language.bind(name), () -> workshop.select(ALL.get(to)), id);
+    button.setDisable(to < 0 || to >= ALL.size());
+    return button;
+  }
+
+  private void prediction(Exercise exercise) {
+    add(text(exercise.goal(), "cure"), text(exercise.question(), "finding-what"));
+    for (int index = 0; index < Exercise.CHOICES; index++) {
+      int choice = index;
+      Button button =
+          Widgets.button(
+              new SimpleStringProperty(language.format(exercise.choice(choice))),
+              () -> workshop.predict(choice),
+              "#predict-" + choice,
+              "small",
+              "prediction");
+      button.setWrapText(true);
+      button.setMinSize(0, USE_PREF_SIZE);
+      button.setMaxWidth(Double.MAX_VALUE);
+      add(button);
+    }
+  }
+
+  private void task(Attempt attempt, ExerciseTask task) {
+    ClusterSpec spec = workshop.spec();
+    NodeSpec active =
+        attempt.firstServer().filter(spec.sby().name()::equals).isPresent()
+            ? spec.sby()
+            : spec.act();
+    add(
+        Widgets.label(
+            language.format(
+                "workshop.task-number",
+                attempt.milestones().size() + 1,
+                attempt.exercise().tasks().size()),
+            "faint"),
+        text(
+            task.text(active.name(), spec.peerOf(active).name()),
+            "#exercise-task",
+            "finding-what"));
+    PracticeControls controls = workshop.controls();
+    switch (task) {
+      case KILL ->
+          add(
+              Widgets.button(
+                  language.bind("ui.power.kill"),
+                  controls::kill,
+                  "#exercise-do",
+                  "small",
+                  "danger-outline"));
+      case SPLIT, CUT_PROTECTED ->
+          add(
+              Widgets.button(
+                  language.bind("workshop.cut-all"),
+                  () -> controls.cut(NetworkCut.ALL),
+                  "#exercise-do",
+                  "small",
+                  "danger-outline"));
+      case PROTECT ->
+          add(
+              new ProtectionButtons(
+                  workshop,
+                  workshop.missingProtections().stream()
+                      .filter(each -> each != Protection.REPLICATION_NETWORK)
+                      .toList(),
+                  language));
+      default -> {}
+    }
+  }
+
+  private void result(Attempt attempt) {
+    boolean right = attempt.prediction() == attempt.outcome();
+    Message outcome = attempt.exercise().choice(attempt.outcome());
+    add(
+        text(
+            Message.of(right ? "workshop.right" : "workshop.wrong", outcome),
+            "#exercise-result",
+            "finding-what",
+            right ? "good" : "check-warn"),
+        text(attempt.explanation(), "#exercise-explanation"));
+    int next = attempt.exercise().ordinal() + 1;
+    add(
+        next < ALL.size()
+            ? Widgets.button(
+                language.bind("workshop.next"),
+                () -> workshop.select(ALL.get(next)),
+                "#exercise-next",
+                "small")
+            : text(Message.of("workshop.finished"), "#exercise-finished", "cure"));
+  }
+
+  private Label text(Message message, String... names) {
+    return Widgets.wrappingLabel(language.format(message), names);
+  }
+
+  private void add(Node... parts) {
+    card.getChildren().addAll(parts);
+  }
+}

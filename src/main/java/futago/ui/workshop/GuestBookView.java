@@ -1,0 +1,54 @@
+package futago.ui.workshop;
+
+import futago.ui.theme.Language;
+import futago.ui.theme.Widgets;
+import futago.workshop.GuestBook;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.VBox;
+
+/// The guest book: a field for a new row, and the rows that the database returns.
+final class GuestBookView extends VBox {
+  GuestBookView(GuestBookModel model, Language language) {
+    super(6);
+    TextField message = Widgets.styled(new TextField(), "#book-message");
+    message.promptTextProperty().bind(language.bind("workshop.book.prompt"));
+    message.accessibleTextProperty().bind(language.bind("workshop.book.prompt"));
+    var insert =
+        new NodeButtons(
+            model,
+            language,
+            "#book-insert",
+            "workshop.book.insert",
+            "workshop.book.insert-on",
+            node -> {
+              String typed = message.getText().strip();
+              model.add(
+                  node, typed.isEmpty() ? language.format("workshop.book.hello", node) : typed);
+              message.clear();
+            });
+    message.setOnAction(_ -> insert.fireIfEnabled());
+    ObservableValue<Boolean> tooLong =
+        message.textProperty().map(typed -> typed.strip().length() > GuestBook.LONGEST_MESSAGE);
+    insert.disableProperty().bind(tooLong);
+    Label error =
+        Widgets.wrappingLabel(
+            language.bindText(
+                () -> language.format("workshop.book.failed", model.error().get()), model.error()),
+            "#book-error",
+            "field-problem");
+    Widgets.setChildren(
+        this,
+        message,
+        Widgets.showWhen(
+            Widgets.wrappingLabel(
+                language.bind("workshop.book.too-long", GuestBook.LONGEST_MESSAGE),
+                "field-problem"),
+            tooLong),
+        insert,
+        Widgets.showWhen(error, model.error().map(text -> !text.isEmpty())),
+        new GuestBookTables(model.state(), language));
+    setMinWidth(0);
+  }
+}

@@ -1,0 +1,43 @@
+package futago.ui.workshop;
+
+import futago.ui.theme.Icon;
+import futago.ui.theme.Language;
+import futago.ui.theme.Widgets;
+import futago.workshop.Protection;
+import java.util.List;
+import java.util.Locale;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+
+/// One button for each protection that can be added to a practice cluster.
+public final class ProtectionButtons extends VBox {
+  public ProtectionButtons(Workshop workshop, Language language) {
+    this(workshop, workshop.missingProtections(), language);
+  }
+
+  ProtectionButtons(Workshop workshop, List<Protection> offered, Language language) {
+    super(4);
+    var buttons = new FlowPane(6, 4);
+    for (Protection each : offered) {
+      String id = "#add-" + each.name().toLowerCase(Locale.ROOT).replace('_', '-');
+      buttons
+          .getChildren()
+          .add(
+              Widgets.button(
+                  Icon.LOCK.of(16),
+                  language.bind(each.label()),
+                  () -> workshop.add(each),
+                  id,
+                  "small"));
+    }
+    ObservableValue<Boolean> blocked = workshop.canProtect().map(possible -> !possible);
+    buttons.disableProperty().bind(blocked);
+    Widgets.setChildren(
+        this,
+        buttons,
+        Widgets.showWhen(
+            Widgets.wrappingLabel(language.bind("workshop.add.blocked"), "faint"), blocked));
+    Widgets.setShown(this, !offered.isEmpty());
+  }
+}

@@ -1,0 +1,133 @@
+package futago.ui.workshop;
+
+import futago.cluster.model.ClusterStatus;
+import futago.spec.ClusterSpec;
+import futago.text.Message;
+import futago.ui.cluster.PracticeControls;
+import futago.ui.theme.Value;
+import futago.workshop.Attempt;
+import futago.workshop.Exercise;
+import futago.workshop.PracticeHosts;
+import futago.workshop.Protection;
+import futago.workshop.Situation;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyObjectProperty;
+
+/// An open practice cluster: its observed situation, the current exercise, and the protections that
+/// can be added. Use on the JavaFX thread only.
+public final class Workshop {
+  private final ClusterSpec spec;
+  private final PracticeHosts hosts;
+  private final WorkshopState state;
+  private final GuestBookModel guestBook;
+  private final PracticeControls controls;
+  private final Host host;
+  private final Value<Optional<Situation>> situation = new Value<>(Optional.empty());
+  private final Value<Boolean> canProtect = new Value<>(false);
+
+  /// What the workshop needs from the window.
+  ///
+  /// @param isBusy whether steps, an action, a drill or a measurement are running
+  /// @param rebuild plans and runs the steps for a changed spec
+  public record Host(BooleanSupplier isBusy, Consumer<ClusterSpec> rebuild) {}
+
+  public Workshop(
+      ClusterSpec spec,
+      PracticeHosts hosts,
+      WorkshopState state,
+      GuestBookModel guestBook,
+      PracticeControls controls,
+      Host host) {
+    this.spec = spec;
+    this.hosts = hosts;
+    this.state = state;
+    this.guestBook = guestBook;
+    this.controls = controls;
+    this.host = host;
+  }
+
+  /// Reads the guest book, and then evaluates the situation together with this status.
+  public void update(ClusterStatus status) {
+    controls.refresh();
+    guestBook.refresh(status, () -> observe(status));
+  }
+
+  private void observe(ClusterStatus status) {
+    var now =
+        new Situation(
+            spec,
+            status,
+            guestBook.state().get(),
+            controls.off().get(),
+            controls.cut().get(),
+            controls.kills().get());
+    situation.set(Optional.of(now));
+    canProtect.set(now.isHealthy() && !host.isBusy().getAsBoolean());
+    state.attempt().set(state.attempt().get().map(attempt -> attempt.after(now)));
+  }
+
+  /// The latest observation; empty before the first.
+  public ReadOnlyObjectProperty<Optional<Situation>> situation() {
+    return situation;
+  }
+
+  public GuestBookModel guestBook() {
+    return guestBook;
+  }
+
+  public PracticeControls controls() {
+    return controls;
+  }
+
+  ClusterSpec spec() {
+    return spec;
+  }
+
+  WorkshopState state() {
+    return state;
+  }
+
+  /// Whether the user is in the middle of an exercise.
+  public boolean hasAttempt() {
+    return state.attempt().get().isPresent();
+  }
+
+  void select(Exercise exercise) {
+    state.attempt().set(Optional.empty());
+    state.exercise().set(exercise);
+  }
+
+  void predict(int choice) {
+    Attempt attempt = Attempt.begin(state.exercise().get(), choice);
+    state.attempt().set(Optional.of(situation.get().map(attempt::after).orElse(attempt)));
+  }
+
+  Optional<Message> obstacle() {
+    return state.exercise().get().obstacle(spec, hosts.equippedSpec());
+  }
+
+  /// The protections that the hosts are equipped for and the cluster does not use yet.
+  List<Protection> missingProtections() {
+    return Protection.in(hosts.equippedSpec()).stream()
+        .filter(each -> !Protection.in(spec).contains(each))
+        .toList();
+  }
+
+  /// Whether the cluster is healthy and idle, so that a protection can be added.
+  ReadOnlyObjectProperty<Boolean> canProtect() {
+    return canProtect;
+  }
+
+  void add(Protection protection) {
+    if (host.isBusy().getAsBoolean()) {
+      return;
+    }
+    Set<Protection> wanted = Protection.in(spec);
+    wanted.add(protection);
+    host.rebuild().accept(Protection.only(hosts.equippedSpec(), wanted));
+  }
+}

@@ -1,0 +1,70 @@
+package futago.ui.frame;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.ui.GifFile;
+import futago.ui.Picturing;
+import java.nio.file.Path;
+import java.time.Duration;
+import javafx.scene.Parent;
+import javafx.scene.image.WritableImage;
+import org.junit.jupiter.api.Test;
+
+/// Records the README's animation of a failover in the simulation, at the speed that users see. Run
+/// it with `mvn -q test -Dtest=FailoverAnimation`.
+class FailoverAnimation extends WindowFixture {
+  private static final Path FILE = Path.of("docs/failover.gif");
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final int WIDTH = 1000;
+  private static final int HEIGHT = 630;
+  private static final Duration BRIEFLY = Duration.ofMillis(1100);
+  private static final Duration LONG = Duration.ofSeconds(3);
+
+  @Test
+  void record() throws Exception {
+    var steps = new WorkshopSteps(window, PATIENCE, _ -> {});
+    long begun = System.nanoTime();
+    window.click("#enter-today");
+    steps.build();
+    window.click("#start-guest-book");
+    steps.insert("Will this row survive?");
+    window.await(PATIENCE, () -> window.says("#now", "All is well"));
+    try (var gif = new GifFile(FILE)) {
+      gif.add(frame(), LONG);
+      window.fire("#power-alice");
+      while (!window.says("#guest-book", "Read from bob")) {
+        String before = state();
+        window.await(PATIENCE, () -> !state().equals(before));
+        gif.add(frame(), BRIEFLY);
+      }
+      System.out.printf(
+          "From Home to the surviving row: %d s%n",
+          Duration.ofNanos(System.nanoTime() - begun).toSeconds());
+      window.await(
+          PATIENCE,
+          () ->
+              window.says("#now", "bob took over") && window.isInside("#virtual-ip", "#node-bob"));
+      gif.add(frame(), LONG);
+    }
+    assertThat(window.words("#book-bob")).contains("Will this row survive?");
+  }
+
+  /// The window's text without its counters.
+  private String state() {
+    return window.words(".cluster-view").toString().replaceAll("[0-9]", "");
+  }
+
+  private WritableImage frame() {
+    return window.ask(
+        () -> {
+          Parent root = window.frame().node();
+          root.resize(WIDTH, HEIGHT);
+          // The second pass applies the styles for a small window, which the first one selects.
+          for (int pass = 0; pass < 2; pass++) {
+            root.applyCss();
+            root.layout();
+          }
+          return Picturing.snapshot(root);
+        });
+  }
+}

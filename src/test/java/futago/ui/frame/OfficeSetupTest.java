@@ -1,0 +1,107 @@
+package futago.ui.frame;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.ui.theme.Scrolling;
+import java.nio.file.Path;
+import java.time.Duration;
+import javafx.scene.Node;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The help that an office gets before its hosts answer, and the window's shortcuts.
+@Tag("slow")
+class OfficeSetupTest extends WindowFixture {
+  private void fillIn() throws Exception {
+    new Journey(window, home.resolve("pictures"), Duration.ofMinutes(1), Duration.ofMinutes(1))
+        .fillIn(plan.spec());
+  }
+
+  @Test
+  void theStepsCanBePreviewedWithoutAnyHost() throws Exception {
+    fillIn();
+    window.click("#connect-preview");
+    assertThat(title()).isEqualTo("Run preflight checks");
+    assertThat(window.exists("#run-all")).isFalse();
+    window.click("#slide-next");
+    assertThat(title()).isEqualTo("Refresh the package lists");
+    new PictureSeries(window, "preview").accept("step");
+    window.click("#preview-back");
+    assertThat(window.text("#field-nodes-0-name")).isEqualTo("alice");
+  }
+
+  @Test
+  void aNasGetsAKeyAndTheTestSaysWhyItFailed() throws Exception {
+    fillIn();
+    window.draw();
+    window.fire("#more-backup");
+    window.write("#backup-server", "nas");
+    window.write("#backup-user", "backup");
+    window.write("#backup-path", "/srv/pg");
+    assertThat(window.text("#field-backup-to")).isEqualTo("sftp://backup@nas/srv/pg");
+    assertThat(window.has("#backup-key-missing")).isTrue();
+
+    window.fire("#backup-create-key");
+    String publicKey = window.text("#backup-public-key");
+    assertThat(publicKey).startsWith("ssh-ed25519 ");
+    assertThat(Path.of(window.text("#field-backup-identity"))).isNotEmptyFile().startsWith(home);
+    assertThat(window.has("#backup-key-missing")).isFalse();
+    window.fire("#backup-create-key");
+    assertThat(window.text("#backup-public-key")).isEqualTo(publicKey);
+
+    window.fire("#backup-test");
+    window.await(() -> window.has("#backup-test-result.check-bad"));
+    assertThat(window.text("#backup-test-result")).contains("alice", "bob");
+    window.on(() -> Scrolling.to(window.part(Node.class, "#backup-create-key")));
+    new PictureSeries(window, "backup").accept("nas");
+  }
+
+  @Test
+  void theConnectionTestReportsBesideItsButton() throws Exception {
+    fillIn();
+    window.write("#field-nodes-1-address", "not an address");
+    window.click("#connect-test");
+    window.await(() -> window.text("#connect-test-result").startsWith("alice: failed"));
+    assertThat(window.text("#connect-test-result")).contains("bob: not tested");
+  }
+
+  @Test
+  void shortcutsTurnPagesRunAndZoom() {
+    begin();
+    window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
+    assertThat(window.frame().currentPage()).isEqualTo(ClusterPage.DRILLS);
+    window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
+    double height = window.place(".top-bar").getHeight();
+    window.press(KeyCode.CONTROL, KeyCode.MINUS);
+    window.draw();
+    assertThat(window.place(".top-bar").getHeight()).isLessThan(height);
+    window.press(KeyCode.CONTROL, KeyCode.DIGIT0);
+    window.press(KeyCode.CONTROL, KeyCode.EQUALS);
+    window.draw();
+    assertThat(window.place(".top-bar").getHeight()).isGreaterThan(height);
+    window.press(KeyCode.CONTROL, KeyCode.R);
+    window.await(() -> window.work().run().next().isEmpty());
+  }
+
+  @Test
+  void aClickAnywhereOnACardOpensItsCluster() {
+    watch();
+    window.press(KeyCode.ALT, KeyCode.HOME);
+    window.await(() -> window.isFocused(".card-open"));
+    new PictureSeries(window, "home").accept("known");
+    window.click(".cluster-state");
+    assertThat(window.has("#node-alice")).isTrue();
+  }
+
+  @Test
+  void theSqlPanelOfTheUsersOwnClusterAsksForThePassword() {
+    watch();
+    assertThat(window.exists("#tab-exercises")).isFalse();
+    assertThat(window.exists("#power-alice")).isFalse();
+    window.click("#tab-sql");
+    window.draw();
+    assertThat(window.has("#sql-password")).isTrue();
+    assertThat(window.has("#book-message")).isFalse();
+  }
+}
