@@ -61,13 +61,13 @@ public enum Exercise {
 
   /// Returns why the exercise cannot be done on this cluster, if it cannot.
   ///
+  /// @param isProtected whether fencing or a witness is in effect
   /// @param equipped the cluster with every protection that can be added
-  public Optional<Message> obstacle(ClusterSpec spec, ClusterSpec equipped) {
+  public Optional<Message> obstacle(boolean isProtected, ClusterSpec equipped) {
     return switch (this) {
       case SWITCHOVER, POWER_LOSS, KILLED_SERVER -> Optional.empty();
       case SPLIT_BRAIN, REPAIR ->
-          Optional.of(Message.of("workshop.obstacle.protected"))
-              .filter(_ -> Advice.of(spec).isSafe());
+          Optional.of(Message.of("workshop.obstacle.protected")).filter(_ -> isProtected);
       case PROTECTION ->
           Optional.of(Message.of("workshop.obstacle.no-protection"))
               .filter(_ -> !Advice.of(equipped).isSafe());

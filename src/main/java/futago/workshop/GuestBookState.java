@@ -35,9 +35,10 @@ public record GuestBookState(
     return new GuestBookState(tables, answering, more, lost, reads);
   }
 
-  /// Returns the state after the user's own SQL, which might have deleted rows on purpose.
+  /// Returns the state after the user's own SQL, which might have deleted rows on purpose. In a
+  /// split brain, all rows are remembered, so that the repair shows which are lost.
   public GuestBookState forgetting() {
-    return new GuestBookState(tables, answering, Set.of(), List.of(), reads);
+    return isSplit() ? this : new GuestBookState(tables, answering, Set.copyOf(lost), lost, reads);
   }
 
   /// Returns the state after a read.

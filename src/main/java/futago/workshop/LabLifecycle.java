@@ -23,6 +23,9 @@ public interface LabLifecycle {
   LabHosts start(Locale language, Consumer<String> output)
       throws PracticeException, InterruptedException;
 
+  /// Aborts any command in progress and begins to shut the machines down. Their disks are kept.
+  void shutDown();
+
   /// Stops the lab and deletes its disks. Blocks.
   void delete(Locale language) throws PracticeException, InterruptedException;
 }

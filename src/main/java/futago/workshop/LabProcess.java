@@ -10,18 +10,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// Runs `futago lab` in a child process. For a user other than root, the lab's commands enter
 /// namespaces, which a running Java process cannot do.
-///
-/// @param futago the command that starts Futago
-/// @param environment the variables that locate the user's labs
-record LabProcess(List<String> futago, Map<String, String> environment, String lab) {
+final class LabProcess {
   private static final int LINES_IN_AN_ERROR = 12;
 
+  private final Map<String, String> environment;
+  private final String lab;
+  private final Set<Process> running = ConcurrentHashMap.newKeySet();
+
+  /// @param environment the variables that locate the user's labs
+  LabProcess(Map<String, String> environment, String lab) {
+    this.environment = environment;
+    this.lab = lab;
+  }
+
   /// Returns the command that starts this Futago again.
-  static List<String> thisFutago() {
+  private static List<String> thisFutago() {
     String launcher = System.getProperty("jpackage.app-path");
     return launcher != null
         ? List.of(launcher)
@@ -42,6 +51,8 @@ record LabProcess(List<String> futago, Map<String, String> environment, String l
     var last = new ArrayDeque<String>();
     try {
       Process process = builder(language, arguments).start();
+      running.add(process);
+      var _ = process.onExit().thenAccept(running::remove);
       try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
           output.accept(line);
@@ -59,6 +70,15 @@ record LabProcess(List<String> futago, Map<String, String> environment, String l
     }
   }
 
+  /// Kills the subcommands that are still running, which releases the lab's lock. The machines are
+  /// not their descendants and keep running.
+  void abort() {
+    for (Process process : running) {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+  }
+
   /// Starts a subcommand that goes on if this process exits.
   Process detach(String... arguments) throws IOException {
     return builder(Locale.ENGLISH, arguments)
@@ -67,7 +87,7 @@ record LabProcess(List<String> futago, Map<String, String> environment, String l
   }
 
   private ProcessBuilder builder(Locale language, String... arguments) {
-    var command = new ArrayList<>(futago);
+    var command = new ArrayList<>(thisFutago());
     command.addAll(List.of("--lang", language.getLanguage(), "lab"));
     command.addAll(List.of(arguments));
     command.addAll(List.of("--name", lab));

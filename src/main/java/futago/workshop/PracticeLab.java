@@ -32,7 +32,7 @@ public final class PracticeLab implements LabLifecycle {
     var locations = new HashMap<>(environment);
     locations.keySet().retainAll(LOCATIONS);
     this.home = LabHome.ofUser(environment);
-    this.process = new LabProcess(LabProcess.thisFutago(), locations, NAME);
+    this.process = new LabProcess(locations, NAME);
   }
 
   @Override
@@ -75,7 +75,9 @@ public final class PracticeLab implements LabLifecycle {
     process.run(language, _ -> {}, "down");
   }
 
-  private void shutDown() {
+  @Override
+  public void shutDown() {
+    process.abort();
     try {
       shutdown = Optional.of(process.detach("down", "--keep-disks"));
     } catch (IOException e) {

@@ -13,13 +13,15 @@ import java.util.Optional;
 ///
 /// @param off the nodes that are powered off
 /// @param kills how often PostgreSQL was killed
+/// @param built whether all steps for the spec have run
 public record Situation(
     ClusterSpec spec,
     ClusterStatus status,
     GuestBookState book,
     List<String> off,
     NetworkCut cut,
-    int kills) {
+    int kills,
+    boolean built) {
 
   /// The node that answers queries, if exactly one does.
   public Optional<String> server() {
@@ -36,12 +38,15 @@ public record Situation(
         && server().equals(status.groupOn());
   }
 
-  /// Whether rows were written since an earlier situation, and one database returns them all.
+  /// Whether rows were written since an earlier situation, and one database returns all that are
+  /// not known to be lost.
   public boolean returnsRowsSince(Situation earlier) {
     List<GuestBook.Entry> written =
         book.known().stream().filter(entry -> !earlier.book().known().contains(entry)).toList();
+    List<GuestBook.Entry> surviving =
+        written.stream().filter(entry -> !book.lost().contains(entry)).toList();
     return !written.isEmpty()
-        && server().filter(node -> book.tables().get(node).containsAll(written)).isPresent();
+        && server().filter(node -> book.tables().get(node).containsAll(surviving)).isPresent();
   }
 
   /// Whether the other node now answers, with the rows that were written since.
@@ -70,6 +75,6 @@ public record Situation(
 
   /// Whether fencing or a witness prevents a split brain.
   boolean isProtected() {
-    return Advice.of(spec).isSafe();
+    return built && Advice.of(spec).isSafe();
   }
 }

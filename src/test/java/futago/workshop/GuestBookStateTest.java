@@ -45,7 +45,8 @@ class GuestBookStateTest {
     assertThat(DIVERGED.isOnOneSide(SHARED)).isFalse();
     Map<String, List<Entry>> onlyAlice = Map.of("alice", List.of(SHARED, ON_ALICE));
 
-    GuestBookState reconnected = DIVERGED.after(onlyAlice, DEGRADED).after(onlyAlice, SPLIT);
+    GuestBookState reconnected =
+        DIVERGED.forgetting().after(onlyAlice, DEGRADED).after(onlyAlice, SPLIT);
     assertThat(reconnected.lost()).isEmpty();
     assertThat(reconnected.hasDiverged()).isTrue();
 

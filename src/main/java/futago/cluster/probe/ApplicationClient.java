@@ -31,6 +31,11 @@ public final class ApplicationClient implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
+  /// While a statement waits for a lock, it blocks the application's statements behind it.
+  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final String INVALID_PASSWORD = "28P01";
+
   private final ClusterSpec spec;
   private final RoleTarget.Nodes nodes;
   private final Map<String, Forward> tunnels = new HashMap<>();
@@ -63,8 +68,7 @@ public final class ApplicationClient implements AutoCloseable {
     password = Optional.of(typed);
   }
 
-  /// Opens a connection through a node. A rejected login is not repeated until the password is set
-  /// again.
+  /// Opens a connection through a node. A wrong password is not used again until one is set again.
   ///
   /// @param timeout how long to wait for each response
   public Connection connect(String node, Duration timeout)
@@ -83,7 +87,7 @@ public final class ApplicationClient implements AutoCloseable {
     try {
       return DriverManager.getConnection(url, properties);
     } catch (SQLException e) {
-      if (RoleTarget.isLoginRejected(e)) {
+      if (INVALID_PASSWORD.equals(e.getSQLState())) {
         password = Optional.empty();
       }
       throw e;
@@ -91,11 +95,16 @@ public final class ApplicationClient implements AutoCloseable {
   }
 
   /// Runs the user's SQL in a session of its own, and returns the last result.
-  public Result execute(String node, String sql) throws SQLException, InterruptedException {
+  ///
+  /// @return empty if the SQL left a transaction open, which is then rolled back
+  public Optional<Result> execute(String node, String sql)
+      throws SQLException, InterruptedException {
     try (Connection connection = connect(node, STATEMENT_TIMEOUT.plus(CONNECT_TIMEOUT));
         Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
       statement.execute("SET statement_timeout = " + STATEMENT_TIMEOUT.toMillis());
+      statement.execute("SET client_min_messages = notice");
+      statement.execute("SET lock_timeout = " + LOCK_TIMEOUT.toMillis());
       statement.setMaxRows(MOST_ROWS + 1);
       var last = new Result(List.of(), List.of(), 0, false);
       for (boolean hasRows = statement.execute(sql);
@@ -106,7 +115,9 @@ public final class ApplicationClient implements AutoCloseable {
                 ? rows(statement)
                 : new Result(List.of(), List.of(), statement.getUpdateCount(), false);
       }
-      return last;
+      // The server warns that there is no transaction, unless the user's SQL left one open.
+      statement.execute("ROLLBACK");
+      return statement.getWarnings() == null ? Optional.empty() : Optional.of(last);
     }
   }
 

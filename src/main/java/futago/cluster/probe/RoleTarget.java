@@ -79,16 +79,14 @@ public final class RoleTarget implements ProbeTarget {
     try {
       return target().open();
     } catch (ProbeException e) {
-      if (e.getCause() instanceof SQLException sql && isLoginRejected(sql)) {
+      if (e.getCause() instanceof SQLException sql
+          && sql.getSQLState() != null
+          && sql.getSQLState().startsWith(REFUSED)) {
         resetLogin();
         return target().open();
       }
       throw e;
     }
-  }
-
-  static boolean isLoginRejected(SQLException error) {
-    return error.getSQLState() != null && error.getSQLState().startsWith(REFUSED);
   }
 
   private synchronized ProbeTarget target() throws ProbeException {

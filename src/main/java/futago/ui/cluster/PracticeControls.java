@@ -34,6 +34,7 @@ public final class PracticeControls implements AutoCloseable {
   private final Value<List<String>> off = new Value<>(List.of());
   private final Value<NetworkCut> cut = new Value<>(NetworkCut.NONE);
   private final Value<Integer> kills = new Value<>(0);
+  private final Value<Optional<Message>> failure = new Value<>(Optional.empty());
   private final Value<Integer> pending = new Value<>(0);
 
   private interface Fault {
@@ -75,6 +76,11 @@ public final class PracticeControls implements AutoCloseable {
   /// How often PostgreSQL was killed.
   public ReadOnlyObjectProperty<Integer> kills() {
     return kills;
+  }
+
+  /// Why the last command failed, if it did.
+  public ReadOnlyObjectProperty<Optional<Message>> failure() {
+    return failure;
   }
 
   /// Whether a command is still running, such as the boot of a lab node.
@@ -140,6 +146,7 @@ public final class PracticeControls implements AutoCloseable {
   }
 
   private void submit(Fault fault, Runnable done) {
+    failure.set(Optional.empty());
     pending.set(pending.get() + 1);
     worker.execute(
         () -> {
@@ -160,7 +167,11 @@ public final class PracticeControls implements AutoCloseable {
   }
 
   private void failed(Message why) {
-    fxExecutor.execute(() -> cluster.addEvent(why, Tone.BAD));
+    fxExecutor.execute(
+        () -> {
+          failure.set(Optional.of(why));
+          cluster.addEvent(why, Tone.BAD);
+        });
   }
 
   private void readPower() {

@@ -8,12 +8,11 @@ import futago.ui.theme.Widgets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 
-/// The top bar's menus for switching to another cluster from any page.
+/// The top bar's menu for switching to another cluster from any page.
 record ClusterMenus(Frame frame, HomeController home) {
 
   /// Creates the menu that names the open cluster and lists all clusters with their status.
@@ -65,44 +64,6 @@ record ClusterMenus(Frame frame, HomeController home) {
           return items;
         });
     return menu;
-  }
-
-  /// Creates the notification menu, which counts and lists the findings of all clusters.
-  MenuButton bell() {
-    Language language = frame.language();
-    ObservableValue<Integer> count = home.model().findingCount();
-    MenuButton bell =
-        Widgets.noShrink(Widgets.styled(new MenuButton("", Icon.BELL.of(18)), "#bell", "bell"));
-    bell.setPrefWidth(54);
-    language.observe(
-        () -> {
-          bell.setText(count.getValue() == 0 ? "" : language.number(count.getValue()));
-          bell.setAccessibleText(language.format("ui.bell", count.getValue()));
-          Widgets.toggleStyle(bell, "rings", count.getValue() > 0);
-        },
-        count);
-    Menus.fill(
-        bell,
-        () ->
-            count.getValue() == 0
-                ? List.of(
-                    Menus.item(
-                        new Label(language.format("ui.bell.none")),
-                        language.format("ui.bell.none.text"),
-                        frame::home))
-                : home.model().all().get().stream()
-                    .flatMap(
-                        each ->
-                            each.state().getValue().findings().stream()
-                                .map(
-                                    finding ->
-                                        item(
-                                            each,
-                                            language.format(finding.what())
-                                                + "\n"
-                                                + language.format(finding.cure()))))
-                    .toList());
-    return bell;
   }
 
   private MenuItem item(KnownCluster cluster, String detail) {

@@ -103,7 +103,8 @@ public final class FutagoWindow {
         .fullScreenProperty()
         .addListener(
             (_, _, full) -> {
-              if (!full) {
+              // The talk goes on, because opening its notes can end full screen.
+              if (!full && !frame.presentation().isTalking()) {
                 frame.presenting().set(false);
               }
             });

@@ -111,7 +111,7 @@ final class HomeController {
 
   private void forget(KnownCluster cluster) {
     if (cluster.kind().isOpen()) {
-      frame.confirmIfBusy(
+      frame.confirmReplacing(
           () -> {
             frame.closeCluster();
             show();

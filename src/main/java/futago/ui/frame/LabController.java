@@ -129,8 +129,8 @@ final class LabController {
         Optional.of(time));
   }
 
-  /// Shuts down a lab whose cluster was never opened.
+  /// Shuts down a lab that is starting, or whose cluster was never opened.
   void close() {
-    model.take().ifPresent(LabHosts::close);
+    model.shutDown();
   }
 }

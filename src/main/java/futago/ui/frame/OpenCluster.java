@@ -178,6 +178,7 @@ final class OpenCluster {
       var host =
           new Workshop.Host(
               this::isBusy,
+              () -> work().flatMap(work -> work.run().next()).isEmpty(),
               changed -> shared.connectTask().rebuild(practice.orElseThrow(), changed));
       workshop =
           Optional.of(

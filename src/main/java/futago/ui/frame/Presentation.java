@@ -90,7 +90,10 @@ final class Presentation {
 
   /// Runs the action of a key while presenting, and returns whether the key has one.
   boolean handle(KeyEvent event) {
-    if (!presenting.get() || event.isShortcutDown() || event.getCode().isModifierKey()) {
+    if (!presenting.get()
+        || event.isShortcutDown()
+        || event.getCode().isModifierKey()
+        || (event.isAltDown() && event.getCode() == KeyCode.HOME)) {
       return false;
     }
     // Presentation remotes send a period or B to blank the screen. Any key brings it back.

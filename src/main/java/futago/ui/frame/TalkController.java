@@ -65,6 +65,7 @@ final class TalkController {
       }
       case PAGE_UP, LEFT, UP -> model.turn(false);
       case ENTER -> model.run();
+      case HOME -> model.restart();
       case N -> toggleNotes();
       default -> {
         return false;

@@ -74,7 +74,7 @@ final class TopBar extends HBox {
         menus.clusters(),
         Widgets.noShrink(Widgets.styled(pages, "#sides")),
         Widgets.spacer(),
-        menus.bell(),
+        new BellButton(frame, home),
         help,
         themes,
         Widgets.noShrink(Widgets.styled(languages, "#languages")),

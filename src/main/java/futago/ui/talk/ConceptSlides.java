@@ -46,6 +46,7 @@ record ConceptSlides(
             brief -> language.bind(brief ? "talk.version.brief" : "talk.version.full"),
             model.brief(),
             model.brief()::set);
+    Widgets.setShown(versions, model.offersBriefVersion());
     versions.getButtons().getFirst().setId("talk-brief");
     versions.getButtons().getLast().setId("talk-full");
     var all =

@@ -1,6 +1,7 @@
 package futago.ui.talk;
 
 import futago.spec.NodeSpec;
+import futago.text.Message;
 import futago.ui.cluster.PracticeControls;
 import futago.ui.cluster.RepairShortcut;
 import futago.ui.probe.AvailabilityTimeline;
@@ -15,7 +16,7 @@ import futago.workshop.Situation;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import javafx.beans.property.ReadOnlyObjectProperty;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 
 /// The live part of the talk on a practice cluster. Each slide injects one fault as soon as the
@@ -23,16 +24,17 @@ import javafx.beans.value.ObservableValue;
 /// thread only.
 public final class LiveDemo {
   private static final int REPAIR_ATTEMPTS = 3;
+  private static final int READS_BETWEEN_REPAIRS = 8;
 
   private final Workshop workshop;
   private final ProbeModel probe;
   private final RepairShortcut repair;
   private final Language language;
   private final Value<Set<Live>> finished = new Value<>(Set.of());
-  private Optional<Live> current = Optional.empty();
+  private final Value<Optional<Live>> current = new Value<>(Optional.empty());
 
-  /// The situation before the talk's first row was written.
-  private Optional<Situation> start = Optional.empty();
+  /// The situation in which the current slide last acted.
+  private Optional<Situation> acted = Optional.empty();
 
   private int attempts;
 
@@ -48,36 +50,70 @@ public final class LiveDemo {
     return workshop.guestBook().state();
   }
 
-  ReadOnlyObjectProperty<Set<Live>> finished() {
-    return finished;
-  }
-
   /// Whether this slide is in progress.
   boolean isRunning(Live slide) {
-    return current.equals(Optional.of(slide));
+    return current.get().equals(Optional.of(slide));
   }
 
-  /// Begins a slide if all earlier ones are finished, so that each fault is injected once.
+  /// Why the current slide cannot finish, if a command has failed.
+  Optional<Message> problem() {
+    String notCommitted = workshop.guestBook().error().get();
+    return workshop
+        .controls()
+        .failure()
+        .get()
+        .or(
+            () ->
+                Optional.of(Message.of("workshop.book.failed", notCommitted))
+                    .filter(_ -> !notCommitted.isEmpty()));
+  }
+
+  /// The values on which the progress of a slide depends.
+  Stream<ObservableValue<?>> inputs() {
+    return Stream.of(
+        finished, current, workshop.controls().failure(), workshop.guestBook().error());
+  }
+
+  /// Begins a slide unless it is finished, so that paging back and forth injects no fault twice.
   void begin(Live slide) {
-    if (current.isEmpty() && slide.ordinal() == finished.get().size()) {
-      current = Optional.of(slide);
-      attempts = 0;
-      update();
+    if (!finished.get().contains(slide) && !isRunning(slide)) {
+      repeat(slide);
     }
+  }
+
+  /// Begins a slide, whatever happened before.
+  void repeat(Live slide) {
+    current.set(Optional.of(slide));
+    acted = Optional.empty();
+    attempts = 0;
+    update();
+  }
+
+  /// Stops waiting, and ends the measurement so that its result can be shown.
+  void end() {
+    current.set(Optional.empty());
+    probe.stop();
+  }
+
+  /// Allows another pass, as after a rehearsal.
+  void reset() {
+    end();
+    finished.set(Set.of());
   }
 
   private void update() {
-    if (current.isEmpty() || workshop.situation().get().isEmpty()) {
+    if (current.get().isEmpty() || workshop.situation().get().isEmpty()) {
       return;
     }
-    Live slide = current.get();
+    Live slide = current.get().orElseThrow();
     Situation now = workshop.situation().get().orElseThrow();
     if (isDue(slide, now)) {
       attempts++;
+      acted = Optional.of(now);
       act(slide, now);
-    } else if (attempts > 0 && isFinished(slide, start.orElseThrow(), now)) {
-      current = Optional.empty();
+    } else if (acted.filter(then -> isFinished(slide, then, now)).isPresent()) {
       finished.set(EnumSet.range(Live.WRITE, slide));
+      current.set(Optional.empty());
     }
   }
 
@@ -87,7 +123,13 @@ public final class LiveDemo {
       case WRITE_ON_BOTH -> attempts == 0 && now.hasTwoServers();
       case POWER_ON, RECONNECT -> attempts == 0;
       // The cluster refuses a repair while it is still reacting to the reconnection.
-      case REPAIR -> attempts < REPAIR_ATTEMPTS && now.server().isPresent() && repair.isPossible();
+      case REPAIR ->
+          attempts < REPAIR_ATTEMPTS
+              && acted.stream()
+                  .allMatch(
+                      then -> now.book().reads() > then.book().reads() + READS_BETWEEN_REPAIRS)
+              && now.server().isPresent()
+              && repair.isPossible();
     };
   }
 
@@ -95,7 +137,6 @@ public final class LiveDemo {
     PracticeControls controls = workshop.controls();
     switch (slide) {
       case WRITE -> {
-        start = Optional.of(now);
         probe.start();
         workshop.guestBook().add(now.server().orElseThrow(), language.format("talk.row.first"));
       }
@@ -120,12 +161,14 @@ public final class LiveDemo {
     }
   }
 
-  private boolean isFinished(Live slide, Situation first, Situation now) {
+  private boolean isFinished(Live slide, Situation then, Situation now) {
     AvailabilityTimeline client = probe.timeline().shown().get();
     return switch (slide) {
-      case WRITE -> now.returnsRowsSince(first) && (client.acknowledged() > 0 || !probe.isBusy());
+      case WRITE -> now.returnsRowsSince(then) && (client.acknowledged() > 0 || !probe.isBusy());
       case POWER_OFF ->
-          now.hasMovedSince(first) && ((client.outages() > 0 && !client.down()) || !probe.isBusy());
+          now.server().isPresent()
+              && !now.server().equals(then.server())
+              && ((client.outages() > 0 && !client.down()) || !probe.isBusy());
       case POWER_ON -> now.isHealthy() && !probe.isBusy();
       case CUT -> now.hasTwoServers();
       case WRITE_ON_BOTH -> now.book().hasDiverged();

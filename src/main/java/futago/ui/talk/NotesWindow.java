@@ -93,6 +93,8 @@ public final class NotesWindow {
     stage.setX(screen.getMaxX() - WIDTH);
     stage.setY(screen.getMinY());
     stage.show();
+    // Some desktops lower a full-screen window that loses the focus.
+    slides.requestFocus();
   }
 
   public void hide() {

@@ -40,7 +40,13 @@ public final class TalkModel {
     this.live = live;
     script = new TalkScript(work.slides().plan(), live.isPresent());
     build = new BuildDemo(work, nodes, fxExecutor);
-    brief = new Value<>(true);
+    brief = new Value<>(offersBriefVersion());
+  }
+
+  /// A slide of the ten-minute version runs more steps than it shows, which must not happen on the
+  /// user's own hosts.
+  boolean offersBriefVersion() {
+    return live.isPresent() || work.run().next().isEmpty();
   }
 
   WorkModel work() {
@@ -77,8 +83,8 @@ public final class TalkModel {
   /// The values on which [#click] depends.
   ObservableValue<?>[] inputs() {
     return Stream.concat(
-            Stream.of(page, brief, build.results(), work.run().phase()),
-            live.stream().map(LiveDemo::finished))
+            Stream.<ObservableValue<?>>of(page, brief, build.results(), work.run().phase()),
+            live.stream().flatMap(LiveDemo::inputs))
         .toArray(ObservableValue<?>[]::new);
   }
 
@@ -111,10 +117,12 @@ public final class TalkModel {
     }
   }
 
-  /// Runs the steps of the current slide, also on real hosts.
+  /// Runs the steps of the current slide, also on real hosts, or repeats its fault.
   public void run() {
     if (page.get() instanceof Build slide) {
       build.run(slide);
+    } else if (page.get() instanceof Live slide) {
+      builtDemo().ifPresent(demo -> demo.repeat(slide));
     }
   }
 
@@ -128,9 +136,23 @@ public final class TalkModel {
     TalkPage wanted =
         pages.get(
             Math.clamp(pages.indexOf(page.get()) + (forward ? 1L : -1L), 0, pages.size() - 1));
-    if (act && wanted instanceof Live slide && work.run().next().isEmpty()) {
-      live.orElseThrow().begin(slide);
+    if (act && wanted instanceof Live slide) {
+      builtDemo().ifPresent(demo -> demo.begin(slide));
+    } else if (wanted == Concept.CLOSING) {
+      live.ifPresent(LiveDemo::end);
+    } else if (wanted == Concept.TITLE) {
+      restart();
     }
     page.set(wanted);
+  }
+
+  /// Returns to the title slide.
+  public void restart() {
+    live.ifPresent(LiveDemo::reset);
+    page.set(Concept.TITLE);
+  }
+
+  private Optional<LiveDemo> builtDemo() {
+    return live.filter(_ -> work.run().next().isEmpty());
   }
 }

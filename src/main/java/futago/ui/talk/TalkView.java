@@ -27,7 +27,7 @@ public final class TalkView extends VBox {
   private final Region live;
   private final Label title = Widgets.wrappingLabel("", "#talk-title", "talk-title");
   private final Label lead = Widgets.wrappingLabel("", "#talk-lead", "talk-lead");
-  private final Label hint = Widgets.label("", "#talk-hint", "faint");
+  private final Label hint = Widgets.wrappingLabel("", "#talk-hint", "faint");
   private final Label number = Widgets.noShrink(Widgets.label("", "#talk-number", "faint"));
   private final StackPane content = Widgets.growHeight(new StackPane());
 
@@ -107,7 +107,12 @@ public final class TalkView extends VBox {
           case TURN -> language.format("talk.click.turn", texts.title(model.next().orElseThrow()));
           case RUN -> language.format("talk.click.run");
           case TURN_WITHOUT_RUNNING -> language.format("talk.click.real-hosts");
-          case WAIT -> language.format("talk.click.wait");
+          case WAIT ->
+              model
+                  .live()
+                  .flatMap(LiveDemo::problem)
+                  .map(why -> language.format("talk.click.problem", why))
+                  .orElseGet(() -> language.format("talk.click.wait"));
           case END -> language.format("talk.click.end");
         });
   }

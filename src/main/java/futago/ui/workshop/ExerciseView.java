@@ -49,7 +49,7 @@ public final class ExerciseView extends VBox {
     setMinSize(0, 0);
     workshop.state().exercise().addListener(new WeakChangeListener<>(onChange));
     workshop.state().attempt().addListener(new WeakChangeListener<>(onChange));
-    language.observe(this::draw);
+    language.observe(this::draw, workshop.built());
   }
 
   private void draw() {
@@ -81,6 +81,11 @@ public final class ExerciseView extends VBox {
             language.format("workshop.exercise-number", exercise.ordinal() + 1, ALL.size()),
             "faint"),
         Widgets.spacer(),
+        Widgets.iconOnly(
+            Icon.RETRY,
+            language.bind("workshop.restart"),
+            () -> workshop.select(exercise),
+            "#exercise-restart"),
         turn(exercise, -1, Icon.PREVIOUS, "workshop.previous", "#exercise-previous"),
         turn(exercise, 1, Icon.NEXT, "workshop.next", "#exercise-skip"));
   }

@@ -41,6 +41,9 @@ public final class GuestBookModel implements AutoCloseable {
   sealed interface SqlOutcome {
     record Answered(String node, ApplicationClient.Result result) implements SqlOutcome {}
 
+    /// The SQL began a transaction and did not end it.
+    record RolledBack() implements SqlOutcome {}
+
     /// @param message the error message of the server or the driver
     record Failed(String message) implements SqlOutcome {}
   }
@@ -67,7 +70,7 @@ public final class GuestBookModel implements AutoCloseable {
   }
 
   /// Why the last row could not be added; empty if it was.
-  ReadOnlyObjectProperty<String> error() {
+  public ReadOnlyObjectProperty<String> error() {
     return error;
   }
 
@@ -172,7 +175,12 @@ public final class GuestBookModel implements AutoCloseable {
     worker.execute(
         () -> {
           try {
-            finish(new SqlOutcome.Answered(node, client.orElseThrow().execute(node, sql)));
+            finish(
+                client
+                    .orElseThrow()
+                    .execute(node, sql)
+                    .<SqlOutcome>map(result -> new SqlOutcome.Answered(node, result))
+                    .orElseGet(SqlOutcome.RolledBack::new));
           } catch (SQLException e) {
             finish(new SqlOutcome.Failed(describe(e)));
           } catch (InterruptedException e) {

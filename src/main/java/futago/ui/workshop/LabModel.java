@@ -23,6 +23,7 @@ public final class LabModel {
   private final LabLifecycle lab;
   private final Executor fxExecutor;
   private final Value<State> state = new Value<>(new State.Off());
+  private boolean canceled;
 
   /// The state of the lab.
   public sealed interface State {
@@ -102,6 +103,15 @@ public final class LabModel {
         });
   }
 
+  /// Cancels the start, or shuts down machines that were never handed over.
+  public void shutDown() {
+    take().ifPresent(LabHosts::close);
+    if (state.get() instanceof State.Starting && !canceled) {
+      canceled = true;
+      lab.shutDown();
+    }
+  }
+
   /// Hands the running machines over to the caller, who must close them.
   public Optional<LabHosts> take() {
     if (state.get() instanceof State.Running(LabHosts hosts)) {
@@ -118,8 +128,17 @@ public final class LabModel {
         .start(
             () -> {
               State result = resultOf(task);
-              fxExecutor.execute(() -> state.set(result));
+              fxExecutor.execute(() -> finish(result));
             });
+  }
+
+  private void finish(State result) {
+    // A start that failed might have booted some of the machines.
+    if (state.get() instanceof State.Starting && result instanceof State.Failed && !canceled) {
+      lab.shutDown();
+    }
+    state.set(canceled ? new State.Off() : result);
+    canceled = false;
   }
 
   private static State resultOf(Task task) {

@@ -71,6 +71,9 @@ public final class LabView extends StackPane {
         messages.setPrefHeight(140);
         messages.setAlignment(Pos.TOP_LEFT);
         add(messages);
+        buttons
+            .getChildren()
+            .add(Widgets.button(language.bind("ui.cancel"), model::shutDown, "#lab-cancel"));
       }
       case LabModel.State.Deleting _ ->
           add(

@@ -7,6 +7,7 @@ import futago.workshop.Protection;
 import java.util.List;
 import java.util.Locale;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
@@ -33,11 +34,20 @@ public final class ProtectionButtons extends VBox {
     }
     ObservableValue<Boolean> blocked = workshop.canProtect().map(possible -> !possible);
     buttons.disableProperty().bind(blocked);
+    Label reason =
+        Widgets.wrappingLabel(
+            language.bindKey(
+                () -> workshop.built().get() ? "workshop.add.blocked" : "workshop.add.unfinished",
+                workshop.built()),
+            "faint");
     Widgets.setChildren(
         this,
         buttons,
         Widgets.showWhen(
-            Widgets.wrappingLabel(language.bind("workshop.add.blocked"), "faint"), blocked));
-    Widgets.setShown(this, !offered.isEmpty());
+            reason, offered.isEmpty() ? workshop.built().map(built -> !built) : blocked));
+    if (workshop.lacksFenceDevices()) {
+      getChildren()
+          .add(Widgets.wrappingLabel(language.bind("workshop.add.no-fence-devices"), "faint"));
+    }
   }
 }

@@ -55,6 +55,7 @@ final class SqlConsole extends VBox {
     }
     return switch (model.outcome().get().orElse(null)) {
       case null -> "";
+      case GuestBookModel.SqlOutcome.RolledBack _ -> language.format("workshop.sql.rolled-back");
       case GuestBookModel.SqlOutcome.Failed(String message) -> message;
       case GuestBookModel.SqlOutcome.Answered(String node, ApplicationClient.Result result) ->
           table(result)

@@ -1,6 +1,7 @@
 package futago.ui.workshop;
 
 import futago.cluster.model.ClusterStatus;
+import futago.spec.Advice;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.cluster.PracticeControls;
@@ -27,13 +28,16 @@ public final class Workshop {
   private final PracticeControls controls;
   private final Host host;
   private final Value<Optional<Situation>> situation = new Value<>(Optional.empty());
+  private final Value<Boolean> built = new Value<>(true);
   private final Value<Boolean> canProtect = new Value<>(false);
 
   /// What the workshop needs from the window.
   ///
   /// @param isBusy whether steps, an action, a drill or a measurement are running
+  /// @param isBuilt whether all steps have run
   /// @param rebuild plans and runs the steps for a changed spec
-  public record Host(BooleanSupplier isBusy, Consumer<ClusterSpec> rebuild) {}
+  public record Host(
+      BooleanSupplier isBusy, BooleanSupplier isBuilt, Consumer<ClusterSpec> rebuild) {}
 
   public Workshop(
       ClusterSpec spec,
@@ -64,9 +68,11 @@ public final class Workshop {
             guestBook.state().get(),
             controls.off().get(),
             controls.cut().get(),
-            controls.kills().get());
+            controls.kills().get(),
+            host.isBuilt().getAsBoolean());
+    built.set(now.built());
     situation.set(Optional.of(now));
-    canProtect.set(now.isHealthy() && !host.isBusy().getAsBoolean());
+    canProtect.set(now.built() && now.isHealthy() && !host.isBusy().getAsBoolean());
     state.attempt().set(state.attempt().get().map(attempt -> attempt.after(now)));
   }
 
@@ -107,7 +113,21 @@ public final class Workshop {
   }
 
   Optional<Message> obstacle() {
-    return state.exercise().get().obstacle(spec, hosts.equippedSpec());
+    return state
+        .exercise()
+        .get()
+        .obstacle(built.get() && Advice.of(spec).isSafe(), hosts.equippedSpec());
+  }
+
+  /// Whether all steps had run at the last observation.
+  ReadOnlyObjectProperty<Boolean> built() {
+    return built;
+  }
+
+  /// Whether the hosts could have a witness but lack fence devices, as a lab without `ipmi_sim`
+  /// does.
+  boolean lacksFenceDevices() {
+    return hosts.equippedSpec().witness().isPresent() && !hosts.equippedSpec().hasFenceDevices();
   }
 
   /// The protections that the hosts are equipped for and the cluster does not use yet.

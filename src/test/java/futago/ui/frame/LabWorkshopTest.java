@@ -72,6 +72,11 @@ class LabWorkshopTest extends WindowFixture {
     assertThat(sql("SELECT current_user, count(*) FROM futago_guestbook"))
         .contains("app | 1", "from alice");
     pictures.accept("sql");
+    assertThat(sql("BEGIN; DELETE FROM futago_guestbook")).contains("rolled back");
+    assertThat(sql("SELECT generate_series(1, 1000)"))
+        .contains("\n200\n", "stopped")
+        .doesNotContain("\n201\n");
+    assertThat(sql("SELECT count(*) FROM futago_guestbook")).startsWith("count\n1\n");
     assertThat(sql("SELECT * FROM pg_authid")).contains("permission denied");
 
     window.click("#tab-exercises");

@@ -3,12 +3,16 @@ package futago.ui.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.ui.theme.Scrolling;
+import futago.ui.theme.Theme;
 import java.nio.file.Path;
 import java.time.Duration;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
+import javafx.scene.paint.Color;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.testfx.api.FxRobot;
 
 /// The help that an office gets before its hosts answer, and the window's shortcuts.
 @Tag("slow")
@@ -91,6 +95,24 @@ class OfficeSetupTest extends WindowFixture {
     window.await(() -> window.isFocused(".card-open"));
     new PictureSeries(window, "home").accept("known");
     window.click(".cluster-state");
+    assertThat(window.has("#node-alice")).isTrue();
+  }
+
+  @Test
+  void theBellListsTheFindingsAndLeadsToTheirCluster() throws Exception {
+    cluster.shows("standby-bob");
+    watch();
+    window.await(() -> window.text("#bell").equals("1"));
+    window.on(() -> window.frame().theme().set(Theme.DARK));
+    window.press(KeyCode.ALT, KeyCode.HOME);
+    window.click("#bell");
+    Button entry = new FxRobot().lookup(".bell-entry").query();
+    assertThat(entry.getText()).contains("pgha", "standby");
+    assertThat(((Color) entry.getTextFill()).getBrightness())
+        .as("light text in the dark theme")
+        .isGreaterThan(0.8);
+    new PictureSeries(window, "bell").of(entry.getScene().getRoot(), "dark");
+    window.on(entry::fire);
     assertThat(window.has("#node-alice")).isTrue();
   }
 

@@ -106,6 +106,13 @@ class TalkTest extends WindowFixture {
         .isGreaterThan(1);
     assertThat(window.text("#talk-lost")).isEqualTo("0");
 
+    // After a rehearsal, the talk injects its faults again.
+    window.press(KeyCode.HOME);
+    while (!window.text("#talk-title").equals("We commit a row")) {
+      click();
+    }
+    assertThat(window.words("#guest-book")).filteredOn("Hello, audience!"::equals).hasSize(2);
+
     window.press(KeyCode.ESCAPE);
     assertThat(window.has("#cluster-actions")).isTrue();
   }

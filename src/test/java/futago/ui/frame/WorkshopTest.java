@@ -39,7 +39,7 @@ class WorkshopTest extends WindowFixture {
     assertThat(window.has("#exercise-finished")).isTrue();
 
     window.click("#exercise-previous");
-    assertThat(window.text("#exercise-obstacle")).contains("cannot get a split brain");
+    assertThat(window.text("#exercise-obstacle")).contains("is protected against split brain");
     window.fire("#cluster-report");
     window.await(() -> Files.exists(home.resolve("shown")));
     assertThat(home.resolve("pgha.html")).content().contains("(simulation)", "You cut the network");

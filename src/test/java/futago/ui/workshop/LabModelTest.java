@@ -20,6 +20,7 @@ class LabModelTest {
   private final BlockingQueue<Runnable> fxQueue = new LinkedBlockingQueue<>();
   private Optional<LabLifecycle.Obstacle> obstacle = Optional.empty();
   private int starts;
+  private int shutdowns;
 
   private final LabModel model =
       new LabModel(
@@ -40,6 +41,11 @@ class LabModelTest {
               output.accept("alice: powered on.");
               output.accept("  futago lab ssh alice");
               throw new IllegalStateException("the disk is full");
+            }
+
+            @Override
+            public void shutDown() {
+              shutdowns++;
             }
 
             @Override
@@ -67,14 +73,28 @@ class LabModelTest {
     model.start(Locale.ENGLISH);
     model.start(Locale.ENGLISH);
     assertThat(model.canDelete()).isFalse();
-    while (model.state().get() instanceof LabModel.State.Starting) {
-      Objects.requireNonNull(fxQueue.poll(1, TimeUnit.MINUTES)).run();
-    }
+    awaitEnd();
     assertThat(starts).isOne();
+    assertThat(shutdowns).isOne();
     assertThat(states)
         .hasSize(3)
         .contains(new LabModel.State.Starting(List.of("alice: powered on.")));
     assertThat(states.getLast()).isInstanceOf(LabModel.State.Failed.class);
     assertThat(model.canDelete()).isTrue();
+  }
+
+  @Test
+  void aCanceledStartShutsTheMachinesDownWithoutAnError() throws Exception {
+    model.start(Locale.ENGLISH);
+    model.shutDown();
+    awaitEnd();
+    assertThat(shutdowns).isOne();
+    assertThat(model.state().get()).isEqualTo(new LabModel.State.Off());
+  }
+
+  private void awaitEnd() throws InterruptedException {
+    while (model.state().get() instanceof LabModel.State.Starting) {
+      Objects.requireNonNull(fxQueue.poll(1, TimeUnit.MINUTES)).run();
+    }
   }
 }
