@@ -2,11 +2,13 @@ package futago.operation;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.engine.Refusal;
 import futago.engine.RunOutcome;
 import futago.remote.NodeLock;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// How an operation ended.
 public sealed interface OperationResult {
@@ -31,7 +33,9 @@ public sealed interface OperationResult {
   ///
   /// @param why the reason and its remedy
   /// @param stale whether the reason is a lock whose holder might be dead, so that it can be broken
-  record Refused(Duration took, Finding why, ClusterStatus after, boolean stale)
+  /// @param token what the user can type to overwrite the conflict; empty if that is not possible
+  record Refused(
+      Duration took, Finding why, ClusterStatus after, boolean stale, Optional<String> token)
       implements OperationResult {}
 
   /// A step failed.
@@ -52,12 +56,15 @@ public sealed interface OperationResult {
             ? new Done(took, Message.of("operation.done"), lines, cluster.status())
             : new Done(took, lines.getFirst(), lines.subList(1, lines.size()), cluster.status());
       }
-      case RunOutcome.Refused refused ->
-          new Refused(
-              took,
-              reasonFor(refused),
-              cluster.status(),
-              refused.refusals().getFirst().isStaleLock());
+      case RunOutcome.Refused refused -> {
+        Refusal first = refused.refusals().getFirst();
+        Optional<String> token =
+            Optional.of(first.conflict().subject())
+                .filter(
+                    subject ->
+                        !subject.isEmpty() && !first.isStaleLock() && !first.conflict().isSide());
+        yield new Refused(took, reasonFor(refused), cluster.status(), first.isStaleLock(), token);
+      }
       case RunOutcome.Failed failed -> new Failed(took, reasonFor(failed), cluster.status());
       case RunOutcome.Cancelled _ -> {
         // The exception replaces the thread's interrupt status.

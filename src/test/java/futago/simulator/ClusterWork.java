@@ -112,7 +112,7 @@ record ClusterWork(SimulatedCluster cluster, Secret switches) {
       case ActionPlan.Ready ready ->
           switch (cluster.carryOut(ready)) {
             case OperationResult.Done(_, Message said, _, _) -> TEXTS.format(said) + "\n";
-            case OperationResult.Refused(_, Finding why, _, _) -> refused(Stream.of(words(why)));
+            case OperationResult.Refused(_, Finding why, _, _, _) -> refused(Stream.of(words(why)));
             case OperationResult.Failed(_, Finding why, _) -> refused(Stream.of(words(why)));
           };
     };

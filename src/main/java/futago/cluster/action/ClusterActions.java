@@ -60,16 +60,9 @@ public record ClusterActions(ClusterContext cluster, Optional<Path> state) {
   ///   killed, and a switchover in progress removes its location constraint
   public OperationResult execute(ActionPlan.Ready plan, EventListener listener)
       throws InterruptedException {
-    return execute(plan, false, listener);
-  }
-
-  /// Executes a plan, optionally breaking the lock of a run that has stopped refreshing it.
-  public OperationResult execute(ActionPlan.Ready plan, boolean breakLock, EventListener listener)
-      throws InterruptedException {
     Proposal.Ready proposal = proposal(plan);
     String name = new ActionOperation(plan.request()).name();
-    RunOutcome outcome =
-        new OperationRun(cluster, name, proposal, breakLock, state, listener).run();
+    RunOutcome outcome = new OperationRun(cluster, name, proposal, false, state, listener).run();
     return OperationResult.of(outcome, proposal, cluster);
   }
 }

@@ -5,6 +5,7 @@ import futago.cluster.model.Backups;
 import futago.stage.backup.BackupOperation;
 import futago.text.Message;
 import futago.ui.ask.Dialogs;
+import futago.ui.execution.OperationPanel;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ProgressBar;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -75,22 +75,16 @@ public final class BackupView extends VBox {
         () ->
             buttons.setDisable(
                 model.isBusy() || model.backups().get().flatMap(Backups::toldBy).isEmpty()),
-        model.progress(),
+        model.operation().state(),
         model.backups());
     restore.disableProperty().bind(buttons.disableProperty());
-    Label results =
-        Widgets.wrappingLabel(
-            language.bindText(() -> lines(model.results().get()), model.results()),
-            "#backup-results",
-            "finding-what");
     ToggleButton all = Widgets.sectionToggle(language.bind("ui.backup.all"), "#backup-all");
     Widgets.setChildren(
         Widgets.styled(this, "#backups"),
         messageLabel(backups -> List.of(BackupMessages.last(Optional.of(backups))), "#backup-last"),
         findings,
         buttons,
-        progress(),
-        Widgets.showWhen(results, results.textProperty().isNotEmpty()),
+        OperationPanel.of("backup", model.operation(), language),
         messageLabel(BackupMessages::recoverySummary, "cure"),
         restore,
         new HBox(all),
@@ -103,30 +97,6 @@ public final class BackupView extends VBox {
                 "cure",
                 "mono"),
             all.selectedProperty()));
-  }
-
-  private HBox progress() {
-    ProgressBar bar = Widgets.styled(new ProgressBar(), "#backup-progress", "backup-progress");
-    Label step = Widgets.label("");
-    bar.accessibleTextProperty().bind(step.textProperty());
-    language.observe(
-        () -> {
-          bar.setProgress(
-              model.progress().get().map(BackupModel.CurrentStep::fraction).orElse(0.0));
-          model
-              .progress()
-              .get()
-              .ifPresent(doing -> step.setText(language.format("step." + doing.step() + ".title")));
-        },
-        model.progress());
-    return Widgets.showWhen(
-        Widgets.row(
-            10,
-            bar,
-            step,
-            Widgets.spacer(),
-            Widgets.button(language.bind("ui.cancel"), model::stop, "#backup-stop", "small")),
-        model.progress().map(Optional::isPresent));
   }
 
   private void forget(Dialogs dialogs) {

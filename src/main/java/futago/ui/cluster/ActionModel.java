@@ -1,18 +1,19 @@
 package futago.ui.cluster;
 
+import futago.cluster.action.ActionOperation;
 import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
 import futago.cluster.action.ClusterActions;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.SplitBrainSide;
 import futago.cluster.model.Tone;
-import futago.engine.RunEvent;
 import futago.operation.OperationResult;
+import futago.operation.Proposal;
 import futago.text.Message;
+import futago.ui.execution.OperationWorker;
 import futago.ui.theme.Value;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -22,7 +23,6 @@ import javafx.beans.value.ObservableValue;
 /// The available cluster actions, and the state of the selected one. Use on the JavaFX thread only;
 /// an action runs on its own thread.
 public final class ActionModel {
-  private static final int KEPT_LINES = 200;
   private static final Duration COMPARISON_INTERVAL = Duration.ofSeconds(2);
 
   private final ClusterModel model;
@@ -33,10 +33,9 @@ public final class ActionModel {
   private final Value<List<ActionOffer>> offers = new Value<>(List.of());
   private final Value<List<ActionOffer>> suggested = new Value<>(List.of());
   private final Value<Optional<ActionState>> state = new Value<>(Optional.empty());
-  private final Value<List<String>> output = new Value<>(List.of());
   private final Value<List<SplitBrainSide>> sides = new Value<>(List.of());
   private final ObservableValue<Boolean> loaded;
-  private Optional<Thread> worker = Optional.empty();
+  private final OperationWorker worker;
   private Optional<Thread> comparison = Optional.empty();
   private boolean savingPossible = true;
 
@@ -50,6 +49,15 @@ public final class ActionModel {
     this.offerFactory = new ActionOffers(model, actions);
     this.clock = clock;
     this.fxExecutor = fxExecutor;
+    this.worker = new OperationWorker(actions.cluster(), actions.state(), fxExecutor);
+    worker
+        .notices()
+        .addListener(
+            (_, _, all) -> {
+              if (!all.isEmpty()) {
+                model.addEvent(all.getLast(), Tone.WARN);
+              }
+            });
     this.loaded = model.phase().map(phase -> phase != ClusterModel.Phase.LOADING);
     model.diagram().addListener((_, _, _) -> refreshOffers());
     model.phase().addListener((_, _, _) -> refreshOffers());
@@ -87,7 +95,16 @@ public final class ActionModel {
 
   /// The last lines of the action's output.
   ReadOnlyObjectProperty<List<String>> output() {
-    return output;
+    return worker.output();
+  }
+
+  OperationWorker worker() {
+    return worker;
+  }
+
+  /// Returns the steps of a planned action.
+  Proposal.Ready proposal(ActionPlan.Ready plan) {
+    return actions.proposal(plan);
   }
 
   /// A summary of each node's data, shown before one copy is discarded; empty until both nodes were
@@ -98,7 +115,7 @@ public final class ActionModel {
 
   /// Whether an action is running.
   public boolean isBusy() {
-    return worker.isPresent();
+    return worker.isBusy();
   }
 
   /// Selects an action. Does nothing while another action is running.
@@ -106,7 +123,7 @@ public final class ActionModel {
     if (isBusy()) {
       return;
     }
-    output.set(List.of());
+    worker.clear();
     state.set(
         Optional.of(
             switch (offer.plan().orElse(null)) {
@@ -234,7 +251,7 @@ public final class ActionModel {
 
   /// Interrupts the running action. An interrupted switchover removes its location constraint.
   public void stop() {
-    worker.ifPresent(Thread::interrupt);
+    worker.abort();
     comparison.ifPresent(Thread::interrupt);
   }
 
@@ -253,43 +270,24 @@ public final class ActionModel {
   }
 
   private void begin(ActionState.Confirming asking, boolean breakLock) {
-    state.set(Optional.of(new ActionState.Running(asking.offer(), asking.plan(), clock.instant())));
-    model.addEvent(Message.of("ui.cluster.event.asked", asking.offer().label()), Tone.PLAIN);
-    Thread thread =
-        Thread.ofPlatform()
-            .daemon()
-            .name("futago-action")
-            .unstarted(() -> execute(asking, breakLock));
-    worker = Optional.of(thread);
-    model.setActiveOperation(Optional.of(asking.offer().label()));
-    thread.start();
-  }
-
-  private void execute(ActionState.Confirming asking, boolean breakLock) {
-    try {
-      OperationResult result = actions.execute(asking.plan(), breakLock, this::onEvent);
-      fxExecutor.execute(() -> ended(asking.offer(), result));
-    } catch (InterruptedException stopped) {
-      fxExecutor.execute(() -> stopped(asking.offer()));
-    }
-  }
-
-  private void onEvent(RunEvent event) {
-    if (event instanceof RunEvent.OutputLine printed) {
-      fxExecutor.execute(() -> print(printed.line()));
-    } else if (event instanceof RunEvent.Noticed notice) {
-      fxExecutor.execute(() -> model.addEvent(notice.what(), Tone.WARN));
-    }
-  }
-
-  private void print(String line) {
-    var lines = new ArrayList<>(output.get());
-    lines.add(line);
-    output.set(List.copyOf(lines.subList(Math.max(0, lines.size() - KEPT_LINES), lines.size())));
+    ActionOffer offer = asking.offer();
+    worker.execute(
+        new ActionOperation(asking.plan().request()).name(),
+        proposal(asking.plan()),
+        breakLock,
+        new OperationWorker.Endings<>(
+            result -> ended(offer, result),
+            () -> stopped(offer),
+            why ->
+                ended(
+                    offer,
+                    new OperationResult.Failed(Duration.ZERO, why, model.status().orElseThrow()))));
+    state.set(Optional.of(new ActionState.Running(offer, asking.plan(), clock.instant())));
+    model.addEvent(Message.of("ui.cluster.event.asked", offer.label()), Tone.PLAIN);
+    model.setActiveOperation(Optional.of(offer.label()));
   }
 
   private void ended(ActionOffer offer, OperationResult result) {
-    worker = Optional.empty();
     model.setActiveOperation(Optional.empty());
     model.update(result.after());
     switch (result) {
@@ -302,7 +300,6 @@ public final class ActionModel {
   }
 
   private void stopped(ActionOffer offer) {
-    worker = Optional.empty();
     model.setActiveOperation(Optional.empty());
     model.addEvent(Message.of("ui.cluster.event.taken-back", offer.label()), Tone.WARN);
     state.set(Optional.empty());

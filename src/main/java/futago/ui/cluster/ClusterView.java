@@ -54,7 +54,7 @@ public final class ClusterView extends Columns {
     this.model = model;
     bar = new ActionBar(actions, language);
     diagram = new DiagramView(language, reducedMotion);
-    panel = new ActionPanel(actions, model.spec(), language, clock);
+    panel = new ActionPanel(actions, language);
     beside =
         new SideColumn(
             model,

@@ -10,6 +10,7 @@ import futago.cluster.probe.ProbeTarget;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterWatch;
 import futago.cluster.reading.HistoryReader;
+import futago.operation.ClusterContext;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.ask.Dialogs;
@@ -24,11 +25,11 @@ import futago.ui.cluster.StatusPoller;
 import futago.ui.cluster.UsagePoller;
 import futago.ui.drill.DrillModel;
 import futago.ui.drill.DrillView;
+import futago.ui.execution.OperationWorker;
 import futago.ui.home.ClusterSummary;
 import futago.ui.operations.AlertModel;
 import futago.ui.operations.AlertView;
 import futago.ui.probe.ProbeModel;
-import futago.ui.run.EngineRuns;
 import futago.ui.theme.Language;
 import futago.workshop.PracticeHosts;
 import java.nio.file.Path;
@@ -141,13 +142,10 @@ final class ClusterController {
     this.usage = new UsagePoller(model, nodes, fxExecutor);
     this.backups =
         new BackupModel(
-            spec,
-            plan ->
-                new ConnectingRuns(
-                    plan.nodes(),
-                    nodes,
-                    both -> new EngineRuns(plan, both, time.state(), time.clock(), speed)),
-            fxExecutor);
+            new OperationWorker(
+                new ClusterContext(spec, nodes, time.clock(), speed),
+                Optional.of(time.state()),
+                fxExecutor));
     this.alerts = new AlertModel(spec, nodes, fxExecutor);
     this.history =
         new HistoryPoller(new HistoryReader(spec, nodes, clock), fxExecutor, model::record);

@@ -1,20 +1,26 @@
 package futago.ui.backup;
 
 import futago.cluster.reading.BackupExample;
-import futago.engine.RunEvent;
-import futago.engine.StepId;
+import futago.cluster.reading.ClusterNodes;
+import futago.operation.ClusterContext;
+import futago.remote.OutputListener;
+import futago.remote.ScriptedNode;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupOperation;
 import futago.ui.Picturing;
 import futago.ui.ask.Dialogs;
 import futago.ui.ask.Overlay;
+import futago.ui.execution.OperationWorker;
 import futago.ui.operations.OperationsView;
 import futago.ui.theme.Language;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import javafx.application.Platform;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.StackPane;
 import org.junit.jupiter.api.Test;
@@ -39,21 +45,24 @@ class BackupScreenshots {
   private static Picturing.Shown care(String trouble) throws Exception {
     ClusterSpec spec = BackupExample.spec("{\"to\": \"sftp://backup@nas/srv/pg\"}");
     var language = new Language(Locale.ENGLISH);
+    var busy =
+        new ScriptedNode("alice")
+            .answersOthers(0, "")
+            .on(
+                "backup backup",
+                (_, output) -> {
+                  output.line(OutputListener.Stream.OUT, "progress:40");
+                  new CountDownLatch(1).await();
+                  throw new AssertionError("the backup never ends");
+                });
+    var idle = new ScriptedNode("bob").answersOthers(0, "");
+    var nodes = new ClusterNodes(spec, node -> () -> node.equals(spec.act()) ? busy : idle);
     var model =
         new BackupModel(
-            spec,
-            _ ->
-                (_, _, listener, _) -> {
-                  listener.onEvent(
-                      new RunEvent.Progressed(
-                          BackupExample.NOW,
-                          StepId.of("backup.now"),
-                          "alice",
-                          40,
-                          Optional.empty()));
-                  return () -> {};
-                },
-            Runnable::run);
+            new OperationWorker(
+                new ClusterContext(spec, nodes, Clock.systemUTC(), 1),
+                Optional.empty(),
+                Platform::runLater));
     var view = new BackupView(model, language, new Dialogs(new Overlay(new StackPane()), language));
     model.update(BackupExample.state(trouble), BackupExample.NOW);
     ((TextField) view.lookup("#restore-moment")).setText("2026-12-24 10:15");

@@ -4,20 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.reading.BackupExample;
 import futago.cluster.reading.BackupStatusQuery;
+import futago.cluster.reading.ClusterNodes;
+import futago.operation.ClusterContext;
 import futago.remote.CommandResult;
 import futago.remote.OutputListener;
 import futago.remote.RemoteNode;
 import futago.remote.ScriptedNode;
+import futago.spec.ClusterSpec;
 import futago.ui.TestToolkit;
 import futago.ui.ask.Dialogs;
 import futago.ui.ask.Overlay;
-import futago.ui.run.EngineRuns;
+import futago.ui.execution.OperationWorker;
 import futago.ui.theme.Language;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javafx.application.Platform;
 import javafx.scene.Scene;
@@ -41,11 +46,14 @@ class BackupViewTest {
   void theCard(@TempDir Path state) throws Exception {
     TestToolkit.start();
     Map<String, RemoteNode> nodes = Map.of("alice", alice, "bob", bob);
-    model =
-        new BackupModel(
-            BackupExample.spec("{\"to\": \"/mnt/nas\"}"),
-            plan -> new EngineRuns(plan, nodes, state, Clock.systemUTC(), 1),
-            Platform::runLater);
+    ClusterSpec spec = BackupExample.spec("{\"to\": \"/mnt/nas\"}");
+    var cluster =
+        new ClusterContext(
+            spec,
+            new ClusterNodes(spec, node -> () -> nodes.get(node.name())),
+            Clock.systemUTC(),
+            1);
+    model = new BackupModel(new OperationWorker(cluster, Optional.of(state), Platform::runLater));
     on(
         () -> {
           var language = new Language(Locale.ENGLISH);
@@ -106,7 +114,7 @@ class BackupViewTest {
   void aFullRepositoryIsNotTakenForTheNodesDisk() throws Exception {
     alice.on("backup backup", 1, "futago-backup: [28] No space left on device");
     press("#backup-now");
-    assertThat(said("#backup-results")).contains("the repository is full");
+    assertThat(said("#backup-cure")).contains("the repository is full");
   }
 
   @Test
@@ -114,15 +122,25 @@ class BackupViewTest {
     var alone =
         BackupStatusQuery.read("/mnt/nas", Map.of("alice", "now 1\nwaiting 0\nend", "bob", ""));
     on(() -> model.update(alone, BackupExample.NOW));
+    var proceed = new CountDownLatch(1);
     alice.on(
         "backup backup",
         (_, output) -> {
           output.line(OutputListener.Stream.OUT, "result: waiting-for-backup");
+          proceed.await();
           return new CommandResult(0, "result: made\t20261225-020009F\n", "");
         });
-    press("#backup-now");
-    assertThat(said("#backup-results")).contains("Another backup is running", "Created backup");
-    assertThat(bob.runs()).isEmpty();
+    on(() -> ((Button) root.lookup("#backup-now")).fire());
+    WaitForAsyncUtils.waitFor(
+        1,
+        TimeUnit.MINUTES,
+        () ->
+            WaitForAsyncUtils.waitForAsyncFx(60_000, () -> said("#backup-step"))
+                .contains("Another backup is running"));
+    proceed.countDown();
+    awaitEnd();
+    assertThat(said("#backup-results")).contains("Created backup");
+    assertThat(bob.commands()).isEmpty();
   }
 
   private void type(String field, String text) {
@@ -131,6 +149,10 @@ class BackupViewTest {
 
   private void press(String button) throws Exception {
     on(() -> ((Button) root.lookup(button)).fire());
+    awaitEnd();
+  }
+
+  private void awaitEnd() throws Exception {
     WaitForAsyncUtils.waitFor(
         1, TimeUnit.MINUTES, () -> !WaitForAsyncUtils.waitForAsyncFx(60_000, model::isBusy));
   }

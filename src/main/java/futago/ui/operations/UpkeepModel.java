@@ -1,0 +1,87 @@
+package futago.ui.operations;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.grow.GrowDisk;
+import futago.operation.ClusterContext;
+import futago.remote.RemoteException;
+import futago.text.Message;
+import futago.ui.execution.OperationModel;
+import futago.ui.execution.OperationState;
+import futago.ui.execution.OperationWorker;
+import futago.update.NodeUpdates;
+import futago.update.PendingUpdates;
+import futago.update.RollingUpdate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The long-term upkeep of the open cluster: updates, disk growth and node replacement. Each has
+/// its own card, and therefore its own operation. Use on the JavaFX thread only.
+public final class UpkeepModel {
+  final OperationModel updates;
+  final OperationModel disk;
+
+  /// @param workers creates a worker for each card
+  public UpkeepModel(Supplier<OperationWorker> workers) {
+    this.updates = new OperationModel(workers.get());
+    this.disk = new OperationModel(workers.get());
+  }
+
+  /// Lists the pending updates of each node. This is not polled, because it refreshes the package
+  /// lists.
+  void checkForUpdates() {
+    updates.check(Message.of("operation.card.updates.pending"), UpkeepModel::pendingUpdates);
+  }
+
+  private static OperationState pendingUpdates(ClusterContext cluster)
+      throws RemoteException, InterruptedException {
+    ClusterStatus status = cluster.status();
+    Optional<Finding> unsupported = PendingUpdates.unsupported(status);
+    if (unsupported.isPresent()) {
+      return new OperationState.Impossible(
+          Message.of("operation.card.updates.pending"),
+          List.of(unsupported.get().what(), unsupported.get().cure()));
+    }
+    return describe(PendingUpdates.read(cluster, status));
+  }
+
+  static OperationState describe(PendingUpdates pending) {
+    var lines = new ArrayList<Message>();
+    var packages = new ArrayList<Message>();
+    for (NodeUpdates node : pending.nodes()) {
+      lines.add(node.summary());
+      lines.addAll(node.notes());
+      node.packages()
+          .forEach(
+              update ->
+                  packages.add(
+                      Message.of(
+                          "operation.card.updates.package", node.node(), update.describe())));
+    }
+    return new OperationState.Informing(
+        Message.of("operation.card.updates.pending"), lines, packages);
+  }
+
+  void update() {
+    updates.propose(Message.of("operation.card.updates.title"), new RollingUpdate());
+  }
+
+  void grow() {
+    disk.propose(Message.of("operation.card.disk.title"), new GrowDisk());
+  }
+
+  List<OperationModel> all() {
+    return List.of(updates, disk);
+  }
+
+  public boolean isBusy() {
+    return all().stream().anyMatch(OperationModel::isBusy);
+  }
+
+  /// Stops any running operation immediately.
+  public void stop() {
+    all().forEach(OperationModel::abort);
+  }
+}
