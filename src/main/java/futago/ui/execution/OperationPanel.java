@@ -144,7 +144,7 @@ public class OperationPanel extends VBox {
             .add(Widgets.row(10, Widgets.spinner(18), text(Message.of("operation.preparing"))));
       }
       case OperationState.Informing informing -> {
-        headWithClose(Icon.CHECK, title);
+        headWithClose(Icon.REPORT, title);
         results(informing.lines());
         if (!informing.details().isEmpty()) {
           getChildren()

@@ -25,6 +25,8 @@ import javafx.scene.layout.VBox;
 public final class OperationsView extends StackPane {
 
   private final Language language;
+  private final VBox all;
+  private final int afterAlerts;
 
   /// The cards by the message key of their title.
   private final Map<String, VBox> cards = new HashMap<>();
@@ -54,7 +56,7 @@ public final class OperationsView extends StackPane {
       Language language) {
     this.language = language;
     ClusterSpec spec = cluster.spec();
-    var all =
+    this.all =
         new VBox(
             10,
             card(
@@ -112,7 +114,8 @@ public final class OperationsView extends StackPane {
                                 "#care-form",
                                 "small"))));
     all.getChildren().add(backups.isPresent() ? 0 : 1, backups(cluster, backups));
-    all.getChildren().add(backups.isPresent() ? 1 : 2, alerts(cluster, alerts));
+    this.afterAlerts = backups.isPresent() ? 2 : 3;
+    all.getChildren().add(afterAlerts - 1, alerts(cluster, alerts));
     all.setMaxWidth(1000);
     Widgets.setChildren(
         this,
@@ -125,6 +128,28 @@ public final class OperationsView extends StackPane {
   /// @param title the message key of the card's title
   public void addTo(String title, Node control) {
     cards.get(title).getChildren().add(control);
+  }
+
+  /// Adds the cards for long-term upkeep. Updates go next to the alerts, which announce them.
+  public void addUpkeep(UpkeepViews upkeep) {
+    all.getChildren()
+        .add(
+            afterAlerts,
+            card(
+                Icon.RETRY,
+                "operation.card.updates",
+                Message.of("operation.card.updates.state"),
+                upkeep.updates,
+                Optional.empty()));
+    all.getChildren()
+        .add(
+            afterAlerts + 1,
+            card(
+                Icon.DISK,
+                "operation.card.disk",
+                Message.of("operation.card.disk.state"),
+                upkeep.disk,
+                Optional.empty()));
   }
 
   private Node backups(Context cluster, Optional<? extends Node> view) {

@@ -1,0 +1,46 @@
+package futago.ui.operations;
+
+import futago.ui.execution.OperationModel;
+import futago.ui.execution.OperationPanel;
+import futago.ui.theme.Language;
+import futago.ui.theme.Widgets;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+
+/// The contents of the upkeep cards, each with its buttons and the panel of its operation.
+public final class UpkeepViews {
+  private final UpkeepModel model;
+  private final Language language;
+  final Node updates;
+  final Node disk;
+
+  public UpkeepViews(UpkeepModel model, Language language) {
+    this.model = model;
+    this.language = language;
+    this.updates =
+        content(
+            OperationPanel.of("update", model.updates, language),
+            button("operation.card.updates.check", model::checkForUpdates, "#update-check"),
+            button("operation.card.updates.start", model::update, "#update-start"));
+    this.disk =
+        content(
+            OperationPanel.of("grow", model.disk, language),
+            button("operation.card.disk.start", model::grow, "#grow-start"));
+  }
+
+  private Node content(OperationPanel panel, Button... buttons) {
+    var row = new FlowPane(8, 6, buttons);
+    // The node lock would refuse a second operation anyway.
+    language.observe(
+        () -> row.setDisable(model.isBusy()),
+        model.all().stream().map(OperationModel::state).toArray(ObservableValue<?>[]::new));
+    return new VBox(8, row, panel);
+  }
+
+  private Button button(String key, Runnable action, String id) {
+    return Widgets.button(language.bind(key), action, id, "small");
+  }
+}

@@ -1,0 +1,134 @@
+package futago.ui.operations;
+
+import futago.cluster.reading.Example;
+import futago.command.Run;
+import futago.engine.InstallStage;
+import futago.engine.Plan;
+import futago.engine.Step;
+import futago.operation.ClusterContext;
+import futago.operation.Operation;
+import futago.operation.Proposal;
+import futago.remote.OutputListener;
+import futago.remote.ScriptedNode;
+import futago.spec.ClusterSpec;
+import futago.stage.StepBuilder;
+import futago.text.Message;
+import futago.ui.Picturing;
+import futago.ui.execution.OperationModel;
+import futago.ui.execution.OperationWorker;
+import futago.ui.theme.Language;
+import futago.update.NodeUpdates;
+import futago.update.PackageUpdate;
+import futago.update.PendingUpdates;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.scene.control.ScrollPane;
+import org.junit.jupiter.api.Test;
+
+/// Saves screenshots of the upkeep cards, in each state of an operation, to `target/screenshots`.
+class UpkeepScreenshots {
+  private static final ClusterSpec SPEC = Example.SPEC;
+  private static final Message TITLE = Message.of("operation.card.updates.title");
+
+  @Test
+  void eachState() throws Exception {
+    Picturing.of(
+        Map.of(
+            "upkeep-pending",
+                () -> page(model -> model.check(TITLE, _ -> UpkeepModel.describe(pending()))),
+            "upkeep-confirming", () -> page(model -> model.propose(TITLE, new Sample())),
+            "upkeep-running",
+                () -> page(model -> model.start(TITLE, "update", proposal("endless"))),
+            "upkeep-failed",
+                () -> page(model -> model.start(TITLE, "update", proposal("broken")))));
+  }
+
+  private static PendingUpdates pending() {
+    List<PackageUpdate> packages =
+        List.of(
+            new PackageUpdate(
+                "postgresql-15", Optional.of("15.13-0+deb12u1"), "15.14-0+deb12u1", true),
+            new PackageUpdate("corosync", Optional.of("3.1.7-1"), "3.1.7-1+deb12u1", false));
+    return new PendingUpdates(
+        SPEC.nodes().stream()
+            .map(
+                node ->
+                    new NodeUpdates(
+                        node.name(),
+                        packages,
+                        List.of(),
+                        true,
+                        false,
+                        false,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()))
+            .toList());
+  }
+
+  private record Sample() implements Operation {
+    @Override
+    public String name() {
+      return "update";
+    }
+
+    @Override
+    public Proposal propose(ClusterContext cluster) {
+      return proposal("true").confirmedByTyping("bob", Message.of("operation.type-token", "bob"));
+    }
+  }
+
+  private static Proposal.Ready proposal(String command) {
+    List<Step> steps =
+        Stream.of("standby", "resync", "online", "check")
+            .<Step>map(
+                name ->
+                    StepBuilder.of("action." + name, SPEC.sby())
+                        .always()
+                        .runs(Run.asRoot(name.equals("resync") ? command : name)))
+            .toList();
+    return Proposal.ready(
+            new Plan(SPEC, List.of(new InstallStage("action", steps))),
+            List.of(Message.of("cluster.expect.switchover", "alice", "bob")))
+        .advising(List.of(Message.of("operation.after-error")));
+  }
+
+  private static Picturing.Shown page(Consumer<OperationModel> start) {
+    var bob =
+        new ScriptedNode("bob")
+            .on("broken", 100, "dpkg was interrupted")
+            .on(
+                "endless",
+                (_, output) -> {
+                  output.line(OutputListener.Stream.OUT, "progress:40");
+                  new CountDownLatch(1).await();
+                  throw new AssertionError("the command never ends");
+                });
+    var cluster =
+        new ClusterContext(
+            SPEC, Example.nodes(() -> new ScriptedNode("alice"), () -> bob), Clock.systemUTC(), 1);
+    var model =
+        new UpkeepModel(() -> new OperationWorker(cluster, Optional.empty(), Platform::runLater));
+    var language = new Language(Locale.ENGLISH);
+    var view =
+        new OperationsView(
+            new OperationsView.Context(
+                SPEC, Optional.of(Path.of("cluster.json")), false, () -> {}, _ -> {}),
+            Optional.empty(),
+            Optional.empty(),
+            language);
+    view.addUpkeep(new UpkeepViews(model, language));
+    start.accept(model.updates);
+    return new Picturing.Shown(
+        view, language, () -> ((ScrollPane) view.getChildren().getFirst()).setVvalue(0.55));
+  }
+}
