@@ -4,6 +4,7 @@ import futago.remote.LockHolder;
 import futago.remote.NodeLocks;
 import futago.remote.RemoteNode;
 import futago.spec.NodeSpec;
+import futago.text.Message;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,8 +119,11 @@ public final class Runner {
       Function<RunSummary, RunOutcome> outcomeBuilder;
       try {
         outcomeBuilder = mode.apply(createLoop(steps, reporter, meter, counter));
-        if (!(outcomeBuilder.apply(counter.summary(meter, Duration.ZERO))
-            instanceof RunOutcome.Done)) {
+        RunOutcome beforeCleanup = outcomeBuilder.apply(counter.summary(meter, Duration.ZERO));
+        if (beforeCleanup instanceof RunOutcome.Cancelled cancelled) {
+          reportLostLock(reporter, cancelled.next());
+        }
+        if (!(beforeCleanup instanceof RunOutcome.Done)) {
           cleanUp(reporter, meter, counter);
         }
       } finally {
@@ -131,10 +135,22 @@ public final class Runner {
     }
   }
 
+  /// Explains a cancellation that the user did not request.
+  private void reportLostLock(Reporter reporter, StepId step) {
+    locks
+        .lostOn()
+        .ifPresent(
+            node ->
+                reporter.emit(
+                    at ->
+                        new RunEvent.Noticed(
+                            at, step, node, Message.of("engine.lock-lost", node))));
+  }
+
   /// Runs each cleanup step, even if another one fails. Their events are reported, but the run
   /// keeps its outcome. Without its locks, the run must not change the nodes.
   private void cleanUp(Reporter reporter, RemoteMeter meter, RunCounter counter) {
-    if (!locks.areAcquired() || locks.isOneLost()) {
+    if (!locks.areAcquired() || locks.lostOn().isPresent()) {
       return;
     }
     boolean interrupted = Thread.interrupted();

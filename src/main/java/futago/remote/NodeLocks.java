@@ -22,7 +22,7 @@ public final class NodeLocks {
   /// The nodes that are rebooting, and therefore have no lock.
   private final Set<String> suspended = ConcurrentHashMap.newKeySet();
 
-  private volatile boolean broken;
+  private volatile Optional<String> lostOn = Optional.empty();
   private Thread heartbeatThread = Thread.ofVirtual().unstarted(() -> {});
 
   /// @param holder the run that will hold the locks
@@ -81,9 +81,9 @@ public final class NodeLocks {
     return !locks.isEmpty();
   }
 
-  /// Whether a lock has disappeared or another run has taken it.
-  public boolean isOneLost() {
-    return broken;
+  /// Returns the node whose lock has disappeared or was taken by another run, if any.
+  public Optional<String> lostOn() {
+    return lostOn;
   }
 
   /// Stops the heartbeats for a node that is about to reboot.
@@ -99,7 +99,7 @@ public final class NodeLocks {
     for (NodeLock lock : locks) {
       if (lock.node().name().equals(node)
           && NodeLock.acquire(lock.node(), holder, false) instanceof NodeLock.Held held) {
-        broken = true;
+        lostOn = Optional.of(node);
         return Optional.of(held);
       }
     }
@@ -113,7 +113,7 @@ public final class NodeLocks {
         Thread.sleep((long) Math.max(1, NodeLock.HEARTBEAT_INTERVAL.toMillis() / pace));
         for (NodeLock lock : locks) {
           if (!isOurs(lock)) {
-            broken = true;
+            lostOn = Optional.of(lock.node().name());
             lost.run();
             return;
           }

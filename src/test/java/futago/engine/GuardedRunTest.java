@@ -18,10 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// Tests what operations need from the engine: named nodes, guards, reboots and cleanup steps.
+@Timeout(60)
 class GuardedRunTest extends RunnerFixture {
   private static final NodeSpec BOB = TestRun.plan().spec().sby();
   private static final Message WHAT = Message.of("test.what");
@@ -134,25 +137,14 @@ class GuardedRunTest extends RunnerFixture {
           throw RemoteException.of("bob", RemoteException.Kind.CONNECTION_LOST, null, "test.down");
         });
     var lockedAfter = new ArrayList<Integer>();
-    var watched =
-        new RemoteNode() {
-          @Override
-          public String name() {
-            return "bob";
-          }
-
-          @Override
-          public CommandResult run(Run run, OutputListener output)
-              throws RemoteException, InterruptedException {
-            if (run.isScript() && run.argv().get(2).contains("echo taken")) {
-              lockedAfter.add(bob.commands().size());
-            }
-            return bob.run(run, output);
-          }
-
-          @Override
-          public void close() {}
-        };
+    RemoteNode watched =
+        intercepting(
+            run -> {
+              if (script(run).contains("echo taken")) {
+                lockedAfter.add(bob.commands().size());
+              }
+              return Optional.empty();
+            });
     var run = fastRun(onBob("test.one", new Reboot(Duration.ofHours(1)), cmd("after")));
     assertThat(run.run(alice, watched)).isInstanceOf(RunOutcome.Done.class);
     assertThat(bob.commands()).hasSize(6).endsWith("after");
@@ -165,6 +157,49 @@ class GuardedRunTest extends RunnerFixture {
     var run = fastRun(onBob("test.one", new Reboot(Duration.ofSeconds(10)), cmd("after")));
     assertThat(failureOf(run.run(alice, bob)).what().key()).isEqualTo("engine.reboot.still-up");
     assertThat(bob.commands()).doesNotContain("after");
+  }
+
+  @Test
+  void aLostLockStopsTheRunWithAReasonAndWithoutCleanup() {
+    RemoteNode restarted =
+        intercepting(
+            run ->
+                Optional.of(new CommandResult(1, "", ""))
+                    .filter(_ -> script(run).contains("touch")));
+    var forever = new TestGuard(Duration.ofDays(10_000), () -> objection(true));
+    var run =
+        fastRun(
+            onBob("test.one").guardedBy(forever),
+            onBob("test.undo", cmd("undo")).onlyAfterFailure());
+    assertThat(run.run(alice, restarted)).isInstanceOf(RunOutcome.Cancelled.class);
+    assertThat(run.recorder.all(RunEvent.Noticed.class))
+        .extracting(RunEvent.Noticed::what)
+        .containsExactly(Message.of("engine.lock-lost", "bob"));
+    assertThat(bob.commands()).isEmpty();
+  }
+
+  private static String script(Run run) {
+    return run.isScript() ? run.argv().get(2) : "";
+  }
+
+  /// Returns bob with a function that sees every command first, including those for the lock.
+  private RemoteNode intercepting(Function<Run, Optional<CommandResult>> first) {
+    return new RemoteNode() {
+      @Override
+      public String name() {
+        return "bob";
+      }
+
+      @Override
+      public CommandResult run(Run run, OutputListener output)
+          throws RemoteException, InterruptedException {
+        Optional<CommandResult> result = first.apply(run);
+        return result.isPresent() ? result.get() : bob.run(run, output);
+      }
+
+      @Override
+      public void close() {}
+    };
   }
 
   @Test
