@@ -29,11 +29,6 @@ public record ClusterActions(ClusterContext cluster, Optional<Path> state) {
     this(new ClusterContext(spec, nodes, clock, pace), Optional.empty());
   }
 
-  /// Returns a copy that writes its journals under this state directory.
-  public ClusterActions journalingIn(Path directory) {
-    return new ClusterActions(cluster, Optional.of(directory));
-  }
-
   /// Reads the cluster status and plans a request. Changes nothing.
   public ActionPlan plan(ActionRequest request) throws InterruptedException {
     return plan(request, cluster.status());

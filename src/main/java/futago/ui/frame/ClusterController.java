@@ -11,6 +11,7 @@ import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterWatch;
 import futago.cluster.reading.HistoryReader;
 import futago.operation.ClusterContext;
+import futago.operation.SecretResolver;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.ask.Dialogs;
@@ -29,6 +30,8 @@ import futago.ui.execution.OperationWorker;
 import futago.ui.home.ClusterSummary;
 import futago.ui.operations.AlertModel;
 import futago.ui.operations.AlertView;
+import futago.ui.operations.UpkeepModel;
+import futago.ui.operations.UpkeepViews;
 import futago.ui.probe.ProbeModel;
 import futago.ui.theme.Language;
 import futago.workshop.PracticeHosts;
@@ -63,6 +66,7 @@ final class ClusterController {
   private final DrillModel drills;
   private final List<Drill> offeredDrills;
   private final BackupModel backups;
+  private final UpkeepModel upkeep;
   private final AlertModel alerts;
   private final HistoryPoller history;
   private final UsagePoller usage;
@@ -76,6 +80,7 @@ final class ClusterController {
   private Optional<DrillView> drillView = Optional.empty();
   private Optional<BackupView> backupView = Optional.empty();
   private Optional<AlertView> alertView = Optional.empty();
+  private Optional<UpkeepViews> upkeepViews = Optional.empty();
   private Optional<StatusPoller> poller = Optional.empty();
 
   /// @param ground the cluster; the caller remains responsible for closing its connections
@@ -89,7 +94,8 @@ final class ClusterController {
       NodeTime time,
       Executor fxExecutor,
       Runnable protection,
-      Optional<PracticeHosts> practice) {
+      Optional<PracticeHosts> practice,
+      SecretResolver secrets) {
     this.spec = ground.spec();
     this.nodes = ground.nodes();
     this.fxExecutor = fxExecutor;
@@ -99,12 +105,10 @@ final class ClusterController {
     this.clock = nodesTime.withZone(context.clock().getZone());
     this.speed = ground.pace();
     this.model = new ClusterModel(spec, clock, speed);
+    var cluster = new ClusterContext(spec, nodes, time.clock(), speed, secrets);
+    Optional<Path> journals = Optional.of(time.state());
     this.actions =
-        new ActionModel(
-            model,
-            new ClusterActions(spec, nodes, time.clock(), speed).journalingIn(time.state()),
-            time.clock(),
-            fxExecutor);
+        new ActionModel(model, new ClusterActions(cluster, journals), time.clock(), fxExecutor);
     if (ground.simulated()) {
       actions.disableSaving();
     }
@@ -116,7 +120,7 @@ final class ClusterController {
             ground,
             new DrillOptions(false, pace, DrillOptions.DEFAULT.timeout()),
             new DrillLog(time.state(), spec.name()),
-            actions::isBusy,
+            this::isChangingCluster,
             fxExecutor);
     drills
         .state()
@@ -140,16 +144,16 @@ final class ClusterController {
                         drills.state().map(DrillModel.State.Running.class::isInstance),
                         fxExecutor)));
     this.usage = new UsagePoller(model, nodes, fxExecutor);
-    this.backups =
-        new BackupModel(
-            new OperationWorker(
-                new ClusterContext(spec, nodes, time.clock(), speed),
-                Optional.of(time.state()),
-                fxExecutor));
+    this.backups = new BackupModel(new OperationWorker(cluster, journals, fxExecutor));
+    this.upkeep = new UpkeepModel(() -> new OperationWorker(cluster, journals, fxExecutor));
     this.alerts = new AlertModel(spec, nodes, fxExecutor);
     this.history =
         new HistoryPoller(new HistoryReader(spec, nodes, clock), fxExecutor, model::record);
     this.report = new ReportSaver(spec, nodes, time, context.files(), language, fxExecutor);
+  }
+
+  private boolean isChangingCluster() {
+    return actions.isBusy() || upkeep.isBusy();
   }
 
   private static Duration pace(double speed) {
@@ -187,6 +191,14 @@ final class ClusterController {
       backupView = Optional.of(new BackupView(backups, language, dialogs));
     }
     return backupView;
+  }
+
+  /// Returns the contents of the upkeep cards.
+  UpkeepViews upkeepViews() {
+    if (upkeepViews.isEmpty()) {
+      upkeepViews = Optional.of(new UpkeepViews(upkeep, language));
+    }
+    return upkeepViews.get();
   }
 
   /// Returns the alert view; empty if no alerts are configured.
@@ -248,9 +260,13 @@ final class ClusterController {
         message -> view().notice(language.bindText(() -> language.format(message))));
   }
 
-  /// Whether an action, drill, probe or backup operation is running.
+  /// Whether an operation, drill or probe is running.
   boolean isBusy() {
-    return actions.isBusy() || drills.isBusy() || probe.isBusy() || backups.isBusy();
+    return actions.isBusy()
+        || drills.isBusy()
+        || probe.isBusy()
+        || backups.isBusy()
+        || upkeep.isBusy();
   }
 
   /// Starts polling and prepares the cluster view for display, with or without the drill column.
@@ -305,6 +321,7 @@ final class ClusterController {
     probe.close();
     drills.stop();
     backups.stop();
+    upkeep.stop();
     // Close off the JavaFX thread: a thread that uses the target might be waiting for a dialog.
     Thread.startVirtualThread(target::close);
   }

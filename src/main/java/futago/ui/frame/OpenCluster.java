@@ -142,7 +142,8 @@ final class OpenCluster {
             time,
             shared.fxExecutor(),
             () -> shared.frame().showPage(ClusterPage.CARE),
-            practice.map(Practice::hosts));
+            practice.map(Practice::hosts),
+            shared.connectTask().connector().secrets().resolver());
   }
 
   /// The installation session; empty for a cluster that is only monitored.

@@ -49,6 +49,8 @@ record OperationsPage(
                         inbox, language, shared.context().clock().getZone(), shared.fxExecutor())));
     if (cluster.isSimulated()) {
       view.addTo("stage.backup.title", labReferral(language));
+    } else {
+      view.addUpkeep(controller.upkeepViews());
     }
     return view;
   }

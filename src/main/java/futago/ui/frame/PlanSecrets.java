@@ -3,6 +3,7 @@ package futago.ui.frame;
 import futago.command.Secret;
 import futago.engine.NoSuchStepException;
 import futago.engine.RunOptions;
+import futago.operation.SecretResolver;
 import futago.site.FencingSecrets;
 import futago.site.PostgresPassword;
 import futago.site.Site;
@@ -43,6 +44,20 @@ final class PlanSecrets {
   PlanSecrets(Map<String, String> environment, LoginDialogs dialogs) {
     this.environment = environment;
     this.dialogs = dialogs;
+  }
+
+  /// Returns the resolver for the secrets of operations, which prompts for one at a time.
+  SecretResolver resolver() {
+    return new SecretResolver(
+        environment,
+        (question, rejection) ->
+            dialogs
+                .ask(
+                    List.of(
+                        new SecretsForm.SecretField(
+                            question, "", false, rejection, _ -> Optional.empty())))
+                .stream()
+                .findFirst());
   }
 
   /// Collects the passwords. Blocks while the dialog is open.

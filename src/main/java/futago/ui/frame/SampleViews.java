@@ -5,6 +5,7 @@ import futago.cluster.probe.ProbeException;
 import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
 import futago.engine.Plan;
+import futago.operation.SecretResolver;
 import futago.platform.Platforms;
 import futago.spec.ExampleSpec;
 import futago.spec.NodeSpec;
@@ -24,6 +25,7 @@ import futago.ui.work.WorkModel;
 import futago.ui.work.WorkView;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -120,7 +122,8 @@ record SampleViews(
         NodeTime.realTime(context),
         fxExecutor,
         () -> {},
-        Optional.empty());
+        Optional.empty(),
+        SecretResolver.withoutUser(Map.of()));
   }
 
   private static IllegalStateException sampled(NodeSpec node) {

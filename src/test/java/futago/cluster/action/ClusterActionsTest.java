@@ -182,8 +182,7 @@ class ClusterActionsTest {
   @Test
   void anActionIsJournaledWithItsNameAndItsVerdict(@TempDir Path state) throws Exception {
     var ready = ready(new ActionRequest.Switchover(Optional.empty()));
-    assertThat(actions.journalingIn(state).execute(ready, EventListener.NONE))
-        .isInstanceOf(Failed.class);
+    assertThat(journalingIn(state).execute(ready, EventListener.NONE)).isInstanceOf(Failed.class);
     List<RunEvent> events =
         JournalReader.read(JournalReader.latest(state, Example.SPEC.name()).orElseThrow());
     assertThat(((RunEvent.RunStarted) events.getFirst()).operation()).contains("switchover");
@@ -198,7 +197,7 @@ class ClusterActionsTest {
     var ready = ready(new ActionRequest.Standby("bob"));
     alice.shows(STACK, "standby-bob");
     bob.shows(STACK, "standby-bob");
-    assertThat(actions.journalingIn(notADirectory).execute(ready, EventListener.NONE))
+    assertThat(journalingIn(notADirectory).execute(ready, EventListener.NONE))
         .isInstanceOf(Done.class);
   }
 
@@ -211,6 +210,10 @@ class ClusterActionsTest {
               ? alice.answerWith(run, SCORE_OF_BOB, "")
               : alice.answer(run, STACK, "healthy");
         });
+  }
+
+  private ClusterActions journalingIn(Path state) {
+    return new ClusterActions(actions.cluster(), Optional.of(state));
   }
 
   private Proposal proposeSwitchover(List<Finding> said) throws Exception {
