@@ -10,7 +10,7 @@ import futago.engine.NoSuchStepException;
 import futago.lab.LabException;
 import futago.log.DebugLog;
 import futago.remote.RemoteException;
-import futago.stage.HostSurvey;
+import futago.site.HostSurvey;
 import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

@@ -10,7 +10,6 @@ import futago.remote.ssh.SshFiles;
 import futago.simulated.SimulatedHosts;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
-import futago.stage.HostSurvey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -12,10 +12,10 @@ import java.util.Optional;
 
 /// Builds the first step for a running cluster whose `cluster.json` has changed. The step announces
 /// downtime and rejects impossible changes before anything is modified.
-record ChangeReview(PlanInput input) {
+public record ChangeReview(PlanInput input) {
   /// Returns the step, or empty unless a change interrupts clients, replaces a disk or is
   /// impossible.
-  Optional<Step> step() {
+  public Optional<Step> step() {
     List<Change> changes = input.changes().all();
     boolean newDisk = input.spec().nodes().stream().anyMatch(node -> formerDisk(node).isPresent());
     if (!newDisk && changes.stream().allMatch(change -> change.impact() == Impact.NONE)) {

@@ -41,7 +41,7 @@ public record HostFacts(
           "timeout 5 hostname -f 2>/dev/null; sed 's/#.*//' /etc/hosts 2>/dev/null | grep -F"
               + " \"$(uname -n).\"; exit 0");
 
-  static final List<Probe> PROBES = List.of(MEMORY, NAMES, AppliedSpec.PROBE);
+  public static final List<Probe> PROBES = List.of(MEMORY, NAMES, AppliedSpec.PROBE);
 
   public HostFacts {
     fullNames = Map.copyOf(fullNames);
@@ -51,7 +51,7 @@ public record HostFacts(
   ///
   /// @param facts the probe results by node name
   /// @param active the name of the node that has the data
-  static HostFacts of(Map<String, Facts> facts, String active, boolean hasDatabase) {
+  public static HostFacts of(Map<String, Facts> facts, String active, boolean hasDatabase) {
     var fullNames = new HashMap<String, String>();
     facts.forEach(
         (node, answers) ->

@@ -6,7 +6,6 @@ import futago.platform.Platform;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
-import futago.stage.alert.AlertInput;
 import java.util.Map;
 import java.util.Optional;
 

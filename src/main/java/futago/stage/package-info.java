@@ -1,3 +1,3 @@
-/// Builds the installation and uninstall plans, and contains the step builder and the code that the
-/// stages share. Start with `Plans` and `StepBuilder`.
+/// The step builder and the code that the stages share. Start with `StepBuilder`. The class `Plans`
+/// in the `site` package puts the stages in order.
 package futago.stage;

@@ -106,6 +106,28 @@ class ArchitectureTest {
   }
 
   @Test
+  void theSharedStageCodeFormsNoCycleWithAStage() {
+    noClasses()
+        .that()
+        .resideInAPackage("futago.stage")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("futago.stage.*..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void theEngineKnowsNothingOfBackups() {
+    noClasses()
+        .that()
+        .resideInAPackage("futago.engine")
+        .should()
+        .dependOnClassesThat()
+        .haveSimpleNameContaining("Backup")
+        .check(CLASSES);
+  }
+
+  @Test
   void noViewModelKnowsANode() {
     noClasses()
         .that(resideInAPackage("futago.ui..").and(simpleNameEndingWith("Model")))

@@ -10,7 +10,6 @@ import futago.remote.RemoteNode;
 import futago.remote.ScriptedNode;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
-import futago.stage.HostSurvey;
 import futago.stage.alert.AlertExample;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

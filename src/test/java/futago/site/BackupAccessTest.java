@@ -9,7 +9,6 @@ import futago.remote.CommandResult;
 import futago.remote.ScriptedNode;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
-import futago.stage.HostSurvey;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupKey;
 import futago.stage.backup.RepositoryCheck;

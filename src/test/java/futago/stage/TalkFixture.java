@@ -3,6 +3,7 @@ package futago.stage;
 import futago.command.Secret;
 import futago.engine.Step;
 import futago.platform.Platforms;
+import futago.site.Plans;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.spec.PlatformName;

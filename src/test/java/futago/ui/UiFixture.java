@@ -1,9 +1,9 @@
 package futago.ui;
 
 import futago.engine.Plan;
+import futago.site.Plans;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
-import futago.stage.Plans;
 import futago.stage.TalkFixture;
 import java.util.Optional;
 

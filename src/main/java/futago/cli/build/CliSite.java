@@ -12,13 +12,13 @@ import futago.remote.ssh.Credentials;
 import futago.remote.ssh.EnvironmentCredentials;
 import futago.site.ConnectFailedException;
 import futago.site.FutagoVersion;
+import futago.site.HostSurvey;
 import futago.site.IncompatibleSpecException;
 import futago.site.Site;
 import futago.spec.ClusterSpec;
 import futago.spec.FencingSpec;
 import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
-import futago.stage.HostSurvey;
 import java.util.List;
 
 /// Opens a {@link Site} for the CLI: prompts go to the terminal, and failures become exit statuses.

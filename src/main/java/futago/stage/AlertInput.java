@@ -1,4 +1,4 @@
-package futago.stage.alert;
+package futago.stage;
 
 import futago.command.Secret;
 import futago.spec.AlertChannel;

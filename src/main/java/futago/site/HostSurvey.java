@@ -1,4 +1,4 @@
-package futago.stage;
+package futago.site;
 
 import futago.command.Facts;
 import futago.command.Probe;
@@ -17,6 +17,11 @@ import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
+import futago.stage.CheckContext;
+import futago.stage.CommonProbes;
+import futago.stage.FenceDevice;
+import futago.stage.HostFacts;
+import futago.stage.NodePaths;
 import futago.stage.alert.Exporters;
 import futago.stage.backup.BackupProbes;
 import futago.stage.postgresql.Access;

@@ -1,8 +1,11 @@
-package futago.stage;
+package futago.site;
 
 import futago.engine.InstallStage;
 import futago.engine.Plan;
 import futago.engine.Step;
+import futago.stage.ChangeReview;
+import futago.stage.PlanInput;
+import futago.stage.StepBuilder;
 import futago.stage.alert.AlertSteps;
 import futago.stage.alert.Exporters;
 import futago.stage.backup.BackupInput;
