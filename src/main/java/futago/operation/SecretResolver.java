@@ -9,8 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /// Obtains the secrets that plans need. The sources are, in order: the environment, the nodes and
-// the user. An answer is remembered, so that planning again does not prompt again.
-
+/// the user. An answer is remembered, so that planning again does not prompt again.
 public final class SecretResolver {
   private static final int TRIES = 3;
 

@@ -54,7 +54,7 @@ public enum Exercise {
     return text("question");
   }
 
-  /// @param index from 0
+  /// Returns a possible prediction by its index, from 0.
   public Message choice(int index) {
     return text("choice-" + index);
   }

@@ -26,8 +26,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Runs any operation from the command line: proposes, announces, confirms and executes it, or
-// shows it as a dry run.
-
+/// shows it as a dry run.
 public final class OperationRunner implements AutoCloseable {
   private final Cli cli;
   private final OperationOptions options;

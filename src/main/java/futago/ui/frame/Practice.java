@@ -7,8 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A practice cluster's hosts and the user's progress on them. Adding a protection replaces the
-// open
-/// cluster, so the hosts are shut down only when the last plan that uses them is closed.
+/// open cluster, so the hosts are shut down only when the last plan that uses them is closed.
 final class Practice {
   private final PracticeHosts hosts;
   private final Planner planner;

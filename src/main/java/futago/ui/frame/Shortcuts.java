@@ -26,7 +26,7 @@ record Shortcuts(Frame frame) {
       frame.explain();
     } else {
       // AltGr, which types characters, is reported as Ctrl+Alt on Windows.
-      return event.isShortcutDown() && !event.isAltDown()
+      return (event.isShortcutDown() && !event.isAltDown())
           ? command(event.getCode())
           : navigate(event);
     }
@@ -36,7 +36,7 @@ record Shortcuts(Frame frame) {
   private boolean command(KeyCode code) {
     switch (code) {
       case DIGIT1, DIGIT2, DIGIT3, DIGIT4 ->
-          frame.showPage(ClusterPage.values()[PAGE_KEYS.indexOf(code)]);
+          frame.showPage(List.of(ClusterPage.values()).get(PAGE_KEYS.indexOf(code)));
       // A Japanese keyboard has the plus sign on the semicolon key.
       case PLUS, EQUALS, ADD, SEMICOLON -> frame.zoom().in();
       case MINUS, SUBTRACT -> frame.zoom().out();

@@ -18,7 +18,7 @@ import javafx.scene.layout.VBox;
 public final class KeyOffer extends VBox {
   /// Installs the key and tests it. Blocks.
   public interface Installer {
-    /// @return what failed; empty if a login without a password works
+    /// Returns what failed; empty if a login without a password works
     List<Message> install() throws InterruptedException;
   }
 

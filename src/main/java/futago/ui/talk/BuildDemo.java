@@ -30,6 +30,8 @@ final class BuildDemo {
   sealed interface Result {
     record Running() implements Result {}
 
+    /// The slide has run.
+    ///
     /// @param command the inspection that printed the lines; empty if the step did
     record Output(String node, Optional<String> command, List<String> lines) implements Result {}
 

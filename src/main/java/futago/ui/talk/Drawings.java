@@ -20,9 +20,10 @@ record Drawings(ClusterSpec spec, String membership, Language language) {
     var drawing = new Drawing(310, 296);
     drawing.box(0, 0, HOST_WIDTH, 296, spec.act().name(), "host");
     drawing.box(STANDBY_X, 0, HOST_WIDTH, 296, spec.sby().name(), "host");
-    for (Layer layer : EnumSet.range(Layer.HOSTS, top)) {
+    List<Layer> layers = List.copyOf(EnumSet.range(Layer.HOSTS, top));
+    for (Layer layer : layers) {
       String style = layer != top ? "part" : built ? "new" : "planned";
-      double y = 252 - layer.ordinal() * (ROW + 5);
+      double y = 252 - layers.indexOf(layer) * (ROW + 5);
       drawing.box(
           8,
           y,

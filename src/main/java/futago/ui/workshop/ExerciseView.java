@@ -78,7 +78,7 @@ public final class ExerciseView extends VBox {
     return Widgets.row(
         2,
         Widgets.label(
-            language.format("workshop.exercise-number", exercise.ordinal() + 1, ALL.size()),
+            language.format("workshop.exercise-number", ALL.indexOf(exercise) + 1, ALL.size()),
             "faint"),
         Widgets.spacer(),
         Widgets.iconOnly(
@@ -91,7 +91,7 @@ public final class ExerciseView extends VBox {
   }
 
   private Button turn(Exercise from, int step, Icon icon, String name, String id) {
-    int to = from.ordinal() + step;
+    int to = ALL.indexOf(from) + step;
     Button button =
         Widgets.iconOnly(icon, language.bind(name), () -> workshop.select(ALL.get(to)), id);
     button.setDisable(to < 0 || to >= ALL.size());
@@ -173,7 +173,7 @@ public final class ExerciseView extends VBox {
             "finding-what",
             right ? "good" : "check-warn"),
         text(attempt.explanation(), "#exercise-explanation"));
-    int next = attempt.exercise().ordinal() + 1;
+    int next = ALL.indexOf(attempt.exercise()) + 1;
     add(
         next < ALL.size()
             ? Widgets.button(

@@ -44,7 +44,7 @@ public final class GuestBookModel implements AutoCloseable {
     /// The SQL began a transaction and did not end it.
     record RolledBack() implements SqlOutcome {}
 
-    /// @param message the error message of the server or the driver
+    /// The server or the driver reported this error.
     record Failed(String message) implements SqlOutcome {}
   }
 

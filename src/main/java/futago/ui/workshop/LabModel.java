@@ -32,7 +32,7 @@ public final class LabModel {
 
     record Blocked(LabLifecycle.Obstacle obstacle) implements State {}
 
-    /// @param messages the progress messages so far
+    /// The lab is starting, and has printed these progress messages.
     record Starting(List<String> messages) implements State {
       double progress() {
         return Math.min(NEARLY_DONE, (messages.size() + 1) / EXPECTED_MESSAGES);

@@ -7,8 +7,7 @@ import futago.workshop.GuestBookState;
 import java.util.Optional;
 
 /// What the user has done on a practice cluster. It outlives the cluster's views, which are
-// replaced
-/// when a protection is added.
+/// replaced when a protection is added.
 ///
 /// @param exercise the selected exercise
 /// @param attempt the progress in it; empty until the user has made a prediction

@@ -139,7 +139,7 @@ record WorkshopSteps(TestWindow window, Duration patience, Consumer<String> pict
     return insert(message);
   }
 
-  /// @return the node that committed the row
+  /// Inserts a row, and returns the node that committed it.
   String insert(String message) {
     await(() -> window.has("#book-insert") && window.isOn("#book-insert"));
     window.write("#book-message", message);
