@@ -220,8 +220,8 @@ public class OperationPanel extends VBox {
               .add(
                   pane(
                       Widgets.wrappingLabel(lines(done.report()), id("report")),
-                      "ui.cluster.action.output",
-                      "action-log"));
+                      "operation.details",
+                      "block"));
         }
       }
       case OperationResult.Refused refused -> {

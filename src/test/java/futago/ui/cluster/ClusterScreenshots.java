@@ -1,11 +1,13 @@
 package futago.ui.cluster;
 
+import futago.cluster.action.ClusterActions;
 import futago.cluster.health.History;
 import futago.cluster.health.Incident;
 import futago.cluster.health.Look;
 import futago.cluster.health.Uptime;
 import futago.cluster.model.OutageCause;
 import futago.cluster.reading.CapturedCluster;
+import futago.cluster.reading.Example;
 import futago.cluster.reading.Situation;
 import futago.ui.Picturing;
 import futago.ui.probe.HeldDatabase;
@@ -49,7 +51,12 @@ class ClusterScreenshots {
     /// @param answers the captured state that the nodes report to an action
     Scene(String answers) {
       cluster = new CapturedCluster(answers);
-      actions = new ActionModel(model, cluster.actions(), clock, Platform::runLater);
+      actions =
+          new ActionModel(
+              model,
+              new ClusterActions(Example.SPEC, cluster.actions().cluster().nodes(), clock, 1),
+              clock,
+              Platform::runLater);
       view =
           new ClusterView(
               model,
