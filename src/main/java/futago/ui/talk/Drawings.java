@@ -4,6 +4,7 @@ import futago.spec.ClusterSpec;
 import futago.ui.talk.TalkPage.Layer;
 import futago.ui.theme.Language;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import javafx.scene.layout.Region;
 
