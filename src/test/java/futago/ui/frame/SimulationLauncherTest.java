@@ -26,7 +26,7 @@ class SimulationLauncherTest extends WindowFixture {
   @Test
   void threePressesLeadToAFailover() {
     window.on(() -> window.frame().warmUp().begin());
-    enter("#enter-simulated");
+    enter("#enter-today");
     window.await(LONG, window::isReady);
     assertThat(window.work().slides().index().get()).isZero();
     assertThat(window.text("#notice-first")).contains("runs at 10× speed");
