@@ -1,0 +1,290 @@
+package futago.endtoend;
+
+import static futago.endtoend.LabCluster.await;
+import static futago.endtoend.LabCluster.say;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.command.Shell;
+import futago.lab.LabHome;
+import futago.lab.SpareMachines;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Moves a cluster with every option to two new machines while a client writes. The first old node
+/// is destroyed, and the second is still running. Each test builds on the one before it.
+///
+/// `-Dfutago.lab.name=NAME` uses a running lab and leaves it up.
+@Tag("faults")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@ExtendWith(StopAtFirstFailure.class)
+class ReplaceNodeLabTest {
+  private static final Optional<String> GIVEN =
+      Optional.ofNullable(System.getProperty("futago.lab.name"));
+  private static final Duration DEADLINE = Duration.ofMinutes(15);
+
+  /// Less than any restart or failover takes, but enough for a busy lab.
+  private static final Duration NO_DOWNTIME = Duration.ofSeconds(5);
+
+  private static final String GATEWAY = "192.168.137.1";
+  private static final String WEBHOOK_PORT = "8099";
+  private static final String SERVER_START = "SELECT pg_postmaster_start_time()";
+
+  private static LabCluster cluster;
+  private static LabNas nas;
+  private static SpareMachines machines;
+  private static JsonLines webhook;
+  private static ObjectNode spec;
+  private static Optional<ClientRun> client = Optional.empty();
+
+  @BeforeAll
+  static void buildTheCluster() throws Exception {
+    cluster = new LabCluster(GIVEN.orElse("replace"));
+    if (GIVEN.isEmpty()) {
+      cluster.lab().down(false);
+      cluster.lab().up();
+    }
+    machines = new SpareMachines(cluster.lab(), LabHome.ofUser(System.getenv()));
+    nas = new LabNas(cluster);
+    nas.setUp();
+    List<String> sink =
+        List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            AlertSink.class.getName(),
+            GATEWAY,
+            WEBHOOK_PORT);
+    webhook = new JsonLines(new ProcessBuilder(cluster.lab().insideCommand(sink)), json -> json);
+
+    cluster.protect(List.of(LabProtection.values()));
+    spec = (ObjectNode) JsonMapper.shared().readTree(Files.readString(nas.spec(LabNas.DIRECTORY)));
+    spec.putArray("alerts")
+        .addObject()
+        .put("webhook", "http://" + GATEWAY + ":" + WEBHOOK_PORT + "/alerts");
+    Map<String, String> environment = new HashMap<>(LabNas.environment(LabNas.KEY));
+    environment.put("FUTAGO_FENCING_PASSWORD", "lab-switch");
+    LabCluster.Result built = cluster.futagoWith(environment, LabCluster.words("apply", file()));
+    assertThat(built.status()).as(built.output()).isZero();
+    client = Optional.of(cluster.startClient());
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    if (client.isPresent()) {
+      client.get().close();
+    }
+    Optional.ofNullable(webhook).ifPresent(JsonLines::close);
+    if (GIVEN.isEmpty()) {
+      machines.close();
+      cluster.lab().down(false);
+    }
+  }
+
+  @Test
+  @Order(1)
+  void anUnchangedFileReplacesNothing() throws Exception {
+    assertThat(futago(0, "replace-node")).contains("No node needs to be replaced");
+  }
+
+  @Test
+  @Order(2)
+  void aDestroyedNodeIsReplacedWithoutDowntime() throws Exception {
+    if (isActive("bob")) {
+      futago(0, "switchover", "--yes");
+    }
+    destroy("bob");
+    addMachine(1, "carol", "eth0");
+    for (String command : List.of("check", "apply")) {
+      assertThat(futago(3, command)).contains("futago replace-node").doesNotContain("[ ok ]");
+    }
+    assertThat(futago(3, "replace-node", "--confirm", "carol")).doesNotContain("[ ok ]");
+    String started = sql("alice", SERVER_START);
+    Instant began = Instant.now();
+
+    say(futago(0, "replace-node", "--confirm", "bob"));
+
+    assertNoDowntime("alice", started, began);
+    assertThat(webhook.since(began).toString()).contains("carol");
+    assertThat(futago(0, "apply")).contains("Nothing to do");
+  }
+
+  @Test
+  @Order(3)
+  void theOldNodeReturnsAndDoesNoHarm() throws Exception {
+    String started = sql("alice", SERVER_START);
+    Instant began = Instant.now();
+
+    cluster.lab().powerOn("bob");
+
+    await(
+        "bob has elected itself",
+        DEADLINE,
+        () -> on("bob", "crm_mon -1").matches("(?s).*DC: bob .*WITHOUT quorum.*"));
+    await(
+        "the witness rejects bob",
+        DEADLINE,
+        () -> on("witness", "journalctl -u corosync-qnetd").contains("has been revoked"));
+    // Even an administrator who starts DRBD there reaches no data.
+    on("bob", "modprobe drbd; drbdadm up pgsql");
+    awaitHealthy();
+    assertThat(on("bob", "drbdadm cstate pgsql; drbdadm role pgsql; ip -o address"))
+        .contains("WFConnection", "Secondary")
+        .doesNotContain("192.168.137.201");
+    assertNoDowntime("alice", started, began);
+  }
+
+  /// The old node is still running, so this also shows that it cannot block the witness's vote.
+  @Test
+  @Order(4)
+  void theDatabaseFailsOverToTheNewNode() throws Exception {
+    Instant failed = Instant.now();
+
+    cluster.lab().powerOff("alice");
+
+    await("carol is active", DEADLINE, () -> isActive("carol"));
+    say("failover to carol: " + longestPauseSince(failed).toMillis() + " ms");
+    assertNothingIsLost("carol");
+    cluster.lab().powerOff("bob");
+    cluster.lab().powerOn("alice");
+    awaitHealthy();
+    futago(0, "backup");
+  }
+
+  /// The new machine's interface has another name, which changes the virtual IP's resource.
+  @Test
+  @Order(5)
+  void aRunningNodeIsReplacedDespiteInterruptions() throws Exception {
+    addMachine(0, "dave", "ens1");
+    String started = sql("carol", SERVER_START);
+    Instant began = Instant.now();
+    FutagoRun.Way usual = cluster.way();
+    var environment = new HashMap<>(usual.environment());
+    environment.put("FUTAGO_FENCING_PASSWORD", "lab-switch");
+    var way = new FutagoRun.Way(usual.command(), environment, usual.state(), usual.cluster());
+    List<String> command = List.of(LabCluster.words("replace-node", file(), "--confirm", "alice"));
+
+    for (String step : List.of("replace.detach", "replace.membership", "pacemaker.guard")) {
+      FutagoRun run = way.start(command);
+      assertThat(run.await(FutagoRun.cameTo(step))).as(run.output()).isTrue();
+      assertThat(run.killAfter(Duration.ofSeconds(1))).as(run.output()).isTrue();
+      say("killed at " + run.cameAsFarAs());
+    }
+    assertThat(futago(3, "apply")).contains("futago replace-node");
+    FutagoRun last = way.start(command);
+
+    assertThat(last.end(DEADLINE)).as(last.output()).isZero();
+    assertNoDowntime("carol", started, began);
+    assertThat(on("alice", "systemctl is-enabled corosync pacemaker futago-alert"))
+        .doesNotContain("enabled");
+    futago(0, "switchover", "--yes");
+    longestPauseSince(began);
+    assertNothingIsLost("dave");
+    awaitHealthy();
+  }
+
+  /// Powers off a node together with its fence device, so that the cluster cannot restart it.
+  private static void destroy(String node) throws Exception {
+    Path pid = cluster.lab().files().directory().resolve(node + ".switch.pid");
+    ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
+        .ifPresent(ProcessHandle::destroyForcibly);
+    cluster.lab().powerOff(node);
+  }
+
+  /// Boots a blank machine, and puts it at this position in `cluster.json`.
+  private static void addMachine(int position, String name, String interfaceName) throws Exception {
+    SpareMachines.Addresses addresses = machines.add(name, interfaceName);
+    if (nas.isShare()) {
+      on(name, "apt-get -q update && apt-get -qy --no-install-recommends install nfs-common");
+      on(name, "echo " + Shell.quote(on("alice", "grep /srv/nas /etc/fstab")) + " >>/etc/fstab");
+      assertThat(on(name, "mount -m /srv/nas && echo mounted")).endsWith("mounted");
+    }
+    var node = (ObjectNode) spec.withArray("nodes").get(position);
+    node.put("name", name).put("address", addresses.cluster()).put("interface", interfaceName);
+    node.withObject("/ssh").put("host", addresses.cluster());
+    node.withObject("/replication").put("address", addresses.replication());
+    node.withObject("/fencing/options").put("ip", addresses.fenceDevice());
+    Instant now = Instant.now();
+    await("the client writes", DEADLINE, () -> writer().acknowledgedSince(now).size() > 15);
+  }
+
+  private static void assertNoDowntime(String active, String serverStart, Instant since)
+      throws Exception {
+    Duration pause = longestPauseSince(since);
+    say("longest pause between two writes: " + pause.toMillis() + " ms");
+    assertThat(pause).isLessThan(NO_DOWNTIME);
+    assertThat(sql(active, SERVER_START)).isEqualTo(serverStart);
+    assertNothingIsLost(active);
+  }
+
+  /// Waits until the client writes, and then measures.
+  private static Duration longestPauseSince(Instant since) throws Exception {
+    Instant now = Instant.now();
+    await("the client writes", DEADLINE, () -> writer().acknowledgedSince(now).size() > 15);
+    return writer().outageSince(since).orElse(Duration.ZERO);
+  }
+
+  private static void assertNothingIsLost(String active) throws Exception {
+    Set<Long> acknowledged = writer().acknowledged();
+    Set<Long> stored =
+        sql(active, "SELECT n FROM client_rows")
+            .lines()
+            .map(Long::valueOf)
+            .collect(Collectors.toSet());
+    assertThat(stored).containsAll(acknowledged);
+    say("all " + acknowledged.size() + " acknowledged rows are on " + active);
+  }
+
+  private static void awaitHealthy() throws Exception {
+    String[] check = LabCluster.words("status", file(), "--check");
+    await("the cluster is healthy", DEADLINE, () -> cluster.futago(check).status() == 0);
+  }
+
+  private static ClientRun writer() {
+    return client.orElseThrow();
+  }
+
+  private static boolean isActive(String node) throws Exception {
+    return sql(node, "SELECT 'active'").equals("active");
+  }
+
+  private static String sql(String node, String statement) throws Exception {
+    return on(node, "cd /; runuser -u postgres -- psql -XAt -d app -c " + Shell.quote(statement));
+  }
+
+  private static String on(String node, String command) throws Exception {
+    Process ssh =
+        new ProcessBuilder(machines.sshCommand(node, command)).redirectErrorStream(true).start();
+    ssh.getOutputStream().close();
+    return new String(ssh.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+  }
+
+  /// Runs a command without the backup key, which the new nodes must get from their peer.
+  private static String futago(int status, String command, String... options) throws Exception {
+    LabCluster.Result result = cluster.futago(LabCluster.words(command, file(), options));
+    assertThat(result.status()).as(result.output()).isEqualTo(status);
+    return result.output();
+  }
+
+  private static Path file() throws Exception {
+    return Files.writeString(cluster.spec().resolveSibling("replace.json"), spec.toPrettyString());
+  }
+}
