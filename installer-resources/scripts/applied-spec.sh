@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Prints the lines of Futago's files that show which cluster.json was applied. AppliedSpec.java reads them.
+# Prints the lines of Futago's files that show which cluster.json was applied. AppliedSpec.java and
+# Replacement.java read them.
 
 # Arguments: the name of the source, a file that need not exist, a pattern for the lines.
 show() {
@@ -14,9 +15,10 @@ is_ours() {
 }
 
 show record /var/lib/futago/applied-spec .
-! is_ours /etc/corosync/corosync.conf || show corosync /etc/corosync/corosync.conf '^ *cluster_name:'
+show replacement /var/lib/futago/replacement .
+! is_ours /etc/corosync/corosync.conf || show corosync /etc/corosync/corosync.conf '^ *(cluster_name|name|ring0_addr):'
 for file in /etc/drbd.d/*.res; do
-  ! is_ours "$file" || show drbd "$file" '^ *(resource|on|device|disk|address) '
+  ! is_ours "$file" || show drbd "$file" '^ *(resource|on|node-id|device|disk|address) '
 done
 # The file is written before it is loaded, so the CIB comes first. Pacemaker need not be running.
 cibadmin --query -o resources 2>/dev/null | sed -n 's/^ *<nvpair \(.*"\(ip\|cidr_netmask\|pgport\)".*\)/cib \1/p'

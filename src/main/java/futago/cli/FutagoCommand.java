@@ -7,6 +7,7 @@ import futago.cli.build.DemoCommand;
 import futago.cli.build.InitCommand;
 import futago.cli.build.PlanCommand;
 import futago.cli.build.RemoveCommand;
+import futago.cli.build.ReplaceNodeCommand;
 import futago.cli.build.RestoreCommand;
 import futago.cli.build.SchemaCommand;
 import futago.cli.cluster.ActionSubcommands;
@@ -152,6 +153,7 @@ public final class FutagoCommand implements Callable<Integer> {
     all.put("verify-disks", VerifyDisksCommand::new);
     all.put("update", UpdateCommand::new);
     all.put("grow", GrowCommand::new);
+    all.put("replace-node", ReplaceNodeCommand::new);
     all.put("probe", ProbeCommand::new);
     all.put("drill", DrillCommand::new);
     all.put("backup", BackupCommand::new);

@@ -62,12 +62,6 @@ record Apt(String environment) implements PackageManager {
   }
 
   @Override
-  public String manualCommand(List<String> packages) {
-    return "apt-get update && apt-get install -y --no-install-recommends "
-        + String.join(" ", packages);
-  }
-
-  @Override
   public boolean startsServices() {
     return true;
   }

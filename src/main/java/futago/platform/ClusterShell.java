@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.Run;
 import futago.command.WaitFor;
 import java.util.List;
+import java.util.Optional;
 
 /// Platform trait: the commands that control Pacemaker. The names follow Pacemaker's manual pages.
 public interface ClusterShell {
@@ -23,6 +24,12 @@ public interface ClusterShell {
   /// Removes fence devices, and everything that refers to them, from the configuration.
   default Run removeFenceDevices(List<String> devices) {
     return tool().removeFenceDevices(devices);
+  }
+
+  /// Sets or removes the interface in the virtual IP's resource, without restarting anything. The
+  /// address must already be on the interface that the resource will use.
+  default Run setAddressInterface(Optional<String> name) {
+    return ConfigurationTool.setAddressInterface(name);
   }
 
   /// Loads a configuration file: creates new objects, updates changed ones and keeps the rest.

@@ -5,6 +5,7 @@ import futago.command.Shell;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The distribution's tool for writing Pacemaker's configuration. Both tools start slowly: 15 s was
 /// measured on an emulated machine.
@@ -87,6 +88,13 @@ public enum ConfigurationTool {
   /// maintenance mode. SIGPIPE is ignored because nothing reads the output after a disconnect. If
   /// the node loses power, maintenance mode expires automatically.
   private static String withoutRestart(String load) {
+    return withoutRestart(load, "ip cidr_netmask nic");
+  }
+
+  /// Wraps a load command so that running resources restart only for a new port or address.
+  ///
+  /// @param addressParameters the parameters of the virtual IP whose change needs a restart
+  private static String withoutRestart(String load, String addressParameters) {
     return "load() (\n"
         + load.strip()
         + " || exit\n"
@@ -112,7 +120,7 @@ public enum ConfigurationTool {
           </cluster_property_set>" || exit
         endpoint() {
           crm_resource --resource %2$s --get-parameter pgport
-          for name in ip cidr_netmask nic; do crm_resource --resource %3$s --get-parameter $name 2>/dev/null; done
+          for name in %4$s; do crm_resource --resource %3$s --get-parameter $name 2>/dev/null; done
         }
         old_endpoint=$(endpoint)
         load "$1" || exit
@@ -124,7 +132,11 @@ public enum ConfigurationTool {
         look_again
         crm_resource --wait --timeout=90s || :
         """
-            .formatted(ResourceNames.GROUP, ResourceNames.POSTGRESQL, ResourceNames.ADDRESS);
+            .formatted(
+                ResourceNames.GROUP,
+                ResourceNames.POSTGRESQL,
+                ResourceNames.ADDRESS,
+                addressParameters);
   }
 
   /// Disables IPaddr2's link check. Since resource-agents 4.17, IPaddr2 fails if any interface is
@@ -141,6 +153,17 @@ public enum ConfigurationTool {
 
   ConfigurationTool(String language) {
     this.language = language;
+  }
+
+  /// See {@link ClusterShell#setAddressInterface}.
+  static Run setAddressInterface(Optional<String> name) {
+    String command =
+        "crm_resource --resource "
+            + ResourceNames.ADDRESS
+            + name.map(each -> " --set-parameter nic --parameter-value " + Shell.quote(each))
+                .orElse(" --delete-parameter nic");
+    return Run.script(withoutRestart(command, "ip cidr_netmask"))
+        .withBrief(Message.of("replacement.brief.interface"), command);
   }
 
   /// See {@link ClusterShell#language}.

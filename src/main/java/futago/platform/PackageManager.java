@@ -19,9 +19,6 @@ public interface PackageManager {
   /// Returns the name of the package manager's executable.
   String program();
 
-  /// Returns the command that an administrator would type to install the packages.
-  String manualCommand(List<String> packages);
-
   /// Returns whether packages start their services on installation.
   boolean startsServices();
 

@@ -6,11 +6,6 @@ import java.util.List;
 /// The common part of yum(8) and dnf(8): rpm(8) queries and the command line syntax.
 interface RpmPackages extends PackageManager {
   @Override
-  default String manualCommand(List<String> packages) {
-    return program() + " -y install " + String.join(" ", packages);
-  }
-
-  @Override
   default boolean startsServices() {
     return false;
   }

@@ -6,7 +6,6 @@ import futago.command.Probe;
 import futago.command.ProbeScript;
 import futago.platform.Detection;
 import futago.platform.Platform;
-import futago.platform.ResourceNames;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
@@ -22,19 +21,11 @@ import java.util.stream.Stream;
 /// @param system the operating system name, such as `Debian GNU/Linux 12 (bookworm)`
 /// @param kernel the output of `uname -r`
 /// @param packages the version of each package, by name
-/// @param programs the installed entries of {@link ResourceNames#WRAPPER_FILES}; clusters built by
-///   an older Futago lack some
-record NodeVersions(
-    String system, String kernel, Map<String, String> packages, List<String> programs) {
-  private static final Probe PROGRAMS =
-      Probe.unchecked(
-          "programs", "ls " + String.join(" ", ResourceNames.WRAPPER_FILES) + " 2>/dev/null || :");
-
+record NodeVersions(String system, String kernel, Map<String, String> packages) {
   private static final Probe KERNEL = Probe.unchecked("kernel", "uname -r");
 
   NodeVersions {
     packages = Map.copyOf(packages);
-    programs = List.copyOf(programs);
   }
 
   /// Returns all packages that the cluster uses, in display order.
@@ -63,8 +54,7 @@ record NodeVersions(
     Probe versions = platform.packages().versions(packages(platform, spec));
     var script =
         ProbeScript.of(
-            Stream.concat(Detection.probes().stream(), Stream.of(KERNEL, PROGRAMS, versions))
-                .toList());
+            Stream.concat(Detection.probes().stream(), Stream.of(KERNEL, versions)).toList());
     try {
       CommandResult result = nodes.get(name).run(script.run());
       return script.answers(result.output()).map(answers -> of(new Facts(name, answers), versions));
@@ -85,10 +75,6 @@ record NodeVersions(
                 packages.put(line.substring(0, blank), line.substring(blank + 1));
               }
             });
-    return new NodeVersions(
-        Detection.os(facts).prettyName(),
-        facts.text(KERNEL),
-        packages,
-        facts.text(PROGRAMS).lines().toList());
+    return new NodeVersions(Detection.os(facts).prettyName(), facts.text(KERNEL), packages);
   }
 }

@@ -171,32 +171,19 @@ final class RunbookSection {
   }
 
   private void replace() {
-    var machine = NodeReplacement.of(source);
-    boolean startsServices = source.platform().packages().startsServices();
     title("report.book.replace");
+    if (!source.platform().name().hasCorosync()) {
+      blocks.add(new Paragraph(texts.of("report.book.replace.heartbeat")));
+      return;
+    }
+    blocks.add(new Paragraph(texts.of("report.book.replace.text")));
     blocks.add(
-        new Paragraph(
-            texts.of("report.book.replace.text", sby, source.spec().sby().address(), act)));
-    var lines = new ArrayList<Command>();
-    if (startsServices) {
-      lines.add(on(act, machine.createPostgresUser(), "report.book.replace.user"));
-    }
-    lines.add(on(sby, machine.install(), "report.book.replace.install"));
-    if (startsServices) {
-      lines.add(on(sby, machine.undoPackageSetup(), "report.book.replace.own"));
-    }
-    lines.add(on(act, machine.copy(), "report.book.replace.copy"));
-    machine
-        .setHeartbeatUuid()
-        .ifPresent(command -> lines.add(on(act, command, "report.book.replace.identity")));
-    lines.add(on(sby, machine.addHostsEntries(), "report.book.replace.names"));
-    lines.add(on(sby, machine.leaveToPacemaker(), "report.book.replace.services"));
-    machine.image().ifPresent(made -> lines.add(on(sby, made, "report.book.replace.image")));
-    lines.add(on(sby, machine.createMetadata(), "report.book.replace.metadata"));
-    lines.add(both(runbook.drbdStatus(), "report.book.replace.sync"));
-    lines.add(on(sby, manual.start(), "report.book.replace.start"));
-    blocks.add(new Commands(lines));
-    blocks.add(new Paragraph(texts.of("report.book.replace.rest")));
+        new Commands(
+            List.of(
+                on(
+                    texts.of("report.book.desk"),
+                    "futago replace-node cluster.json",
+                    "report.book.replace.run"))));
   }
 
   private void backUp() {

@@ -167,7 +167,7 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
   public HostFacts hostFacts() {
     boolean hasDatabase =
         CommonProbes.isManaged(facts) || CommonProbes.anyYes(facts, database(spec));
-    return HostFacts.of(facts, act().name(), hasDatabase);
+    return HostFacts.of(spec, facts, act().name(), hasDatabase);
   }
 
   /// Whether the existing cluster has fence devices that Futago configured.

@@ -117,14 +117,17 @@ public record Site(
 
   /// Returns the installation plan with the backup input that {@link BackupAccess} resolved.
   public Plan installation(Secret postgres, Map<String, Secret> fenceSecrets, BackupInput backups) {
-    return Plans.installation(
-        input(PlanInput.Secrets.fresh(postgres).withFenceDevices(fenceSecrets)), backups);
+    PlanInput input = input(PlanInput.Secrets.fresh(postgres).withFenceDevices(fenceSecrets));
+    return new ChangeReview(input).refusal().orElseGet(() -> Plans.installation(input, backups));
   }
 
   /// Returns the differences between `cluster.json` and the running cluster; empty if there is no
-  /// cluster.
+  /// cluster, or if a node is to be replaced, which an installation does not do.
   public List<Change> changes() throws RemoteException, InterruptedException {
     PlanInput input = input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN));
+    if (input.replacesNode()) {
+      return List.of();
+    }
     var changes = new ArrayList<>(input.changes().all());
     changes.addAll(new Parameters(input).changesOn(nodes().get(input.act().name())));
     return changes;

@@ -54,6 +54,7 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
 
   private static final Pattern NODE_NAME = line("drbd", "on (\\S+) \\{");
   private static final Pattern NODE_DISK = line("drbd", "disk (/\\S+);");
+  private static final Pattern NODE_ID = line("drbd", "on (\\S+) \\{\\ndrbd node-id ([01]);");
   private static final Pattern CLIENTS = line("clients", "host(?:ssl)? +all +all +(\\S+) .*");
   private static final Pattern RECORDED = line("record", "([^#=][^=]*=.*)");
 
@@ -107,6 +108,16 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
       fields.put("postgresql.clients", String.join(", ", clients));
     }
     return new AppliedSpec(fields, recorded);
+  }
+
+  /// Reads the DRBD 9 node IDs, by node name, from the answer to [#PROBE].
+  static Map<String, Integer> drbdNodeIds(String answer) {
+    var ids = new HashMap<String, Integer>();
+    NODE_ID
+        .matcher(answer)
+        .results()
+        .forEach(match -> ids.put(match.group(1), Integer.valueOf(match.group(2))));
+    return ids;
   }
 
   private static List<String> all(Pattern pattern, String answer) {

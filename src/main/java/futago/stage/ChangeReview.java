@@ -13,6 +13,26 @@ import java.util.Optional;
 /// Builds the first step for a running cluster whose `cluster.json` has changed. The step announces
 /// downtime and rejects impossible changes before anything is modified.
 public record ChangeReview(PlanInput input) {
+  /// Returns the plan that takes the installation's place if a node is new to the cluster. It only
+  /// refuses, because the installation would restart Corosync on the other node.
+  public Optional<Plan> refusal() {
+    return input
+        .hosts()
+        .replacement()
+        .map(found -> new InstallStage("install", List.of(refusal(found))))
+        .map(stage -> new Plan(input.spec(), input.act(), List.of(stage)));
+  }
+
+  private static Step refusal(Replacement replacement) {
+    return StepBuilder.of("install.changes")
+        .on(replacement.newcomer())
+        .orRefused(
+            replacement.hasReached(Replacement.Progress.BEGUN)
+                ? "change.conflict.replacement-unfinished"
+                : "change.conflict.new-node",
+            replacement.old().name());
+  }
+
   /// Returns the step, or empty unless a change interrupts clients, replaces a disk or is
   /// impossible.
   public Optional<Step> step() {

@@ -2,6 +2,7 @@ package futago.stage;
 
 import futago.command.Facts;
 import futago.command.Probe;
+import futago.spec.ClusterSpec;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,11 +18,15 @@ import java.util.stream.Stream;
 /// @param memoryMiB the memory of the smaller host
 /// @param hasDatabase whether PostgreSQL is already set up
 /// @param applied the spec that is in effect on the running cluster
+/// @param replacement present if one of the nodes is new to the running cluster
+/// @param drbdNodeIds the DRBD 9 node IDs that are in use, by node name
 public record HostFacts(
     Map<String, String> fullNames,
     Optional<Long> memoryMiB,
     boolean hasDatabase,
-    AppliedSpec applied) {
+    AppliedSpec applied,
+    Optional<Replacement> replacement,
+    Map<String, Integer> drbdNodeIds) {
   public static final HostFacts UNKNOWN =
       new HostFacts(Map.of(), Optional.empty(), false, AppliedSpec.NONE);
 
@@ -45,13 +50,24 @@ public record HostFacts(
 
   public HostFacts {
     fullNames = Map.copyOf(fullNames);
+    drbdNodeIds = Map.copyOf(drbdNodeIds);
+  }
+
+  /// Creates the facts of hosts that have always been the cluster's nodes.
+  public HostFacts(
+      Map<String, String> fullNames,
+      Optional<Long> memoryMiB,
+      boolean hasDatabase,
+      AppliedSpec applied) {
+    this(fullNames, memoryMiB, hasDatabase, applied, Optional.empty(), Map.of());
   }
 
   /// Reads the answers to [#PROBES].
   ///
   /// @param facts the probe results by node name
   /// @param active the name of the node that has the data
-  public static HostFacts of(Map<String, Facts> facts, String active, boolean hasDatabase) {
+  public static HostFacts of(
+      ClusterSpec spec, Map<String, Facts> facts, String active, boolean hasDatabase) {
     var fullNames = new HashMap<String, String>();
     facts.forEach(
         (node, answers) ->
@@ -62,7 +78,21 @@ public record HostFacts(
             .map(kib -> kib.isEmpty() ? 0 : Long.parseLong(kib) / 1024)
             .min(Comparator.naturalOrder())
             .filter(mib -> mib > 0);
-    return new HostFacts(fullNames, memory, hasDatabase, applied(facts, active));
+    return new HostFacts(
+        fullNames,
+        memory,
+        hasDatabase,
+        applied(facts, active),
+        Replacement.find(spec, facts),
+        drbdNodeIds(facts, active));
+  }
+
+  private static Map<String, Integer> drbdNodeIds(Map<String, Facts> facts, String active) {
+    return Stream.concat(Stream.of(facts.get(active)), facts.values().stream())
+        .map(answers -> AppliedSpec.drbdNodeIds(answers.text(AppliedSpec.PROBE)))
+        .filter(ids -> !ids.isEmpty())
+        .findFirst()
+        .orElseGet(Map::of);
   }
 
   private static Optional<String> fullName(String node, String answer) {

@@ -16,4 +16,9 @@ public final class NodePaths {
   public static String resources(Platform platform) {
     return "/etc/futago/pgsql." + platform.shell().language();
   }
+
+  /// Returns the path of the copy of that file as it was last loaded.
+  public static String loadedResources(Platform platform) {
+    return STATE + "/pgsql." + platform.shell().language() + ".loaded";
+  }
 }

@@ -95,6 +95,24 @@ public record PlanInput(
     return new Changes(hosts.applied(), spec);
   }
 
+  /// Whether one of the nodes is a new host that replaces a node of the running cluster.
+  public boolean replacesNode() {
+    return hosts.replacement().isPresent();
+  }
+
+  /// Whether this node is the new host of a replacement.
+  public boolean isNewcomer(NodeSpec node) {
+    return hosts.replacement().filter(each -> each.newcomer().equals(node)).isPresent();
+  }
+
+  /// Returns the interface for the virtual IP if clients use the nodes' own network and the
+  /// interface has the same name on both nodes. Otherwise, the resource agent selects the interface
+  /// by network.
+  public Optional<String> virtualIpInterface() {
+    return Optional.of(act.interfaceName())
+        .filter(name -> spec.clientsShareNetwork() && name.equals(sby().interfaceName()));
+  }
+
   /// Whether Futago also sets up the witness host.
   public boolean setsUpWitness() {
     return spec.witness().flatMap(WitnessSpec::host).isPresent();

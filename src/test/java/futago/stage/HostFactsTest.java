@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Facts;
 import futago.command.Facts.Answer;
+import futago.spec.ExampleSpec;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +22,8 @@ class HostFactsTest {
   }
 
   private static HostFacts of(Facts alice, Facts bob) {
-    return HostFacts.of(Map.of("alice", alice, "bob", bob), "alice", false);
+    return HostFacts.of(
+        ExampleSpec.of(Optional.empty()), Map.of("alice", alice, "bob", bob), "alice", false);
   }
 
   @ParameterizedTest

@@ -62,7 +62,7 @@ class TextsTest {
 
   /// The remedy for a finding or a node error uses the same key with the suffix `.cure`.
   private static final String CURE =
-      "((?:alerts|backups|cluster|growth|health|operation|remote|storage|updates)\\..*)\\.cure";
+      "((?:alerts|backups|cluster|growth|health|operation|remote|replacement|storage|updates)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
       Pattern.compile(

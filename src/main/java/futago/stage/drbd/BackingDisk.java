@@ -160,7 +160,8 @@ record BackingDisk(PlanInput input) {
     if (mine.size() > 1 && mine.stream().skip(1).anyMatch(others::contains)) {
       return context.refused("stage.conflict.disk-same", peer.name(), device, mine.get(1));
     }
-    return size >= 0 && otherSize >= 0 && size != otherSize
+    // New hardware often has a larger disk. The replacement itself rejects a smaller one.
+    return size >= 0 && otherSize >= 0 && size != otherSize && !input.replacesNode()
         ? context.refusedUnlessConfirmed(
             device,
             "stage.conflict.disk-sizes",

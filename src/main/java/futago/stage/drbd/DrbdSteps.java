@@ -100,11 +100,13 @@ public final class DrbdSteps {
             case $?:$change in 0:) ;; 0:*drbd* | [1-9]:* | [1-9][0-9]:*) exit 1 ;; *) exit 2 ;; esac
             """
                 .formatted(Shell.quote(resource)));
+    Run adjust = Run.asRoot("drbdadm", "adjust", resource);
     return StepBuilder.of("drbd.adjust")
         .probing(isAsDescribed)
         .doneWhen(context -> context.yes(isAsDescribed))
         .orMissing("stage.missing.not-adjusted", resource)
-        .runs(Run.asRoot("drbdadm", "adjust", resource), fencePeerIfDisconnected());
+        // A new host has no data that Pacemaker could promote.
+        .runs(input.replacesNode() ? List.of(adjust) : List.of(adjust, fencePeerIfDisconnected()));
   }
 
   /// Runs the fence-peer handler if the primary is writing without its peer. DRBD calls the handler

@@ -94,7 +94,8 @@ final class Replication {
 
   private Optional<StepState> isStarted(CheckContext context) {
     boolean managed = context.managed();
-    if (splitBrainCheck.isSplitBrain(context)) {
+    // Old metadata on a new host is erased with its disk, and says nothing about this cluster.
+    if (!input.replacesNode() && splitBrainCheck.isSplitBrain(context)) {
       return Optional.of(splitBrainCheck.choice(context));
     }
     boolean isUp = context.yes(state) && !context.text(state).contains("ds:Diskless/");

@@ -127,9 +127,13 @@ final class ResourceFile {
   }
 
   /// Returns the DRBD 9 node id. The metadata also stores it, so it must not depend on the order of
-  /// the nodes in the spec.
+  /// the nodes in the spec. A new host gets the id of the node that it replaces.
   static int nodeId(PlanInput input, NodeSpec node) {
-    return node.name().compareTo(input.spec().peerOf(node).name()) < 0 ? 0 : 1;
+    Map<String, Integer> inUse = input.hosts().drbdNodeIds();
+    String peer = input.spec().peerOf(node).name();
+    return inUse.containsKey(peer)
+        ? 1 - inUse.get(peer)
+        : inUse.getOrDefault(node.name(), node.name().compareTo(peer) < 0 ? 0 : 1);
   }
 
   /// Formats an address for the `address` keyword in drbd.conf(5).

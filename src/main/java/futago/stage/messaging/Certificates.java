@@ -12,6 +12,7 @@ import futago.spec.WitnessSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
 import futago.stage.PlanInput;
+import futago.stage.Replacement;
 import futago.stage.SharedKey;
 import futago.stage.StepBuilder;
 import futago.stage.Witness;
@@ -136,7 +137,14 @@ final class Certificates {
     actions.add(
         Run.script("mkdir -p \"${1%/*}\" && cat > \"$1\"", note)
             .withInput(new Content.Text(nodes)));
-    for (NodeSpec node : input.spec().nodes()) {
+    // The witness must keep the certificate that the other node really uses, to revoke it one day.
+    List<NodeSpec> requesting =
+        input
+            .hosts()
+            .replacement()
+            .map(each -> List.of(each.newcomer()))
+            .orElse(input.spec().nodes());
+    for (NodeSpec node : requesting) {
       actions.add(
           Run.script(script, cluster, signed(node), signed)
               .withInput(new Content.HostFile(node.name(), REQUEST))
@@ -157,6 +165,7 @@ final class Certificates {
             context ->
                 Optional.of(context.text(owner))
                     .filter(name -> !name.isEmpty() && !name.equals(nodes.strip()))
+                    .filter(name -> !listsSurvivor(name))
                     .flatMap(
                         _ ->
                             context.refusedUnlessConfirmed(
@@ -167,6 +176,13 @@ final class Certificates {
                     .flatMap(node -> missing(node, context).stream())
                     .findFirst())
         .runs(actions);
+  }
+
+  /// Whether the witness's record is this cluster's, from before a node was replaced.
+  private boolean listsSurvivor(String record) {
+    return input.hosts().replacement().stream()
+        .map(Replacement::survivor)
+        .anyMatch(node -> record.lines().anyMatch((node.name() + " " + node.address())::equals));
   }
 
   /// Queries who already uses the cluster name: from Futago's record, or else from what another

@@ -9,6 +9,7 @@ import futago.command.WaitFor;
 import futago.command.WriteFile;
 import futago.engine.Step;
 import futago.engine.StepState;
+import futago.platform.HealthProgram;
 import futago.platform.Services;
 import futago.spec.NodeSpec;
 import futago.spec.ReplicationSpec;
@@ -132,6 +133,26 @@ public final class CorosyncSteps {
                     services.restart("corosync.service"), services.restart("pacemaker.service"))),
             SecondLink.STARTED.recordDigest())
         .waitsFor(this::waits);
+  }
+
+  /// Makes the running Corosync of a replacement's survivor read the new node list and the new key.
+  /// Corosync 3.1 can change both at runtime, so the step that starts the new node restarts nothing
+  /// on this one.
+  public StepBuilder admitNewcomer(NodeSpec survivor) {
+    Probe unread = Probe.yesOrNo("corosync-unread", SecondLink.STARTED.mayHaveChanged(PID_FILE));
+    return StepBuilder.of("replace.membership")
+        .on(survivor)
+        .probing(SecondLink.STARTED.probe(), unread)
+        .doneWhen(context -> SecondLink.STARTED.isCurrent(context.facts()) && !context.yes(unread))
+        .always()
+        .runs(
+            Run.asRoot("corosync-cfgtool", "-R"),
+            // The health check derives its database password from the key.
+            Run.script(
+                "! systemctl is-active --quiet \"$1\" || systemctl restart \"$1\"",
+                HealthProgram.SERVICE),
+            Run.asRoot("touch", PID_FILE),
+            SecondLink.STARTED.recordDigest());
   }
 
   private Optional<StepState> state(CheckContext context, Probe unread) {

@@ -72,7 +72,7 @@ final class LinkSteps {
         .plannedIf(!input.spec().clientsShareNetwork())
         .verificationOnly()
         .probing(networks, CommonProbes.resources())
-        .doneWhen(context -> context.text(networks).isEmpty() || context.managed())
+        .doneWhen(context -> context.text(networks).isEmpty() || isProven(context))
         .orRefused("stage.conflict.client-network", address, networks)
         .runs(
             WaitFor.until(
@@ -252,6 +252,11 @@ final class LinkSteps {
         TIMEOUT);
   }
 
+  /// Whether the node already works in a running cluster.
+  private boolean isProven(CheckContext context) {
+    return context.managed() && !input.isNewcomer(context.node());
+  }
+
   private Probe isOpen() {
     return input.platform().firewall().isOpen(SettingsSteps.portsDuringChange(input));
   }
@@ -261,12 +266,12 @@ final class LinkSteps {
     String device = context.node().interfaceName();
     String interfaces = context.list(otherInterfaces("other-interfaces", device));
     // A running cluster evidently works despite the mismatch.
-    if (!interfaces.isEmpty() && !context.managed()) {
+    if (!interfaces.isEmpty() && !isProven(context)) {
       return context.refused("stage.conflict.interface", device, interfaces);
     }
     String address = context.node().address();
     String addresses = context.text(otherAddresses("other-addresses", device, address));
-    if (!addresses.isEmpty() && !context.managed()) {
+    if (!addresses.isEmpty() && !isProven(context)) {
       return context.refused("stage.conflict.address", device, address, addresses);
     }
     String packets = context.text(packets("link-packets", device, peer.address()));

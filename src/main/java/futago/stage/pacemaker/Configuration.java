@@ -7,7 +7,6 @@ import futago.platform.MembershipLayer;
 import futago.platform.ResourceNames;
 import futago.spec.ClusterSpec;
 import futago.spec.IpFamily;
-import futago.spec.NodeSpec;
 import futago.stage.FenceDevice;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
@@ -48,7 +47,7 @@ record Configuration(PlanInput input) {
     return StepBuilder.of("pacemaker.slides-configuration")
         .probing(namesAnInterface(file))
         .missingIf(
-            context -> commonInterface().isEmpty() && context.yes(namesAnInterface(file)),
+            context -> input.virtualIpInterface().isEmpty() && context.yes(namesAnInterface(file)),
             "stage.missing.restart-for-interface",
             input.spec().virtualIp().address())
         .runs(configuration);
@@ -80,7 +79,7 @@ record Configuration(PlanInput input) {
             Map.entry("mount", spec.drbd().mount()),
             Map.entry("virtualIp", spec.virtualIp().address()),
             Map.entry("six", IpFamily.of(spec.virtualIp().address()) == IpFamily.SIX),
-            Map.entry("nic", commonInterface()),
+            Map.entry("nic", input.virtualIpInterface().stream().toList()),
             Map.entry("prefix", spec.virtualIp().prefix()),
             Map.entry("pgctl", input.postgresql("pg_ctl")),
             Map.entry("starter", ResourceNames.PG_CTL_WRAPPER),
@@ -104,17 +103,5 @@ record Configuration(PlanInput input) {
                     "parameters",
                         String.join(" ", each.parameters(input.platform().shell()::quoted))))
         .toList();
-  }
-
-  /// Returns the interface for the virtual IP if clients use the nodes' own network and the
-  /// interface has the same name on both nodes. Otherwise returns none, and the resource agent
-  /// selects the interface by network.
-  private List<String> commonInterface() {
-    if (!input.spec().clientsShareNetwork()) {
-      return List.of();
-    }
-    List<String> names =
-        input.spec().nodes().stream().map(NodeSpec::interfaceName).distinct().toList();
-    return names.size() == 1 ? names : List.of();
   }
 }

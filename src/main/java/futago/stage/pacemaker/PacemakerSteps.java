@@ -15,6 +15,7 @@ import futago.stage.CommonProbes;
 import futago.stage.FenceDevice;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
+import futago.stage.Replacement;
 import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.time.Duration;
@@ -113,15 +114,18 @@ public final class PacemakerSteps {
   /// is kept on the node.
   private StepBuilder load() {
     String file = NodePaths.resources(input.platform());
-    // A copy of the file that was last loaded.
-    String loaded = NodePaths.STATE + file.replaceFirst(".*/", "/") + ".loaded";
+    String loaded = NodePaths.loadedResources(input.platform());
     Probe isLoaded =
         Probe.yesOrNo(
             "crm-loaded",
             "[ -e %1$s ] && [ -e %2$s ] || exit 1; cmp -s %1$s %2$s".formatted(file, loaded));
     List<String> ours =
-        Stream.concat(
-                ResourceNames.ALL.stream(), hasFenceDevices() ? devices.stream() : Stream.empty())
+        Stream.of(
+                ResourceNames.ALL.stream(),
+                hasFenceDevices() ? devices.stream() : Stream.<String>empty(),
+                input.hosts().replacement().stream()
+                    .map(each -> ResourceNames.fenceDevice(each.old().name())))
+            .flatMap(ids -> ids)
             .toList();
     return StepBuilder.of("pacemaker.load")
         .on(Target.ACT)
@@ -182,7 +186,7 @@ public final class PacemakerSteps {
         .runs(actions);
   }
 
-  static Run disableFencingCommand() {
+  public static Run disableFencingCommand() {
     return Run.asRoot("crm_attribute", "--name", "stonith-enabled", "--update", "false");
   }
 
@@ -239,7 +243,7 @@ public final class PacemakerSteps {
                     umask 077; mkdir -p %1$s/backup
                     [ ! -e %3$s/cib.xml ] ||
                       cp %3$s/cib.xml %1$s/backup/cib.$(date -u +%%Y%%m%%dT%%H%%M%%SZ).xml
-                    rm -f %3$s/* %1$s/*.loaded %1$s/verified %6$s %2$s %4$s
+                    rm -f %3$s/* %1$s/*.loaded %1$s/verified %6$s %7$s %2$s %4$s
                     rmdir %5$s 2>/dev/null || :
                     """
                         .formatted(
@@ -248,7 +252,8 @@ public final class PacemakerSteps {
                             cib,
                             String.join(" ", ResourceNames.WRAPPER_FILES),
                             DrbdTools.FUTAGO_HANDLERS,
-                            AppliedSpec.RECORD))
+                            AppliedSpec.RECORD,
+                            Replacement.NOTE))
                 .within(Duration.ofMinutes(1)));
   }
 }
