@@ -1,10 +1,10 @@
 package futago.replace;
 
-import futago.engine.Step;
 import futago.command.Action;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.WriteFile;
+import futago.engine.Step;
 import futago.platform.MembershipLayer;
 import futago.platform.ResourceNames;
 import futago.platform.Services;
@@ -17,12 +17,15 @@ import java.util.Optional;
 
 /// The steps that a new host needs in addition to the installation's.
 record NewNodeSteps(PlanInput input, Replacement replacement) {
-  /// Prints the virtual IP's interface; crm_resource exits with 105 if it is not set.
+  /// Prints the interface in the virtual IP's resource, if it has one.
   private static final Probe INTERFACE =
       Probe.text(
           "virtual-ip-interface",
           "\\S*",
-          "crm_resource --resource %s --get-parameter nic 2>/dev/null; case $? in 0 | 105) ;; *) exit 2 ;; esac"
+          """
+          resource=$(cibadmin --query --xpath "//primitive[@id='%s']") || exit 2
+          echo "$resource" | sed -n '/ name="nic"/s/.* value="\\([^"]*\\)".*/\\1/p'
+          """
               .formatted(ResourceNames.ADDRESS));
 
   private static final Probe LEFTOVER_CIB =

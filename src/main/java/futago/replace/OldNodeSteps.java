@@ -5,7 +5,6 @@ import futago.command.OnlyIf;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.Template;
-import futago.command.WaitFor;
 import futago.engine.Target;
 import futago.platform.ResourceNames;
 import futago.spec.NodeSpec;
@@ -18,7 +17,6 @@ import futago.stage.StepBuilder;
 import futago.stage.Witness;
 import futago.stage.pacemaker.PacemakerSteps;
 import futago.text.Message;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,14 +87,6 @@ record OldNodeSteps(PlanInput input, Replacement replacement) {
                 Message.of("replacement.brief.forget"),
                 "corosync-cfgtool -R",
                 "crm_node --force --remove " + oldName()));
-    actions.add(
-        WaitFor.until(
-            Message.of("replacement.wait.forgotten", oldName()),
-            Run.script(
-                "nodes=$(cibadmin --query --scope nodes) && echo \"$nodes\" && ! echo \"$nodes\" |"
-                    + " grep -qF \"$1\"",
-                " uname=\"" + oldName() + "\""),
-            Duration.ofMinutes(1)));
     actions.add(
         Run.script("echo \"$1\" >> \"$2\" && sync", Replacement.DETACHED_LINE, Replacement.NOTE));
     return StepBuilder.of("replace.detach")
