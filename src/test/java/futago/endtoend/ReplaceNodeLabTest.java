@@ -111,8 +111,9 @@ class ReplaceNodeLabTest {
     if (isActive("bob")) {
       futago(0, "switchover", "--yes");
     }
-    destroy("bob");
+    // Adding a machine restarts every fence device, so it must come first.
     addMachine(1, "carol", "eth0");
+    destroy("bob");
     for (String command : List.of("check", "apply")) {
       assertThat(futago(3, command)).contains("futago replace-node").doesNotContain("[ ok ]");
     }
@@ -196,7 +197,7 @@ class ReplaceNodeLabTest {
     assertThat(on("alice", "systemctl is-enabled corosync pacemaker futago-alert"))
         .doesNotContain("enabled");
     futago(0, "switchover", "--yes");
-    longestPauseSince(began);
+    awaitWrites();
     assertNothingIsLost("dave");
     awaitHealthy();
   }
@@ -207,6 +208,7 @@ class ReplaceNodeLabTest {
     ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
         .ifPresent(ProcessHandle::destroyForcibly);
     cluster.lab().powerOff(node);
+    awaitWrites();
   }
 
   /// Boots a blank machine, and puts it at this position in `cluster.json`.
@@ -222,8 +224,6 @@ class ReplaceNodeLabTest {
     node.withObject("/ssh").put("host", addresses.cluster());
     node.withObject("/replication").put("address", addresses.replication());
     node.withObject("/fencing/options").put("ip", addresses.fenceDevice());
-    Instant now = Instant.now();
-    await("the client writes", DEADLINE, () -> writer().acknowledgedSince(now).size() > 15);
   }
 
   private static void assertNoDowntime(String active, String serverStart, Instant since)
@@ -235,10 +235,14 @@ class ReplaceNodeLabTest {
     assertNothingIsLost(active);
   }
 
-  /// Waits until the client writes, and then measures.
-  private static Duration longestPauseSince(Instant since) throws Exception {
+  private static void awaitWrites() throws Exception {
     Instant now = Instant.now();
     await("the client writes", DEADLINE, () -> writer().acknowledgedSince(now).size() > 15);
+  }
+
+  /// Waits until the client writes, and then measures.
+  private static Duration longestPauseSince(Instant since) throws Exception {
+    awaitWrites();
     return writer().outageSince(since).orElse(Duration.ZERO);
   }
 
