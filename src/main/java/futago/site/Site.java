@@ -1,5 +1,6 @@
 package futago.site;
 
+import futago.stage.ChangeReview;
 import futago.command.Secret;
 import futago.engine.Plan;
 import futago.operation.ClusterContext;

@@ -1,5 +1,7 @@
 package futago.stage;
 
+import futago.engine.InstallStage;
+import futago.engine.Plan;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
