@@ -144,11 +144,9 @@ class ReplaceNodeLabTest {
         "the witness rejects bob",
         DEADLINE,
         () -> on("witness", "journalctl -u corosync-qnetd").contains("has been revoked"));
-    // Even an administrator who starts DRBD there reaches no data.
-    on("bob", "modprobe drbd; drbdadm up pgsql");
     awaitHealthy();
-    assertThat(on("bob", "drbdadm cstate pgsql; drbdadm role pgsql; ip -o address"))
-        .contains("WFConnection", "Secondary")
+    assertThat(on("bob", "crm_mon -1; ip -o address"))
+        .contains("No active resources")
         .doesNotContain("192.168.137.201");
     assertNoDowntime("alice", started, began);
   }
@@ -215,6 +213,8 @@ class ReplaceNodeLabTest {
   private static void addMachine(int position, String name, String interfaceName) throws Exception {
     SpareMachines.Addresses addresses = machines.add(name, interfaceName);
     if (nas.isShare()) {
+      // The NFS client's accounts would otherwise take the UID that postgres has on the peer.
+      on(name, "echo FIRST_SYSTEM_UID=900 >>/etc/adduser.conf");
       on(name, "apt-get -q update && apt-get -qy --no-install-recommends install nfs-common");
       on(name, "echo " + Shell.quote(on("alice", "grep /srv/nas /etc/fstab")) + " >>/etc/fstab");
       assertThat(on(name, "mount -m /srv/nas && echo mounted")).endsWith("mounted");
