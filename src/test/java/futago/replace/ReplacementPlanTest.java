@@ -7,6 +7,8 @@ import futago.command.WriteFile;
 import futago.engine.Plan;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
+import futago.site.Plans;
+import futago.slide.PlanJson;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 import futago.spec.SpecFields;
@@ -14,7 +16,6 @@ import futago.spec.SpecReader;
 import futago.stage.AppliedSpec;
 import futago.stage.HostFacts;
 import futago.stage.PlanInput;
-import futago.site.Plans;
 import futago.stage.Replacement;
 import futago.stage.Replacement.Progress;
 import futago.stage.TalkFixture;
@@ -159,6 +160,19 @@ class ReplacementPlanTest {
   void aResumedRunDoesNotRemoveTheNewNode() throws Exception {
     assertThat(ids(plan(input(Progress.DETACHED), WITH_PEER)))
         .doesNotContain("replace.begin", "replace.retire", "replace.revoke", "replace.detach");
+  }
+
+  @Test
+  void onlyTheStepThatStopsTheOldNodeContactsIt() throws Exception {
+    Plan plan = plan(input(Progress.NOT_BEGUN), WITH_PEER);
+
+    assertThat(plan.steps())
+        .filteredOn(
+            step ->
+                plan.hostsOf(List.of(step)).stream().anyMatch(host -> host.name().equals("bob")))
+        .extracting(step -> step.id().value())
+        .containsExactly("replace.retire");
+    assertThat(PlanJson.of(plan, TEXTS)).contains("systemctl disable --now");
   }
 
   @Test
