@@ -5,8 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import futago.text.Message;
 
 /// Additional blank machines in a running lab, each with a fence device, for replacing a node.
 public final class SpareMachines implements AutoCloseable {
@@ -15,7 +13,6 @@ public final class SpareMachines implements AutoCloseable {
   private final LabNamespace namespace;
   private final LabRecord record;
   private final LabImage image;
-  private final Consumer<Message> silent = _ -> {};
 
   /// The names of all machines by index. The witness has index 2, whether or not it exists.
   private final List<String> names;
@@ -49,7 +46,7 @@ public final class SpareMachines implements AutoCloseable {
             .map(this::machine)
             .filter(each -> Files.exists(files.hostKey(each)))
             .toList());
-    new NodePower(files, settings, namespace, NodePower.BOOT_TIMEOUT, silent)
+    new NodePower(files, settings, namespace, NodePower.BOOT_TIMEOUT, _ -> {})
         .powerOn(machine, image, record.machine());
 
     LabNetwork network = settings.network();
@@ -89,7 +86,7 @@ public final class SpareMachines implements AutoCloseable {
             settings.dataDiskMiB(),
             settings.mirror(),
             settings.machine());
-    return new LabFenceDevices(files, all, namespace, silent);
+    return new LabFenceDevices(files, all, namespace, _ -> {});
   }
 
   /// Stops the fence devices. Taking the lab down powers off the machines.
