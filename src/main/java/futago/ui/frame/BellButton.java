@@ -67,8 +67,8 @@ final class BellButton extends Button {
     popover.setDetachable(false);
     popover.setAnimated(false);
     popover.setArrowLocation(PopOver.ArrowLocation.TOP_RIGHT);
-    // A popup is styled as a child of its owner, so it gets the theme's colors.
     popover.getRoot().getStylesheets().addAll(frame.node().getStylesheets());
+    popover.getRoot().setId("bell-popover");
     popover.show(this);
     shown = Optional.of(popover);
   }

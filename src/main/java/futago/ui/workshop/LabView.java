@@ -97,7 +97,8 @@ public final class LabView extends StackPane {
   }
 
   private static ProgressBar bar(double progress) {
-    ProgressBar bar = Widgets.styled(new ProgressBar(progress), "#lab-progress", "backup-progress");
+    ProgressBar bar =
+        Widgets.styled(new ProgressBar(progress), "#lab-progress", "operation-progress");
     bar.setMaxWidth(Double.MAX_VALUE);
     return bar;
   }

@@ -6,6 +6,8 @@ import futago.ui.GifFile;
 import futago.ui.Picturing;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import javafx.scene.Parent;
 import javafx.scene.image.WritableImage;
 import org.junit.jupiter.api.Test;
@@ -29,22 +31,25 @@ class FailoverAnimation extends WindowFixture {
     window.click("#start-guest-book");
     steps.insert("Will this row survive?");
     window.await(PATIENCE, () -> window.says("#now", "All is well"));
+    // Encode afterward, because the failover does not wait.
+    var frames = new ArrayList<>(List.of(frame()));
+    window.fire("#power-alice");
+    while (!window.says("#guest-book", "Read from bob")) {
+      String before = state();
+      window.await(PATIENCE, () -> !state().equals(before));
+      frames.add(frame());
+    }
+    System.out.printf(
+        "From Home to the surviving row: %d s%n",
+        Duration.ofNanos(System.nanoTime() - begun).toSeconds());
+    window.await(
+        PATIENCE,
+        () -> window.says("#now", "bob took over") && window.isInside("#virtual-ip", "#node-bob"));
+    frames.add(frame());
     try (var gif = new GifFile(FILE)) {
-      gif.add(frame(), LONG);
-      window.fire("#power-alice");
-      while (!window.says("#guest-book", "Read from bob")) {
-        String before = state();
-        window.await(PATIENCE, () -> !state().equals(before));
-        gif.add(frame(), BRIEFLY);
+      for (int i = 0; i < frames.size(); i++) {
+        gif.add(frames.get(i), (i == 0 || i == frames.size() - 1) ? LONG : BRIEFLY);
       }
-      System.out.printf(
-          "From Home to the surviving row: %d s%n",
-          Duration.ofNanos(System.nanoTime() - begun).toSeconds());
-      window.await(
-          PATIENCE,
-          () ->
-              window.says("#now", "bob took over") && window.isInside("#virtual-ip", "#node-bob"));
-      gif.add(frame(), LONG);
     }
     assertThat(window.words("#book-bob")).contains("Will this row survive?");
   }
