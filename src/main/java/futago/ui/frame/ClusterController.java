@@ -145,7 +145,8 @@ final class ClusterController {
                         fxExecutor)));
     this.usage = new UsagePoller(model, nodes, fxExecutor);
     this.backups = new BackupModel(new OperationWorker(cluster, journals, fxExecutor));
-    this.upkeep = new UpkeepModel(() -> new OperationWorker(cluster, journals, fxExecutor));
+    this.upkeep =
+        new UpkeepModel(() -> new OperationWorker(cluster, journals, fxExecutor), context.home());
     this.alerts = new AlertModel(spec, nodes, fxExecutor);
     this.history =
         new HistoryPoller(new HistoryReader(spec, nodes, clock), fxExecutor, model::record);

@@ -7,6 +7,7 @@ import futago.engine.RunOutcome;
 import futago.site.PostgresPassword;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
+import futago.ui.ask.Logins;
 import futago.ui.home.ClusterSummary;
 import futago.ui.home.DraftStore;
 import futago.ui.home.KnownCluster;
@@ -78,7 +79,7 @@ final class OpenCluster {
         shared,
         opened.plan().spec(),
         opened.file(),
-        new ClusterNodes(opened.plan().spec(), node -> () -> opened.nodes().get(node.name())),
+        connectionsOf(opened, shared.connectTask().connector().logins()),
         opened.close(),
         shared.timeOf(opened),
         opened.practice());
@@ -144,6 +145,17 @@ final class OpenCluster {
             () -> shared.frame().showPage(ClusterPage.CARE),
             practice.map(Practice::hosts),
             shared.connectTask().connector().secrets().resolver());
+  }
+
+  /// Reuses the plan's connections. Another host, such as a node that is being replaced, is
+  /// connected on demand.
+  private static ClusterNodes connectionsOf(PlannedCluster opened, Logins logins) {
+    return new ClusterNodes(
+        opened.plan().spec(),
+        host ->
+            opened.nodes().containsKey(host.name())
+                ? () -> opened.nodes().get(host.name())
+                : new LockoutGuard(() -> logins.connect(host)));
   }
 
   /// The installation session; empty for a cluster that is only monitored.

@@ -133,23 +133,25 @@ public final class OperationsView extends StackPane {
   /// Adds the cards for long-term upkeep. Updates go next to the alerts, which announce them.
   public void addUpkeep(UpkeepViews upkeep) {
     all.getChildren()
-        .add(
+        .addAll(
             afterAlerts,
-            card(
-                Icon.RETRY,
-                "operation.card.updates",
-                Message.of("operation.card.updates.state"),
-                upkeep.updates,
-                Optional.empty()));
-    all.getChildren()
-        .add(
-            afterAlerts + 1,
-            card(
-                Icon.DISK,
-                "operation.card.disk",
-                Message.of("operation.card.disk.state"),
-                upkeep.disk,
-                Optional.empty()));
+            List.of(
+                upkeepCard(
+                    Icon.RETRY,
+                    "operation.card.updates",
+                    "operation.card.updates.state",
+                    upkeep.updates),
+                upkeepCard(
+                    Icon.DISK, "operation.card.disk", "operation.card.disk.state", upkeep.disk),
+                upkeepCard(
+                    Icon.HOSTS,
+                    "operation.card.node",
+                    "operation.card.node.state",
+                    upkeep.replacement)));
+  }
+
+  private Node upkeepCard(Icon icon, String title, String description, Node content) {
+    return card(icon, title, Message.of(description), content, Optional.empty());
   }
 
   private Node backups(Context cluster, Optional<? extends Node> view) {

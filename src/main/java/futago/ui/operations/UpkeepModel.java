@@ -5,6 +5,7 @@ import futago.cluster.model.Finding;
 import futago.grow.GrowDisk;
 import futago.operation.ClusterContext;
 import futago.remote.RemoteException;
+import futago.replace.ReplaceNode;
 import futago.text.Message;
 import futago.ui.execution.OperationModel;
 import futago.ui.execution.OperationState;
@@ -12,9 +13,11 @@ import futago.ui.execution.OperationWorker;
 import futago.update.NodeUpdates;
 import futago.update.PendingUpdates;
 import futago.update.RollingUpdate;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// The long-term upkeep of the open cluster: updates, disk growth and node replacement. Each has
@@ -22,11 +25,16 @@ import java.util.function.Supplier;
 public final class UpkeepModel {
   final OperationModel updates;
   final OperationModel disk;
+  final OperationModel replacement;
+  private final Path home;
 
   /// @param workers creates a worker for each card
-  public UpkeepModel(Supplier<OperationWorker> workers) {
+  /// @param home the directory that `~` expands to
+  public UpkeepModel(Supplier<OperationWorker> workers, Path home) {
+    this.home = home;
     this.updates = new OperationModel(workers.get());
     this.disk = new OperationModel(workers.get());
+    this.replacement = new OperationModel(workers.get());
   }
 
   /// Lists the pending updates of each node. This is not polled, because it refreshes the package
@@ -72,8 +80,13 @@ public final class UpkeepModel {
     disk.propose(Message.of("operation.card.disk.title"), new GrowDisk());
   }
 
+  /// Proposes the replacement. The panel asks before anything on the new host is overwritten.
+  void replaceNode() {
+    replacement.propose(Message.of("operation.card.node"), new ReplaceNode(home, Set.of()));
+  }
+
   List<OperationModel> all() {
-    return List.of(updates, disk);
+    return List.of(updates, disk, replacement);
   }
 
   public boolean isBusy() {

@@ -16,6 +16,7 @@ public final class UpkeepViews {
   private final Language language;
   final Node updates;
   final Node disk;
+  final Node replacement;
 
   public UpkeepViews(UpkeepModel model, Language language) {
     this.model = model;
@@ -29,6 +30,10 @@ public final class UpkeepViews {
         content(
             OperationPanel.of("grow", model.disk, language),
             button("operation.card.disk.start", model::grow, "#grow-start"));
+    this.replacement =
+        content(
+            OperationPanel.of("replace", model.replacement, language),
+            button("operation.card.node.start", model::replaceNode, "#replace-start"));
   }
 
   private Node content(OperationPanel panel, Button... buttons) {

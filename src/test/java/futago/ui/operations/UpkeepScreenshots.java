@@ -117,7 +117,8 @@ class UpkeepScreenshots {
         new ClusterContext(
             SPEC, Example.nodes(() -> new ScriptedNode("alice"), () -> bob), Clock.systemUTC(), 1);
     var model =
-        new UpkeepModel(() -> new OperationWorker(cluster, Optional.empty(), Platform::runLater));
+        new UpkeepModel(
+            () -> new OperationWorker(cluster, Optional.empty(), Platform::runLater), Path.of("."));
     var language = new Language(Locale.ENGLISH);
     var view =
         new OperationsView(
