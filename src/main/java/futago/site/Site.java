@@ -1,6 +1,5 @@
 package futago.site;
 
-import futago.stage.ChangeReview;
 import futago.command.Secret;
 import futago.engine.Plan;
 import futago.operation.ClusterContext;
@@ -14,6 +13,7 @@ import futago.spec.InvalidSpecException;
 import futago.spec.PlatformRules;
 import futago.stage.AlertInput;
 import futago.stage.Change;
+import futago.stage.ChangeReview;
 import futago.stage.PlanInput;
 import futago.stage.backup.BackupInput;
 import futago.stage.postgresql.Parameters;

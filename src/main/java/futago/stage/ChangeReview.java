@@ -1,10 +1,10 @@
 package futago.stage;
 
-import futago.engine.InstallStage;
-import futago.engine.Plan;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.engine.InstallStage;
+import futago.engine.Plan;
 import futago.engine.Step;
 import futago.engine.StepState;
 import futago.spec.NodeSpec;

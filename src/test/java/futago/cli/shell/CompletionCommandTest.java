@@ -29,7 +29,7 @@ class CompletionCommandTest {
     assertThat(completed("plan", "cluster.json", "--scr")).isEqualTo("--script");
     assertThat(completed("--lang", "ja", "lab", "st")).isEqualTo("status");
     assertThat(completed("lab", "status", "--na")).isEqualTo("--name");
-    assertThat(completed("lab", "")).isEqualTo("up status ssh exec down");
+    assertThat(completed("lab", "")).isEqualTo("up status ssh exec power network down");
     assertThat(completed("plan", "")).isEmpty();
   }
 
@@ -48,7 +48,8 @@ class CompletionCommandTest {
   @ValueSource(strings = {"zsh", "fish", "powershell"})
   void theOtherShellsAreToldTheSameWords(String shell) {
     String script = new TestCli(home).run("completion", shell).out();
-    assertThat(script).contains("'futago lab'", "'up status ssh exec down'", "--take-over-lock");
+    assertThat(script)
+        .contains("'futago lab'", "'up status ssh exec power network down'", "--take-over-lock");
   }
 
   @Test
