@@ -104,6 +104,14 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
     return Run.asRoot(argv.toArray(String[]::new));
   }
 
+  /// Connects DRBD if it has given up the connection since the status was read.
+  OnlyIf connectIfStandAlone() {
+    return new OnlyIf(
+        Message.of("cluster.condition.stand-alone"),
+        Run.script("drbdadm cstate \"$1\" | grep -q StandAlone", resource()),
+        List.of(drbdadm("connect")));
+  }
+
   /// Waits until Pacemaker has started DRBD on a node.
   public WaitFor drbdStarted() {
     return WaitFor.until(

@@ -24,6 +24,9 @@ import java.util.Optional;
 /// Plans the DRBD requests: reconnect and split-brain repair. Both also work while Pacemaker is
 /// stopped.
 record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionCommands commands) {
+  /// The exit status of `drbdadm` if the kernel rejects a request, such as "unknown connection".
+  private static final int REJECTED_BY_KERNEL = 10;
+
   ActionPlan reconnect(Reconnect request) throws ActionRefusedException {
     if (status.splitBrain()) {
       throw new ActionRefusedException("cluster.refused.reconnect-split-brain");
@@ -140,7 +143,9 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
   private List<Action> discard(DrbdDevice victim, boolean save) {
     var here = new ArrayList<Action>();
     if (victim.connection() != DrbdConnection.STAND_ALONE) {
-      here.add(commands.drbdadm("disconnect"));
+      // Soon after the network returns, DRBD detects the split brain and disconnects by itself. If
+      // the connection is still configured, the connect below fails.
+      here.add(commands.drbdadm("disconnect").alsoSucceedingWith(REJECTED_BY_KERNEL));
     }
     here.add(commands.drbdadm("secondary"));
     if (save) {
@@ -154,6 +159,8 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     var here = new ArrayList<Action>();
     if (survivor.connection() == DrbdConnection.STAND_ALONE) {
       here.add(commands.drbdadm("connect"));
+    } else {
+      here.add(commands.connectIfStandAlone());
     }
     here.add(commands.connected());
     here.add(commands.resynced());
