@@ -30,6 +30,15 @@ final class ReplacementPlan {
   private static final List<String> CHECKS_BEFORE_LEAVING =
       List.of("ossettings.switch", "drbd.disk");
 
+  /// The new node can take over as soon as it joins, and must be able to archive WAL by then.
+  private static final List<String> BACKUP_INSTALLATION =
+      List.of(
+          "backup.place",
+          "backup.pgbackrest",
+          "backup.program",
+          "backup.secrets",
+          "backup.host-key");
+
   private final ClusterContext cluster;
   private final PlanInput input;
   private final Replacement replacement;
@@ -60,7 +69,8 @@ final class ReplacementPlan {
                 new InstallStage("drbd", replicate()),
                 new InstallStage("messaging", join()),
                 new InstallStage("pacemaker", loadResources()),
-                new InstallStage("backup", input.backedUp() ? backups() : List.of()),
+                new InstallStage(
+                    "backup", input.backedUp() ? only(List.of("backup.timer")) : List.of()),
                 new InstallStage("alert", alerts()),
                 new InstallStage("verify", verify()))
             .filter(stage -> !stage.steps().isEmpty())
@@ -73,7 +83,8 @@ final class ReplacementPlan {
     return joined(
         StepBuilder.inOrder(newNode.begin(), newNode.postgresUser(survivor.uid(), survivor.gid())),
         stageWithout("install", List.of("install.changes")),
-        only(CHECKS_BEFORE_LEAVING));
+        only(CHECKS_BEFORE_LEAVING),
+        input.backedUp() ? only(BACKUP_INSTALLATION) : List.of());
   }
 
   private List<Step> removeOldNode() {
@@ -129,17 +140,6 @@ final class ReplacementPlan {
             "pacemaker.guard-service",
             "pacemaker.health",
             "pacemaker.health-service"));
-  }
-
-  private List<Step> backups() {
-    return only(
-        List.of(
-            "backup.place",
-            "backup.pgbackrest",
-            "backup.program",
-            "backup.secrets",
-            "backup.host-key",
-            "backup.timer"));
   }
 
   private List<Step> alerts() {
