@@ -17,12 +17,9 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.api.FxRobot;
 
 /// Gives the talk with a presentation remote.
-@Tag("slow")
 class TalkTest extends WindowFixture {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final int CLICKS_TO_THE_FAILOVER = 15;
@@ -74,9 +71,19 @@ class TalkTest extends WindowFixture {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"DEBIAN_COROSYNC", "EL6_HEARTBEAT"})
-  void theTenMinuteVersionRunsWithPageDownAlone(PlatformName platform) throws Exception {
+  @Test
+  @Tag("slow")
+  void theTenMinuteVersionRunsWithPageDownAlone() throws Exception {
+    giveTheTalk(PlatformName.DEBIAN_COROSYNC);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theTenMinuteVersionRunsOnThe2014Stack() throws Exception {
+    giveTheTalk(PlatformName.EL6_HEARTBEAT);
+  }
+
+  private void giveTheTalk(PlatformName platform) throws Exception {
     startTalk(platform);
     var pictures = new PictureSeries(window, "talk-" + platform);
     var screens = new ArrayList<String>();
@@ -118,6 +125,7 @@ class TalkTest extends WindowFixture {
   }
 
   @Test
+  @Tag("slow")
   void oneClickRunsAStepAndTheNextTurnsThePage() throws Exception {
     startTalk(PlatformName.DEBIAN_COROSYNC);
     window.fire("#talk-full");
@@ -138,6 +146,7 @@ class TalkTest extends WindowFixture {
   }
 
   @Test
+  @Tag("slow")
   void onRealHostsOnlyEnterRunsSteps() {
     begin();
     window.press(KeyCode.SHIFT, KeyCode.F5);
@@ -153,6 +162,7 @@ class TalkTest extends WindowFixture {
   }
 
   @Test
+  @Tag("slow")
   void theScreenCanBeBlankedAndTheNotesFollowTheSlides() {
     begin();
     window.press(KeyCode.SHIFT, KeyCode.F5);
