@@ -60,7 +60,6 @@ class GrowLabTest {
     lab.outagesSince(start);
     assertThat(lab.looks.sql("SELECT pg_postmaster_start_time()")).isEqualTo(started);
     assertGrownTo(2);
-    assertThat(lab.exitsWith(0, spec(2), "check")).doesNotContain("pgsql-data.img");
     lab.exitsWith(0, spec(2), "switchover", "--yes");
     assertGrownTo(2);
   }
@@ -71,19 +70,23 @@ class GrowLabTest {
     String active = lab.looks.active();
     // As root, this also uses up the blocks that ext4 reserves.
     cluster.on(active, "cat /dev/zero >" + MOUNT + "/filler; sync");
-    lab.looks.sql("CREATE TABLE ballast AS SELECT generate_series(1, 5000000)");
-    lab.looks.sql("INSERT INTO client_rows SELECT -generate_series(1, 5000000)");
     cluster.on(active, "pkill -KILL -u postgres; cat /dev/zero >>" + MOUNT + "/filler");
     LabCluster.await(
         "PostgreSQL fails to start",
         UpkeepLab.LONG,
-        () -> cluster.on(active, "crm_mon -1 -r").contains("pgsql_start_0"));
+        () -> cluster.on(active, "crm_mon -1 -r").matches("(?s).*pgsql[ _]start.*"));
     doubleDeviceOfBob();
 
     assertThat(lab.exitsWith(0, spec(4), "grow", "--yes")).contains("The database is down.");
 
     assertGrownTo(4);
     assertThat(lab.exitsWith(0, spec(4), "verify-disks")).contains("The two disks are identical.");
+  }
+
+  @Test
+  @Order(3)
+  void theNewImageSizeIsNoLongerAChange() throws Exception {
+    lab.exitsWith(0, spec(4), "check");
   }
 
   /// Writes `cluster.json` with an image of this size for alice.

@@ -35,7 +35,7 @@ class UpdateLabTest {
 
   private static UpkeepLab lab;
   private static LabCluster cluster;
-  private static long round = Instant.now().getEpochSecond();
+  private static long round;
 
   private String active;
   private String standby;
@@ -43,6 +43,8 @@ class UpdateLabTest {
 
   @BeforeAll
   static void buildCluster() throws Exception {
+    // A reused lab needs higher versions than its last run installed.
+    round = Instant.now().getEpochSecond();
     lab = new UpkeepLab();
     cluster = lab.cluster;
     cluster.protect(List.of(LabProtection.NETWORK, LabProtection.SWITCHES));
@@ -134,6 +136,14 @@ class UpdateLabTest {
     FutagoRun last = at("update.rejoin@" + active);
     Instant afterSwitchover = Instant.now();
     cutPower(active, last);
+    // The peer fences a member that loses power, which can restart it once more.
+    LabCluster.await(
+        active + " is a member again",
+        UpkeepLab.LONG,
+        () ->
+            cluster
+                .on(standby, "crm_mon -1")
+                .matches("(?s).*(Node %1$s: standby|Online: [^\n]*%1$s).*".formatted(active)));
     update(0, "--yes");
 
     assertThat(lab.outagesSince(afterSwitchover)).isEmpty();
