@@ -14,6 +14,10 @@ final class ResourceBlockView {
 
   static HBox of(ResourceBlock block, Language language, String style) {
     Label title = Widgets.truncatingLabel(block.title(), "block-title");
+    if (block.kind() == ResourceBlock.Kind.ADDRESS && !block.title().contains(":")) {
+      // The block is narrower while it moves, but an IPv4 address is short enough to stay whole.
+      Widgets.noShrink(title);
+    }
     Label detail = Widgets.truncatingLabel(language.format(block.detail()), "block-detail");
     detail.setWrapText(block.kind() != ResourceBlock.Kind.ADDRESS);
     VBox labels = Widgets.growWidth(new VBox(title, detail));
