@@ -113,7 +113,7 @@ record WorkshopSteps(TestWindow window, Duration patience, Consumer<String> pict
     awaitTask("Reconnect the network");
     picture.accept("protected-cut");
     window.click("#power-line");
-    finish("Your prediction was right: Only one node goes on, and no row is lost.");
+    finish("Your prediction was right: Only one node keeps running, and no row is lost.");
   }
 
   /// Adds a protection, and waits until its steps have run.
