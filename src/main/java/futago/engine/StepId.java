@@ -25,17 +25,17 @@ public record StepId(String value) implements Comparable<StepId> {
 
   /// Returns the step's title.
   public Message title() {
-    return text("title");
+    return Message.of(textKey("title"), node());
   }
 
   /// Returns the explanation of why the step is needed.
   public Message why() {
-    return text("why");
+    return Message.of(textKey("why"), node());
   }
 
-  private Message text(String part) {
-    int at = value.indexOf('@');
-    return at < 0 ? Message.of(textKey(part)) : Message.of(textKey(part), value.substring(at + 1));
+  /// Returns the appended node name, or an empty string.
+  private String node() {
+    return value.replaceFirst("^[^@]*@?", "");
   }
 
   /// Returns the stage name, which is the part before the dot.

@@ -30,7 +30,11 @@ record TextCalls(Trees trees, Flows flows) {
 
   /// Methods that also format the key with the suffix `.cure`, using the same arguments.
   private static final Set<String> WITH_CURE =
-      Set.of("Finding.of", "ActionVerdict.unless", "ActionRefusedException.<init>");
+      Set.of(
+          "Finding.of",
+          "Proposal.refused",
+          "ActionVerdict.unless",
+          "ActionRefusedException.<init>");
 
   private static final Set<String> NO_KEYS = Set.of("node", "what", "userMessage");
 
