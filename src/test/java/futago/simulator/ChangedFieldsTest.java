@@ -16,6 +16,7 @@ import futago.text.Texts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -131,13 +132,21 @@ class ChangedFieldsTest {
       ClusterSpec spec = cluster.simulation.spec();
       for (Case each : POSSIBLE) {
         spec = SpecChange.of(spec, each.edit());
-        String server = cluster.command("alice", "cat", SERVER);
+        Optional<String> activeBefore = cluster.read().groupOn();
+        String server = cluster.command(activeBefore.orElseThrow(), "cat", SERVER);
 
         assertThat(changes(cluster, spec))
             .as(each.edit())
             .anyMatch(
                 change -> change.field().equals(each.field()) && change.impact() == each.impact());
-        assertThat(work.apply(spec, "")).as(each.edit()).isEqualTo("done\n");
+        String result = work.apply(spec, "");
+        // After Corosync has restarted on both nodes, Pacemaker can start the database on either.
+        // If it has moved, Futago must say that the change is incomplete and must be applied again.
+        if (each.impact() == Impact.OUTAGE && !cluster.read().groupOn().equals(activeBefore)) {
+          assertThat(result).as(each.edit()).startsWith("pacemaker.in-effect");
+          result = work.apply(spec, "");
+        }
+        assertThat(result).as(each.edit()).isEqualTo("done\n");
 
         String active = cluster.read().groupOn().orElseThrow();
         cluster.command(active, "sh", "-c", "data=/mnt/pgsql-data/data; " + each.evidence());
