@@ -49,11 +49,11 @@ runs_replaced_program() {
     -o -lname '*/pacemakerd* (deleted)' \) 2>/dev/null)" ]
 }
 
-# NodeUpdates.java reads this output.
+# survey [cached]: NodeUpdates.java reads this output.
 do_survey() {
   local pending version interrupted=
   wait_for_installation
-  refresh_lists >&2 || exit
+  [ "${1-}" = cached ] || refresh_lists >&2 || exit
   if [ -e "$STATE_DIRECTORY/installing" ] || is_half_installed; then interrupted=yes; fi
   # The package manager might be unable to plan until the interrupted installation is repaired.
   pending=$(EXCLUDED='' list_pending) || [ -n "$interrupted" ] || exit

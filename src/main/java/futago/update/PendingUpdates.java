@@ -2,6 +2,7 @@ package futago.update;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.command.Run;
 import futago.operation.ClusterContext;
 import futago.operation.NodeSurvey;
 import futago.remote.RemoteException;
@@ -39,8 +40,19 @@ public record PendingUpdates(List<NodeUpdates> nodes) {
   public static PendingUpdates read(ClusterContext cluster, ClusterStatus status)
       throws RemoteException, InterruptedException {
     UpdateScript script = UpdateScript.of(cluster.spec(), status);
+    return survey(cluster, script, script.survey());
+  }
+
+  /// Reads what is pending without refreshing the package lists.
+  static PendingUpdates readCached(ClusterContext cluster, UpdateScript script)
+      throws RemoteException, InterruptedException {
+    return survey(cluster, script, script.surveyCached());
+  }
+
+  private static PendingUpdates survey(ClusterContext cluster, UpdateScript script, Run survey)
+      throws RemoteException, InterruptedException {
     return new PendingUpdates(
-        NodeSurvey.run(cluster, _ -> script.survey(), "updates.survey-failed").entrySet().stream()
+        NodeSurvey.run(cluster, _ -> survey, "updates.survey-failed").entrySet().stream()
             .map(
                 output ->
                     NodeUpdates.parse(

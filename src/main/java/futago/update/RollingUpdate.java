@@ -6,6 +6,8 @@ import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.Proposal;
 import futago.remote.RemoteException;
+import futago.text.Message;
+import java.util.List;
 import java.util.Optional;
 
 /// Updates the standby, switches over to it, and updates the other node.
@@ -26,12 +28,22 @@ public final class RollingUpdate implements Operation {
     if (unsupported.isPresent()) {
       return new Proposal.Refused(unsupported.get(), false);
     }
-    PendingUpdates pending = PendingUpdates.read(cluster, status);
+    UpdateScript script = UpdateScript.of(cluster.spec(), status);
+    PendingUpdates pending;
+    List<Message> warnings = List.of();
+    try {
+      pending = PendingUpdates.read(cluster, status);
+    } catch (RemoteException refreshFailure) {
+      // An unreachable mirror must not keep a node out of the cluster. The packages of an
+      // unfinished update have been downloaded already.
+      pending = PendingUpdates.readCached(cluster, script);
+      if (pending.nodes().stream().noneMatch(NodeUpdates::inProgress)) {
+        throw refreshFailure;
+      }
+      warnings = List.of(refreshFailure.userMessage(), Message.of("updates.note.cached"));
+    }
     // Refreshing the package lists takes a while, so the status is read again.
-    return new UpdatePlanner(
-            new UpdateSteps(cluster, UpdateScript.of(cluster.spec(), status)),
-            cluster.status(),
-            pending)
+    return new UpdatePlanner(new UpdateSteps(cluster, script), cluster.status(), pending, warnings)
         .propose();
   }
 }

@@ -57,9 +57,13 @@ record UpdateGuards(ClusterSpec spec, ClusterStatus status) {
   Optional<Finding> againstContinuing() {
     return ActionGuards.refusal(spec, new ActionRequest.Switchover(Optional.empty()), status)
         .map(Proposal.Refused::why)
-        .or(
-            () ->
-                Optional.of(Finding.of("updates.refused.no-writes"))
-                    .filter(_ -> status.clientAccess() != ClientAccess.WRITABLE));
+        .or(this::unverifiedWrites);
+  }
+
+  /// Returns a finding unless the client checks have verified writing.
+  Optional<Finding> unverifiedWrites() {
+    return status.clientAccess() == ClientAccess.WRITABLE
+        ? Optional.empty()
+        : Optional.of(Finding.of("updates.refused.no-writes"));
   }
 }

@@ -21,7 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Decides which steps of a rolling update are left. Contacts no node.
-record UpdatePlanner(UpdateSteps steps, ClusterStatus status, PendingUpdates pending) {
+///
+/// @param warnings lines to show before the confirmation
+record UpdatePlanner(
+    UpdateSteps steps, ClusterStatus status, PendingUpdates pending, List<Message> warnings) {
 
   Proposal propose() {
     if (pending.nodes().stream()
@@ -77,11 +80,11 @@ record UpdatePlanner(UpdateSteps steps, ClusterStatus status, PendingUpdates pen
             ? ActionGuards.refusal(
                 spec(), new ActionRequest.Switchover(Optional.of(first.name())), status)
             : Optional.empty();
-    return cannotTakeOver.or(
-        () ->
-            new UpdateGuards(spec(), status)
-                .againstLeaving(first)
-                .map(why -> new Proposal.Refused(why, false)));
+    var guards = new UpdateGuards(spec(), status);
+    return cannotTakeOver
+        .or(() -> guards.againstLeaving(first).map(why -> new Proposal.Refused(why, false)))
+        // Without the write check, the update would stop only after the standby has been changed.
+        .or(() -> guards.unverifiedWrites().map(why -> new Proposal.Refused(why, true)));
   }
 
   private boolean switchesOver(NodeSpec first) {
@@ -103,6 +106,9 @@ record UpdatePlanner(UpdateSteps steps, ClusterStatus status, PendingUpdates pen
     if (switchesOver(first)) {
       all.addAll(steps.switchover(second, first));
       all.addAll(update(second));
+    } else if (pending.of(second).inProgress()) {
+      // A failover has made this node active before its update was marked as finished.
+      all.add(steps.verify(second));
     }
     return all;
   }
@@ -139,7 +145,7 @@ record UpdatePlanner(UpdateSteps steps, ClusterStatus status, PendingUpdates pen
 
   private Proposal ready(NodeSpec first, List<Step> all) {
     NodeSpec second = spec().peerOf(first);
-    var announcement = new ArrayList<Message>();
+    var announcement = new ArrayList<>(warnings);
     pending.nodes().forEach(node -> announcement.add(node.summary()));
     notes().forEach(announcement::add);
     announcement.add(

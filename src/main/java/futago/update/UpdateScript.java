@@ -37,6 +37,11 @@ record UpdateScript(ClusterSpec spec, Platform platform) {
     return call("survey");
   }
 
+  /// Like {@link #survey}, but uses the package lists that the node already has.
+  Run surveyCached() {
+    return call("survey", "cached");
+  }
+
   Run download() {
     return call("download")
         .withRetries()

@@ -93,10 +93,15 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script) {
                 shell().online(node.name()),
                 replication("updates.wait.connected", "*/UpToDate", SETTLE),
                 replication("stage.wait.up-to-date", "UpToDate/UpToDate", Duration.ofDays(1))),
-        StepBuilder.of("update.verify", node)
-            .always()
-            .guardedBy(guard(UpdateGuards::againstContinuing))
-            .runs(script.finish()));
+        verify(node));
+  }
+
+  /// Marks the update of a node as finished, as soon as the cluster is healthy.
+  Step verify(NodeSpec node) {
+    return StepBuilder.of("update.verify", node)
+        .always()
+        .guardedBy(guard(UpdateGuards::againstContinuing))
+        .runs(script.finish());
   }
 
   /// Before a node has joined, the DC would discard its changes to the configuration.

@@ -44,7 +44,10 @@ class UpdatePlannerTest {
         new PendingUpdates(
             List.of(NodeUpdates.parse("alice", alice, true), NodeUpdates.parse("bob", bob, true)));
     return new UpdatePlanner(
-            new UpdateSteps(cluster, UpdateScript.of(Example.SPEC, status)), status, pending)
+            new UpdateSteps(cluster, UpdateScript.of(Example.SPEC, status)),
+            status,
+            pending,
+            List.of())
         .propose();
   }
 
@@ -93,6 +96,13 @@ class UpdatePlannerTest {
         .startsWith("download test@bob rejoin@bob verify@bob switchover@bob");
     assertThat(steps(propose("healthy", COROSYNC, "")))
         .startsWith("download switchover@bob begin@alice");
+  }
+
+  @Test
+  void aNodeThatBecameActiveDuringItsUpdateIsMarkedAsFinished() {
+    assertThat(steps(propose("healthy", "in-progress", ""))).isEqualTo("verify@alice");
+    assertThat(steps(propose("healthy", "in-progress", COROSYNC)))
+        .endsWith("verify@bob verify@alice");
   }
 
   @ParameterizedTest
