@@ -5,6 +5,7 @@ import futago.cluster.action.ActionRequest;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.health.StorageMessages;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeReport;
@@ -35,7 +36,7 @@ record GrowPlanner(ClusterContext cluster, ClusterStatus status, DiskSpace space
     boolean growsDrbd = space.addedBytes() > 0;
     // Without a Primary, the size of the file system is unknown.
     boolean isKnown = space.nodes().stream().anyMatch(disk -> disk.fileSystem().isPresent());
-    if (!growsDrbd && !space.fileSystemCanGrow() && isKnown) {
+    if (!growsDrbd && !space.fileSystemCanGrow() && isKnown && !mightBeUnfinished()) {
       return withoutGrowth();
     }
     for (NodeDisk disk : space.nodes()) {
@@ -51,6 +52,16 @@ record GrowPlanner(ClusterContext cluster, ClusterStatus status, DiskSpace space
         ActionGuards.refusal(cluster.spec(), new ActionRequest.MakeRoom(), status)
             .or(() -> GrowSteps.againstResizing(status, node, growsDrbd));
     return refusal.isPresent() ? refusal.get() : ready(node, growsDrbd);
+  }
+
+  /// Whether the cluster is as an interrupted run leaves it once the file system has grown: DRBD is
+  /// still copying, or the database is down although there is room.
+  private boolean mightBeUnfinished() {
+    boolean isCopying =
+        status.nodes().stream()
+            .flatMap(report -> report.drbd().stream())
+            .anyMatch(device -> device.connection() == DrbdConnection.SYNC_SOURCE);
+    return isCopying || (status.groupOn().isEmpty() && !StorageFindings.isFull(status));
   }
 
   private Proposal withoutGrowth() {

@@ -101,6 +101,12 @@ class GrowPlannerTest {
   }
 
   @Test
+  void aRunThatWasInterruptedAfterTheFileSystemStillWaitsForTheSecondCopy() {
+    assertThat(text(propose("drbd-syncing", disk("alice", GIB, DRBD), disk("bob", GIB, DRBD))))
+        .contains("grow.postgresql, grow.resync]");
+  }
+
+  @Test
   void anImageThatDoesNotFitIsRefused() {
     NodeDisk image =
         NodeDisk.parse(
