@@ -15,6 +15,11 @@ import futago.cluster.action.DiskVerificationException;
 import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
+import futago.engine.EventListener;
+import futago.engine.RunOutcome;
+import futago.operation.ClusterContext;
+import futago.operation.OperationResult;
+import futago.operation.OperationRun;
 import futago.spec.ClusterSpec;
 import futago.text.AsciiNormalizer;
 import java.util.Optional;
@@ -49,7 +54,7 @@ public final class VerifyDisksCommand implements Callable<Integer> {
     }
     ClusterSpec spec = file.read(cli);
     try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
-      return verify(plan(spec, nodes));
+      return verify(new ClusterContext(spec, nodes, cli.context().clock(), 1), plan(spec, nodes));
     } catch (DiskVerificationException e) {
       throw OperationRunner.failure(ExitStatus.FAILED, e.why());
     }
@@ -69,14 +74,14 @@ public final class VerifyDisksCommand implements Callable<Integer> {
     return disks;
   }
 
-  private int verify(DiskVerification disks)
+  private int verify(ClusterContext cluster, DiskVerification disks)
       throws DiskVerificationException, CliFailure, InterruptedException {
     Differences found = compare(disks);
     if (found.kib() > 0) {
       if (!repair) {
         throw new DiskVerificationException(Finding.of("storage.differs", found.kib()));
       }
-      repair(disks, found);
+      repair(cluster, disks, found);
     }
     cli.out(cli.text("cli.verify.same"));
     return ExitStatus.DONE;
@@ -88,7 +93,7 @@ public final class VerifyDisksCommand implements Callable<Integer> {
     return disks.verify();
   }
 
-  private void repair(DiskVerification disks, Differences found)
+  private void repair(ClusterContext cluster, DiskVerification disks, Differences found)
       throws DiskVerificationException, CliFailure, InterruptedException {
     if (found.areas().isEmpty()) {
       throw new DiskVerificationException(
@@ -116,11 +121,33 @@ public final class VerifyDisksCommand implements Callable<Integer> {
             .map(directory -> cli.text("cli.verify.saved", disks.standby(), directory))
             .orElseGet(() -> cli.text("cli.verify.nothing-saved")));
     cli.out(cli.text("cli.verify.overwriting", disks.standby()));
-    disks.overwriteStandby(lock.breakLock());
+    overwriteStandby(cluster, disks);
     long remaining = compare(disks).kib();
     if (remaining > 0) {
       throw new DiskVerificationException(
           Finding.of("storage.still-differs", remaining, disks.standby()));
+    }
+  }
+
+  private void overwriteStandby(ClusterContext cluster, DiskVerification disks)
+      throws DiskVerificationException, InterruptedException {
+    var run =
+        new OperationRun(
+            cluster,
+            "verify-disks --repair",
+            disks.overwriteStandby(cluster),
+            lock.breakLock(),
+            Optional.of(cli.context().stateDirectory()),
+            EventListener.NONE);
+    RunOutcome outcome = run.run();
+    run.journalProblem().ifPresent(problem -> cli.err(cli.texts().format(problem)));
+    switch (outcome) {
+      case RunOutcome.Done _ -> {}
+      case RunOutcome.Refused refused ->
+          throw new DiskVerificationException(OperationResult.reasonFor(refused));
+      case RunOutcome.Failed failed ->
+          throw new DiskVerificationException(OperationResult.reasonFor(failed));
+      case RunOutcome.Cancelled _ -> throw new InterruptedException("the repair was canceled");
     }
   }
 

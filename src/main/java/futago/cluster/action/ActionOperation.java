@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 public record ActionOperation(ActionRequest request) implements Operation {
   private static final String STAGE = "action";
 
+  /// How long a guard waits for the cluster to settle.
+  private static final Duration SETTLE = Duration.ofSeconds(30);
+
   @Override
   public String name() {
     return switch (request) {
@@ -63,11 +66,15 @@ public record ActionOperation(ActionRequest request) implements Operation {
     boolean makesRoom = action.request() instanceof ActionRequest.MakeRoom;
     var steps = new ArrayList<Step>();
     for (ActionPlan.Work work : action.work()) {
-      steps.add(
+      StepBuilder step =
           StepBuilder.of(STAGE + "." + work.step(), cluster.node(work.node()))
               .always()
               .runs(work.commands())
-              .readBy(makesRoom ? freeSpace : new ClusterOutput()));
+              .readBy(makesRoom ? freeSpace : new ClusterOutput());
+      steps.add(
+          steps.isEmpty() && givesUpData(action.request())
+              ? step.guardedBy(stillAsConfirmed(cluster, action))
+              : step);
     }
     List<NodeSpec> nodes =
         action.work().stream().map(work -> cluster.node(work.node())).distinct().toList();
@@ -82,6 +89,26 @@ public record ActionOperation(ActionRequest request) implements Operation {
                         Stream.of(outcome.summary()),
                         makesRoom ? freeSpace.report().stream() : Stream.<Message>empty())
                     .toList());
+  }
+
+  private static boolean givesUpData(ActionRequest request) {
+    return request instanceof ActionRequest.Repair || request instanceof ActionRequest.ServeOldData;
+  }
+
+  /// A confirmation can stay open for minutes. In that time, a missing node can return with newer
+  /// data, or somebody else can repair the cluster.
+  private static Guard stillAsConfirmed(ClusterContext cluster, ActionPlan.Ready confirmed) {
+    return cluster.refusingGuard(
+        SETTLE,
+        status ->
+            switch (Planner.plan(cluster.spec(), confirmed.request(), status)) {
+              case ActionPlan.Refused refused ->
+                  Optional.of(new Proposal.Refused(refused.why(), refused.retryable()));
+              case ActionPlan.Ready fresh
+                  when fresh.expectation().key().equals(confirmed.expectation().key()) ->
+                  Optional.empty();
+              default -> Optional.of(Proposal.refused("cluster.refused.changed"));
+            });
   }
 
   /// Judges the action by the cluster status, and remembers that status for the summary.

@@ -5,15 +5,18 @@ import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
 import futago.command.Content;
 import futago.command.Run;
+import futago.engine.InstallStage;
+import futago.engine.Plan;
+import futago.engine.Step;
+import futago.operation.ClusterContext;
+import futago.operation.Proposal;
 import futago.platform.StorageProgram;
 import futago.remote.CommandResult;
-import futago.remote.LockHolder;
-import futago.remote.NodeLock;
-import futago.remote.NodeLocks;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import futago.stage.StepBuilder;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -117,32 +120,17 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
     return Optional.of(expect(run(standby, save).first("saved", "\\d+\t/.+"), standby).get(1));
   }
 
-  /// Overwrites the standby's differing blocks, while holding the lock of the active node.
-  ///
-  /// @param breakLock whether a stale lock may be broken
-  public void overwriteStandby(boolean breakLock)
-      throws DiskVerificationException, InterruptedException {
-    var locks =
-        new NodeLocks(
-            LockHolder.forCurrentProcess("verify-disks", Instant.now()),
-            1,
-            Thread.currentThread()::interrupt);
-    try {
-      List<NodeLocks.Refused> refused = locks.acquire(List.of(nodes.get(active)), _ -> breakLock);
-      if (!refused.isEmpty()) {
-        throw new DiskVerificationException(
-            Finding.of("cluster.locked", refused.getFirst().held().message()));
-      }
-      try {
-        run(active, StorageProgram.call("resync"));
-      } finally {
-        locks.release();
-      }
-    } catch (NodeLock.LockFailedException e) {
-      throw failed(e.node(), e.result());
-    } catch (RemoteException e) {
-      throw new DiskVerificationException(new Finding(e.userMessage(), e.remedy()));
-    }
+  /// Returns the plan that overwrites the standby's differing blocks.
+  public Proposal.Ready overwriteStandby(ClusterContext cluster) {
+    NodeSpec source = cluster.node(active);
+    Step overwrite =
+        StepBuilder.of("action.overwrite", cluster.node(standby))
+            .on(source)
+            .always()
+            .runs(StorageProgram.call("resync").within(DEADLINE))
+            .readBy(new StorageFailures());
+    List<InstallStage> stages = List.of(new InstallStage("action", List.of(overwrite)));
+    return Proposal.ready(new Plan(cluster.spec(), source, stages, List.of(source)), List.of());
   }
 
   private StorageOutput run(String node, Run run)

@@ -133,6 +133,17 @@ class StorageCommandsTest {
   }
 
   @Test
+  void aFailedCopyIsExplainedAndJournaled() throws IOException {
+    disks("checksums\tgood\n", DIFFERS);
+    alice.gives("futago-storage resync", printed("failed\tnot-resynced\tSyncSource\n"));
+    TestCli.Result result = run("verify-disks", "--repair", "--overwrite", "bob");
+    assertThat(result.status()).isEqualTo(1);
+    assertThat(result.err()).contains("SyncSource").doesNotContain("not-resynced");
+    assertThat(run("report", "--out", home.resolve("report.html").toString()).status()).isZero();
+    assertThat(home.resolve("report.html")).content().contains("verify-disks --repair");
+  }
+
+  @Test
   void aRepairFailsIfDifferencesRemain() throws IOException {
     disks("checksums\tgood\n", DIFFERS, DIFFERS);
     TestCli.Result result = run("verify-disks", "--repair", "--overwrite", "bob");

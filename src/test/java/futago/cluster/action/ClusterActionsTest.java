@@ -2,11 +2,13 @@ package futago.cluster.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.reading.CapturedNode;
 import futago.cluster.reading.Captures;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.Example;
+import futago.cluster.reading.Situation;
 import futago.engine.EventListener;
 import futago.engine.JournalReader;
 import futago.engine.RunEvent;
@@ -177,6 +179,22 @@ class ClusterActionsTest {
     var said = new ArrayList<Finding>();
     assertThat(proposeSwitchover(said)).isInstanceOf(Proposal.Refused.class);
     assertThat(said).isEmpty();
+  }
+
+  @Test
+  void nothingIsDiscardedIfTheClusterHasChangedSinceTheConfirmation() throws Exception {
+    List<String> managed =
+        List.of(
+            "both: maintenance-mode=\"true\" -> maintenance-mode=\"false\"",
+            "both: managed=\"false\" -> managed=\"true\"");
+    ClusterStatus splitBrain = new Situation(STACK, "split-brain-detected", managed).status();
+    var ready =
+        (ActionPlan.Ready) actions.plan(new ActionRequest.Repair("alice", false), splitBrain);
+
+    Failed failed = (Failed) actions.execute(ready, EventListener.NONE);
+
+    assertThat(failed.why().what().key()).isEqualTo("cluster.refused.changed");
+    assertThat(alice.ran()).noneMatch(line -> line.contains("discard-my-data"));
   }
 
   @Test
