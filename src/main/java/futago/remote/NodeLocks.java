@@ -1,5 +1,6 @@
 package futago.remote;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,10 @@ public final class NodeLocks {
 
   private final LockHolder holder;
   private final Runnable lost;
-  private final List<NodeLock> locks = new ArrayList<>();
+
+  /// The heartbeat thread can still be iterating while the locks are released.
+  private final List<NodeLock> locks = new CopyOnWriteArrayList<>();
+
   private final List<Replaced> replaced = new ArrayList<>();
 
   /// The nodes that are rebooting, and therefore have no lock.
