@@ -1,12 +1,12 @@
 package futago.remote;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /// The locks that one run holds on all its nodes. A background thread sends heartbeats until they

@@ -223,6 +223,32 @@ final class Journey {
     return said;
   }
 
+  /// Starts the operation of a card on the Operations page, confirms it and waits for its outcome.
+  ///
+  /// @param card the prefix of the card's IDs, such as `update`
+  /// @return the final text of the card's panel
+  List<String> operate(String card) throws Exception {
+    String id = "#" + card;
+    window.turnTo(ClusterPage.CARE);
+    await(() -> window.has(id + "-start"));
+    window.click(id + "-start");
+    await(() -> window.has(id + "-yes") || window.has(id + "-close"));
+    picture(card + "-asked");
+    if (window.has(id + "-yes")) {
+      window.click(id + "-yes");
+      await(() -> window.has(id + "-progress"));
+      picture(card + "-running");
+      window.await(build, () -> window.has(id + "-close"));
+    }
+    picture(card + "-outcome");
+    List<String> said = window.words(id + "-panel");
+    if (!window.exists(id + "-panel.good")) {
+      throw new AssertionError(card + " did not succeed: " + said);
+    }
+    window.click(id + "-close");
+    return said;
+  }
+
   /// Returns whether the virtual IP is drawn inside the node's card.
   boolean isOn(String node) {
     return window.isInside("#virtual-ip", "#node-" + node);

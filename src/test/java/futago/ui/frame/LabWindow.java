@@ -18,9 +18,10 @@ import java.util.Locale;
 /// the form and switches over, or runs drills. It prints its results, saves screenshots, and exits
 /// with status 1 on failure.
 ///
-/// The arguments are the mode, the cluster file, the screenshot directory and the drill names. The
-/// mode is `build`, or `switchover` or `drills` for an existing cluster. Passwords come from the
-/// environment, as for the CLI. `FUTAGO_KNOWN_HOSTS` must also be set.
+/// The arguments are the mode, the cluster file, the screenshot directory and the names of the
+/// drills or operations. The mode is `build`, or `switchover`, `drills` or `operations` for an
+/// existing cluster. Passwords come from the environment, as for the CLI. `FUTAGO_KNOWN_HOSTS` must
+/// also be set.
 final class LabWindow {
   private static final Duration BUILD = Duration.ofMinutes(60);
   private static final Duration SOON = Duration.ofMinutes(10);
@@ -30,8 +31,8 @@ final class LabWindow {
   public static void main(String[] arguments) throws Exception {
     int status = 1;
     try {
-      List<String> drills = List.of(arguments).subList(3, arguments.length);
-      drive(arguments[0], Path.of(arguments[1]), Path.of(arguments[2]), drills);
+      List<String> names = List.of(arguments).subList(3, arguments.length);
+      drive(arguments[0], Path.of(arguments[1]), Path.of(arguments[2]), names);
       status = 0;
     } catch (AssertionError | Exception e) {
       say("failed: " + e + " at " + List.of(e.getStackTrace()));
@@ -40,7 +41,7 @@ final class LabWindow {
     Runtime.getRuntime().halt(status);
   }
 
-  private static void drive(String mode, Path file, Path pictures, List<String> drills)
+  private static void drive(String mode, Path file, Path pictures, List<String> names)
       throws Exception {
     var files = SshFiles.ofUser(System.getenv());
     var known = Path.of(System.getenv("FUTAGO_KNOWN_HOSTS"));
@@ -69,9 +70,15 @@ final class LabWindow {
         }
         case "drills" -> {
           journey.openSaved(file);
-          drill(journey, drills);
+          drill(journey, names);
         }
-        default -> throw new AssertionError("neither build, switchover nor drills: " + mode);
+        case "operations" -> {
+          journey.openSaved(file);
+          for (String card : names) {
+            say(card + ": the window says: " + journey.operate(card));
+          }
+        }
+        default -> throw new AssertionError("unknown mode: " + mode);
       }
     } finally {
       PngFile.save(window.snapshot(), pictures.resolve("last.png"));
