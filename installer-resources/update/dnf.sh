@@ -1,8 +1,9 @@
 # shellcheck shell=bash
 # The package functions of update.sh for Enterprise Linux. $EXCLUDED names a package to leave alone, or is empty.
 
+# Only refresh_lists renews the metadata, so that an update can finish while a mirror is unreachable.
 run_dnf() {
-  dnf -y ${EXCLUDED:+"--exclude=$EXCLUDED"} "$@"
+  dnf -y '--setopt=*.metadata_expire=-1' ${EXCLUDED:+"--exclude=$EXCLUDED"} "$@"
 }
 
 # Several kernels can be installed at once.
@@ -13,7 +14,7 @@ installed_version() {
 
 # Without the option, dnf succeeds although a repository is unreachable.
 refresh_lists() {
-  run_dnf -q makecache --refresh '--setopt=*.skip_if_unavailable=false'
+  dnf -y -q makecache --refresh '--setopt=*.skip_if_unavailable=false'
 }
 
 query_upgrades() {
@@ -35,7 +36,7 @@ list_pending() {
 
 # An interrupted transaction leaves both the old and the new version in the RPM database.
 is_half_installed() {
-  [ -n "$(run_dnf -q repoquery --duplicates 2>&1)" ]
+  [ -n "$(run_dnf -q '--disablerepo=*' repoquery --duplicates 2>&1)" ]
 }
 
 download_all() {

@@ -40,6 +40,13 @@ class DnfUpdateTest {
       modifyrepo_c updateinfo.xml baseos/repodata
       """;
 
+  /// Takes the repository's metadata away, and lets the cached copy expire.
+  private static final String MIRROR_FAILS =
+      """
+      mv /srv/baseos/repodata /srv/unreachable
+      find /var/cache/dnf -exec touch -d '1 week ago' {} +
+      """;
+
   @TempDir private Path directory;
 
   private String onHost(Run run) {
@@ -66,6 +73,10 @@ class DnfUpdateTest {
     assertThat(before.interrupted()).isFalse();
 
     onHost(SCRIPT.download());
+    onHost(Run.asRoot("sh", "-ec", MIRROR_FAILS));
+    assertThat(NodeUpdates.parse("bob", onHost(SCRIPT.surveyCached()), false)).isEqualTo(before);
+    onHost(Run.asRoot("mv", "/srv/unreachable", "/srv/baseos/repodata"));
+
     // The host has no systemd to run the installation as a service.
     onHost(Run.asRoot("bash", "-c", Template.render("update/dnf.sh", Map.of()) + "upgrade_all"));
 
