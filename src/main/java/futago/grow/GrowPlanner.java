@@ -117,6 +117,8 @@ record GrowPlanner(ClusterContext cluster, ClusterStatus status, DiskSpace space
               _ ->
                   announcement.add(
                       Message.of("growth.expect.differences", cluster.spec().peerOf(node).name())));
+    } else if (withoutGrowth() instanceof Proposal.Refused onlyOneDisk) {
+      announcement.add(onlyOneDisk.why().what());
     }
     var program =
         new StorageProgram(

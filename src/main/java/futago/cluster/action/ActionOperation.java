@@ -104,11 +104,19 @@ public record ActionOperation(ActionRequest request) implements Operation {
             switch (Planner.plan(cluster.spec(), confirmed.request(), status)) {
               case ActionPlan.Refused refused ->
                   Optional.of(new Proposal.Refused(refused.why(), refused.retryable()));
-              case ActionPlan.Ready fresh
-                  when fresh.expectation().key().equals(confirmed.expectation().key()) ->
-                  Optional.empty();
+              case ActionPlan.Ready fresh when isEquivalent(fresh, confirmed) -> Optional.empty();
               default -> Optional.of(Proposal.refused("cluster.refused.changed"));
             });
+  }
+
+  /// Ignores details that change constantly, such as the age of the data.
+  private static boolean isEquivalent(ActionPlan.Ready one, ActionPlan.Ready other) {
+    return one.expectation().key().equals(other.expectation().key())
+        && stepsOf(one).equals(stepsOf(other));
+  }
+
+  private static List<String> stepsOf(ActionPlan.Ready action) {
+    return action.work().stream().map(ActionPlan.Work::step).toList();
   }
 
   /// Judges the action by the cluster status, and remembers that status for the summary.
