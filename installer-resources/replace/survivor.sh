@@ -8,5 +8,10 @@ fi
 members=$(corosync-cmapctl runtime.members.) || exit 2
 echo "members $(printf '%s\n' "$members" | grep -c 'status (str) = joined')"
 ! corosync-quorumtool -s | grep -q '^ *0  *1  *Qdevice' || echo witness-votes
+if [ -e /run/futago-split-brain ]; then
+  echo split-brain
+elif grep -qs '^verified\s[0-9]*\s[1-9]' {{mount}}/futago-verification; then
+  echo disks-differ
+fi
 uid=$(id -u postgres) && gid=$(id -g postgres) && bytes=$(blockdev --getsize64 {{disk}}) || exit 2
 printf '%s\n' "uid $uid" "gid $gid" "disk $bytes"

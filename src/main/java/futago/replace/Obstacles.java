@@ -22,6 +22,10 @@ record Obstacles(PlanInput input, Survivor survivor, Optional<Long> newDiskBytes
                 .filter(_ -> replacement.progress() == Replacement.Progress.HOST_IN_USE),
             otherChanges(replacement.newcomer()),
             smallDisk(replacement),
+            // If the old node is not running, nothing can be repaired, and the user is only warned.
+            survivor
+                .divergenceFrom(replacement)
+                .filter(_ -> ReplacementPlan.retiresOldNode(replacement, survivor)),
             // Once the old node is gone, the survivor might need the new node to regain quorum.
             survivor
                 .objectionToLeaving(input.spec(), replacement)

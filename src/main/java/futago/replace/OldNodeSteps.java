@@ -5,6 +5,7 @@ import futago.command.OnlyIf;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.Template;
+import futago.command.WaitFor;
 import futago.engine.Target;
 import futago.platform.ResourceNames;
 import futago.spec.NodeSpec;
@@ -17,6 +18,7 @@ import futago.stage.StepBuilder;
 import futago.stage.Witness;
 import futago.stage.pacemaker.PacemakerSteps;
 import futago.text.Message;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +55,32 @@ record OldNodeSteps(PlanInput input, Replacement replacement) {
                 .withBrief(
                     Message.of("replacement.brief.retire"),
                     "systemctl disable --now pacemaker corosync"));
+  }
+
+  /// Waits until the survivor is the witness's only client in this cluster. An old node that is cut
+  /// off only from its peer is still connected, and the survivor would lose the witness's vote as
+  /// soon as their node lists differ.
+  StepBuilder awaitLeavingWitness() {
+    String cluster = input.spec().name();
+    Run onlyOneClient =
+        Run.script(
+                """
+                seen=$(corosync-qnetd-tool -l -c "$1") || exit; echo "$seen"
+                [ "$(echo "$seen" | grep -c 'Client address:')" -le 1 ]
+                """,
+                cluster)
+            .withBrief(
+                Message.of("replacement.brief.witness-clients"),
+                "corosync-qnetd-tool -l -c " + cluster);
+    return StepBuilder.of("replace.witness-clients")
+        .plannedIf(input.setsUpWitness() && !replacement.hasReached(Replacement.Progress.DETACHED))
+        .on(Target.WITNESS)
+        .always()
+        .runs(
+            WaitFor.until(
+                Message.of("replacement.wait.witness-clients", oldName()),
+                onlyOneClient,
+                Duration.ofMinutes(2)));
   }
 
   /// Revokes the old node's certificate. The witness withholds its vote for as long as two clients

@@ -111,7 +111,15 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
         input.backedUp()
             ? new BackupAccess(site, environment, home).resolve(NO_PROMPT)
             : BackupInput.unchecked(input.spec());
-    return ready(new ReplacementPlan(cluster, input, backups, survivor).build(), input, survivor);
+    AddOns addOns = survivor.serving() ? addOns(cluster, input, replacement) : AddOns.NONE;
+    Plan plan = new ReplacementPlan(cluster, input, backups, survivor, addOns).build();
+    return ready(plan, input, survivor);
+  }
+
+  private static AddOns addOns(ClusterContext cluster, PlanInput input, Replacement replacement)
+      throws RemoteException, InterruptedException {
+    Probe probe = AddOns.probe(input);
+    return AddOns.parse(cluster.probe(replacement.survivor(), List.of(probe)).text(probe));
   }
 
   private Proposal ready(Plan plan, PlanInput input, Survivor survivor) {
@@ -136,6 +144,7 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
           Message.of(
               survivor.hasPeer() ? "replacement.announce.running" : "replacement.announce.gone",
               old));
+      survivor.divergenceFrom(replacement).map(Finding::what).ifPresent(announcement::add);
     }
     return Proposal.ready(plan, announcement)
         .confirmedByTyping(old, Message.of("replacement.confirm", old))

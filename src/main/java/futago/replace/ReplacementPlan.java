@@ -43,14 +43,21 @@ final class ReplacementPlan {
   private final PlanInput input;
   private final Replacement replacement;
   private final Survivor survivor;
+  private final AddOns addOns;
   private final List<Step> installation;
   private final NewNodeSteps newNode;
 
-  ReplacementPlan(ClusterContext cluster, PlanInput input, BackupInput backups, Survivor survivor) {
+  ReplacementPlan(
+      ClusterContext cluster,
+      PlanInput input,
+      BackupInput backups,
+      Survivor survivor,
+      AddOns addOns) {
     this.cluster = cluster;
     this.input = input;
     this.replacement = input.hosts().replacement().orElseThrow();
     this.survivor = survivor;
+    this.addOns = addOns;
     this.installation = Plans.installation(input, backups).steps();
     this.newNode = new NewNodeSteps(input, replacement);
   }
@@ -83,6 +90,7 @@ final class ReplacementPlan {
     return joined(
         StepBuilder.inOrder(newNode.begin(), newNode.postgresUser(survivor.uid(), survivor.gid())),
         stageWithout("install", List.of("install.changes")),
+        StepBuilder.inOrder(addOns.requiredOn(replacement.newcomer())),
         only(CHECKS_BEFORE_LEAVING),
         input.backedUp() ? only(BACKUP_INSTALLATION) : List.of());
   }
@@ -96,6 +104,7 @@ final class ReplacementPlan {
             cluster, input, now -> now.objectionToDetaching(input.spec(), replacement));
     return StepBuilder.inOrder(
         oldNode.retire().plannedIf(retiresOldNode(replacement, survivor)).guardedBy(mayLeave),
+        oldNode.awaitLeavingWitness(),
         oldNode.revokeCertificate().guardedBy(hasLeft),
         oldNode.detach().guardedBy(hasLeft));
   }

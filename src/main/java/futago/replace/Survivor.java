@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 /// @param serving whether it has the latest data, and the database accepts connections
 /// @param hasPeer whether another node is in its Corosync membership
 /// @param witnessVotes whether a witness votes for it
+/// @param divergence how its data is known to differ from its peer's
 /// @param uid the UID of `postgres`
 /// @param gid the GID of `postgres`
 /// @param diskBytes the size of its backing disk
@@ -25,11 +26,20 @@ record Survivor(
     boolean serving,
     boolean hasPeer,
     boolean witnessVotes,
+    Divergence divergence,
     String uid,
     String gid,
     long diskBytes) {
+  enum Divergence {
+    NONE,
+    SPLIT_BRAIN,
+    /// The last verification found differing blocks.
+    BLOCKS
+  }
+
   private static final String FORMAT =
-      "(serving\\n)?members (\\d+)\\n(witness-votes\\n)?uid (\\d+)\\ngid (\\d+)\\ndisk (\\d{1,18})";
+      "(serving\\n)?members (\\d+)\\n(witness-votes\\n)?(split-brain\\n|disks-differ\\n|)"
+          + "uid (\\d+)\\ngid (\\d+)\\ndisk (\\d{1,18})";
 
   /// Returns the probe that reads the state on a node.
   static Probe probe(PlanInput input, NodeSpec node) {
@@ -57,9 +67,25 @@ record Survivor(
         fields.group(1) != null,
         !fields.group(2).equals("1"),
         fields.group(3) != null,
-        fields.group(4),
+        switch (fields.group(4).strip()) {
+          case "split-brain" -> Divergence.SPLIT_BRAIN;
+          case "disks-differ" -> Divergence.BLOCKS;
+          default -> Divergence.NONE;
+        },
         fields.group(5),
-        Long.parseLong(fields.group(6)));
+        fields.group(6),
+        Long.parseLong(fields.group(7)));
+  }
+
+  /// Returns what the old node's disk might have that this node lacks.
+  Optional<Finding> divergenceFrom(Replacement replacement) {
+    String name = replacement.survivor().name();
+    String old = replacement.old().name();
+    return switch (divergence) {
+      case NONE -> Optional.empty();
+      case SPLIT_BRAIN -> Optional.of(Finding.of("replacement.split-brain", name, old));
+      case BLOCKS -> Optional.of(Finding.of("replacement.disks-differ", name, old));
+    };
   }
 
   /// Returns why the old node must not leave the cluster now.

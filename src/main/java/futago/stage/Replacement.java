@@ -77,11 +77,15 @@ public record Replacement(NodeSpec survivor, NodeSpec newcomer, Member old, Prog
     }
     boolean blank = !CLUSTER_FILE.matcher(peers).find();
     Progress progress = blank ? Progress.NOT_BEGUN : Progress.HOST_IN_USE;
+    // The user has put the old node back into the spec before it was removed from the cluster.
+    boolean abandoned =
+        !hasNoteLine(own, DETACHED_LINE)
+            && notedOld.equals(Optional.of(new Member(peer.name(), peer.address())));
     return members.stream()
         .filter(member -> !member.name().equals(node.name()))
         .findFirst()
         .or(() -> notedOld)
-        .filter(old -> noted || blank || !old.name().equals(peer.name()))
+        .filter(old -> (noted && !abandoned) || blank || !old.name().equals(peer.name()))
         .map(old -> new Replacement(node, peer, old, progress));
   }
 

@@ -31,13 +31,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// `ReplaceNodeLabTest` runs the plan.
 class ReplacementPlanTest {
   private static final long DISK = 1L << 30;
-  private static final Survivor ALONE = new Survivor(true, false, true, "102", "109", DISK);
-  private static final Survivor WITH_PEER = new Survivor(true, true, true, "102", "109", DISK);
-  private static final Survivor STOPPED = new Survivor(false, false, true, "102", "109", DISK);
+  private static final Survivor ALONE =
+      new Survivor(true, false, true, Survivor.Divergence.NONE, "102", "109", DISK);
+  private static final Survivor WITH_PEER =
+      new Survivor(true, true, true, Survivor.Divergence.NONE, "102", "109", DISK);
+  private static final Survivor STOPPED =
+      new Survivor(false, false, true, Survivor.Divergence.NONE, "102", "109", DISK);
   private static final Texts TEXTS = Texts.in(Locale.ENGLISH);
   private static final String OPTIONS =
       """
@@ -91,7 +96,12 @@ class ReplacementPlanTest {
                   throw new AssertionError("planning contacts no host");
                 })) {
       var cluster = new ClusterContext(input.spec(), nodes, InstantSource.system(), 1);
-      return new ReplacementPlan(cluster, input, BackupInput.unchecked(input.spec()), survivor)
+      return new ReplacementPlan(
+              cluster,
+              input,
+              BackupInput.unchecked(input.spec()),
+              survivor,
+              new AddOns(List.of("C")))
           .build();
     }
   }
@@ -139,8 +149,10 @@ class ReplacementPlanTest {
         .containsSubsequence(
             "replace.postgres-user",
             "install.postgresql",
+            "replace.add-ons",
             "drbd.disk",
             "replace.retire",
+            "replace.witness-clients",
             "replace.revoke",
             "replace.detach",
             "ossettings.firewall",
@@ -223,5 +235,19 @@ class ReplacementPlanTest {
         .singleElement()
         .asString()
         .contains("would lose quorum");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"split-brain, split brain", "disks-differ, differ in some blocks"})
+  void aRunningOldNodeWithOtherDataMustBeRepairedFirst(String line, String text) throws Exception {
+    String answer = "serving\nmembers %d\nwitness-votes\n%s\nuid 102\ngid 109\ndisk %d";
+    Survivor withPeer = Survivor.parse(answer.formatted(2, line, DISK));
+    Survivor alone = Survivor.parse(answer.formatted(1, line, DISK));
+
+    assertThat(obstacles(input(Progress.NOT_BEGUN), withPeer, DISK))
+        .singleElement()
+        .asString()
+        .contains(text);
+    assertThat(obstacles(input(Progress.NOT_BEGUN), alone, DISK)).isEmpty();
   }
 }

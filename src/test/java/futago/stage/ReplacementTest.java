@@ -87,6 +87,13 @@ class ReplacementTest {
   }
 
   @Test
+  void aReplacementCanBeAbandonedUntilTheOldNodeIsRemoved() {
+    String both = corosync(ALICE, BOB);
+    assertThat(Replacement.find(ALICE, both + note(CAROL), BOB, both)).isEmpty();
+    assertFound(both + note(CAROL), BOB, BLANK, OLD_BOB, Progress.NOT_BEGUN);
+  }
+
+  @Test
   void aNewHostThatFailsIsReplacedInTurn() {
     NodeSpec dave = node("dave", "10.0.0.4");
     String note = note(CAROL, Replacement.DETACHED_LINE);
