@@ -142,7 +142,7 @@ public final class Frame {
   }
 
   /// The installation session of the open cluster, if any.
-  Optional<OpenCluster.Session> session() {
+  Optional<InstallSession> session() {
     return open.get().flatMap(OpenCluster::session);
   }
 

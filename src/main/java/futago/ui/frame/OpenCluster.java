@@ -3,16 +3,13 @@ package futago.ui.frame;
 import futago.cluster.drill.DrillEnvironment;
 import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
-import futago.engine.RunOutcome;
 import futago.site.PostgresPassword;
 import futago.spec.ClusterSpec;
-import futago.text.Message;
 import futago.ui.ask.Logins;
 import futago.ui.home.ClusterSummary;
 import futago.ui.home.DraftStore;
 import futago.ui.home.KnownCluster;
 import futago.ui.operations.OperationsView;
-import futago.ui.run.RunControl;
 import futago.ui.run.RunModel;
 import futago.ui.run.Runs;
 import futago.ui.theme.Language;
@@ -46,13 +43,7 @@ final class OpenCluster {
   private Optional<WorkshopController> workshop = Optional.empty();
   private Optional<TalkController> talk = Optional.empty();
   private Optional<Path> file;
-  private Optional<Session> session = Optional.empty();
-  private Optional<WorkView> slides = Optional.empty();
-
-  /// An installation session: the plan for two connected nodes, and its progress.
-  ///
-  /// @param work the model of the installation page
-  record Session(PlannedCluster opened, WorkModel work) {}
+  private Optional<InstallSession> session = Optional.empty();
 
   /// The parts of the window that every open cluster uses.
   record Context(Frame frame, HomeController home, ConnectTask connectTask) {
@@ -83,28 +74,9 @@ final class OpenCluster {
         opened.close(),
         shared.timeOf(opened),
         opened.practice());
-    var run = new RunModel(opened.plan());
-    var control =
-        new RunControl(run, runs, shared.fxExecutor(), language.texts()::has, opened.secrets());
-    var work = new WorkModel(opened.plan(), language, run, control);
-    session = Optional.of(new Session(opened, work));
-    Frame frame = shared.frame();
-    slides =
+    session =
         Optional.of(
-            new WorkView(
-                work,
-                language,
-                new WorkView.Context(
-                    shared.context().files(),
-                    frame.presenting(),
-                    frame::explain,
-                    form(),
-                    time.clock(),
-                    time.explanation())));
-    run.outcome().addListener((_, _, outcome) -> outcome.ifPresent(each -> ended(run, each)));
-    run.phase()
-        .addListener(
-            (_, _, phase) -> time.watched(phase == RunModel.Phase.IDLE && run.next().isEmpty()));
+            InstallSession.start(shared, opened, runs, language, time, form(), this::installed));
   }
 
   /// Opens a cluster for monitoring and actions only. It has no plan, so one node can be down.
@@ -159,16 +131,16 @@ final class OpenCluster {
   }
 
   /// The installation session; empty for a cluster that is only monitored.
-  Optional<Session> session() {
+  Optional<InstallSession> session() {
     return session;
   }
 
   Optional<WorkModel> work() {
-    return session.map(Session::work);
+    return session.map(InstallSession::work);
   }
 
   Optional<WorkView> slides() {
-    return slides;
+    return session.map(InstallSession::slides);
   }
 
   /// The models and views for operating the cluster.
@@ -232,25 +204,9 @@ final class OpenCluster {
   }
 
   private ObservableValue<ClusterSummary> summary() {
-    Optional<RunModel> run = work().map(WorkModel::run);
-    return run.map(
-            build ->
-                build
-                    .completedCount()
-                    .flatMap(
-                        _ -> controller.summary().map(current -> current.during(progress(build)))))
+    return session
+        .map(each -> each.withProgress(controller.summary()))
         .orElseGet(controller::summary);
-  }
-
-  /// Present while steps up to Pacemaker's are still to be run.
-  private static Optional<Message> progress(RunModel run) {
-    return run.next()
-        .filter(
-            next ->
-                run.steps().stream()
-                    .dropWhile(step -> !step.equals(next))
-                    .anyMatch(step -> step.value().startsWith("pacemaker.")))
-        .map(_ -> Message.of("ui.home.being-built", run.position(), run.steps().size()));
   }
 
   /// Updates the cluster's file if it is the one that was replaced.
@@ -268,6 +224,7 @@ final class OpenCluster {
   void show(ClusterPage page, Consumer<Node> show) {
     switch (page) {
       case BUILD -> {
+        Optional<WorkView> slides = slides();
         show.accept(slides.<Node>map(view -> view).orElseGet(this::noPlan));
         slides.ifPresent(WorkView::focus);
         slides.ifPresent(
@@ -325,34 +282,30 @@ final class OpenCluster {
   }
 
   /// Switches to the cluster page once all steps are done.
-  private void ended(RunModel run, RunOutcome outcome) {
+  private void installed(RunModel run) {
     Frame frame = shared.frame();
-    if (outcome instanceof RunOutcome.Done
-        && run.next().isEmpty()
-        && frame.opened().get().equals(Optional.of(this))) {
-      if (run.phase().get() != RunModel.Phase.LOOKING) {
-        controller
-            .view()
-            .notice(
-                language.bindText(
-                    () -> language.format("ui.run.done", language.formatUnbroken(run.took()))),
-                workshop().invitation().orElseGet(() -> operations().nextSteps(language)));
-      }
-      controller.poll();
-      if (frame.shown().isPresent()
-          && !frame.presentation().isTalking()
-          && frame.currentPage() == ClusterPage.BUILD) {
-        frame.showPage(ClusterPage.CLUSTER);
-      }
+    if (!frame.opened().get().equals(Optional.of(this))) {
+      return;
+    }
+    if (run.phase().get() != RunModel.Phase.LOOKING) {
+      controller
+          .view()
+          .notice(
+              language.bindText(
+                  () -> language.format("ui.run.done", language.formatUnbroken(run.took()))),
+              workshop().invitation().orElseGet(() -> operations().nextSteps(language)));
+    }
+    controller.poll();
+    if (frame.shown().isPresent()
+        && !frame.presentation().isTalking()
+        && frame.currentPage() == ClusterPage.BUILD) {
+      frame.showPage(ClusterPage.CLUSTER);
     }
   }
 
   /// Whether closing would interrupt an operation. A dry run does not count.
   boolean isBusy() {
-    return work()
-            .filter(work -> work.isBusy() && work.run().phase().get() != RunModel.Phase.LOOKING)
-            .isPresent()
-        || controller.isBusy();
+    return session.filter(InstallSession::isChangingNodes).isPresent() || controller.isBusy();
   }
 
   /// Stops all operations and closes the connections.

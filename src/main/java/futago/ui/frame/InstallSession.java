@@ -1,0 +1,85 @@
+package futago.ui.frame;
+
+import futago.engine.RunOutcome;
+import futago.text.Message;
+import futago.ui.home.ClusterSummary;
+import futago.ui.run.RunControl;
+import futago.ui.run.RunModel;
+import futago.ui.run.Runs;
+import futago.ui.theme.Language;
+import futago.ui.work.FormOpener;
+import futago.ui.work.WorkModel;
+import futago.ui.work.WorkView;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
+
+/// The installation of an open cluster: the plan for two connected nodes, and its progress.
+///
+/// @param work the model of the installation page
+/// @param slides the view of that page
+record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
+  /// Creates the model and the view. No step runs yet.
+  ///
+  /// @param form opens the cluster's form; empty for a simulation
+  /// @param onComplete called when a run ends with no step left to do
+  static InstallSession start(
+      OpenCluster.Context shared,
+      PlannedCluster opened,
+      Runs runs,
+      Language language,
+      NodeTime time,
+      Optional<FormOpener> form,
+      Consumer<RunModel> onComplete) {
+    var run = new RunModel(opened.plan());
+    var control =
+        new RunControl(run, runs, shared.fxExecutor(), language.texts()::has, opened.secrets());
+    var work = new WorkModel(opened.plan(), language, run, control);
+    Frame frame = shared.frame();
+    var slides =
+        new WorkView(
+            work,
+            language,
+            new WorkView.Context(
+                shared.context().files(),
+                frame.presenting(),
+                frame::explain,
+                form,
+                time.clock(),
+                time.explanation()));
+    run.outcome()
+        .addListener(
+            (_, _, outcome) ->
+                outcome
+                    .filter(each -> each instanceof RunOutcome.Done && run.next().isEmpty())
+                    .ifPresent(_ -> onComplete.accept(run)));
+    run.phase()
+        .addListener(
+            (_, _, phase) -> time.watched(phase == RunModel.Phase.IDLE && run.next().isEmpty()));
+    return new InstallSession(opened, work, slides);
+  }
+
+  /// Whether steps are running. A dry run does not count.
+  boolean isChangingNodes() {
+    return work.isBusy() && work.run().phase().get() != RunModel.Phase.LOOKING;
+  }
+
+  /// Adds the progress of the installation to the cluster's summary.
+  ObservableValue<ClusterSummary> withProgress(ObservableValue<ClusterSummary> summary) {
+    return work.run()
+        .completedCount()
+        .flatMap(_ -> summary.map(current -> current.during(progress())));
+  }
+
+  /// Present while steps up to Pacemaker's are still to be run.
+  private Optional<Message> progress() {
+    RunModel run = work.run();
+    return run.next()
+        .filter(
+            next ->
+                run.steps().stream()
+                    .dropWhile(step -> !step.equals(next))
+                    .anyMatch(step -> step.value().startsWith("pacemaker.")))
+        .map(_ -> Message.of("ui.home.being-built", run.position(), run.steps().size()));
+  }
+}
