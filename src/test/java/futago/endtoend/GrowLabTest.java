@@ -35,7 +35,7 @@ class GrowLabTest {
     cluster.protect(List.of(LabProtection.NETWORK));
     if (lab.startNodes()) {
       lab.runScript("bob", "prepare-node.sh", "192.168.137.1");
-      lab.exitsWith(0, spec(1), "apply", "--yes", "--erase", "bob:/dev/mapper/data");
+      lab.exitsWith(0, spec(1), "apply", "--yes");
     }
     lab.startClient();
   }

@@ -149,7 +149,11 @@ record BackingDisk(PlanInput input) {
     List<String> others = identityLines(context, peer);
     String device = input.spec().diskOf(context.node()).backing();
     long size = size(mine);
-    long otherSize = size(others);
+    // An image might not exist yet.
+    long otherSize =
+        input.spec().diskOf(peer) instanceof DiskSpec.Image image
+            ? image.sizeMiB() * MIB
+            : size(others);
     if (size >= 0 && size < SMALLEST_MIB * MIB) {
       return context.refused(
           "stage.conflict.disk-small",
