@@ -33,6 +33,9 @@ class UpdateLabTest {
   private static final String EVERYTHING =
       "corosync pacemaker " + POSTGRESQL + " $(dpkg -S '*/libssl.so.3' | cut -d: -f1)";
 
+  /// How much two switchovers can differ on a machine that runs nothing else.
+  private static final Duration NOISE = Duration.ofSeconds(3);
+
   private static UpkeepLab lab;
   private static LabCluster cluster;
   private static long round;
@@ -86,9 +89,8 @@ class UpdateLabTest {
     assertUpdated();
     Instant beforeSwitchover = Instant.now();
     cluster.succeeds("switchover", "--yes");
-    // The same move varies by a third on a busy test machine.
     assertThat(outages.getFirst())
-        .isLessThan(lab.outagesSince(beforeSwitchover).getFirst().multipliedBy(3).dividedBy(2));
+        .isLessThan(lab.outagesSince(beforeSwitchover).getFirst().plus(NOISE));
   }
 
   @Test
