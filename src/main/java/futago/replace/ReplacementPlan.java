@@ -166,6 +166,8 @@ final class ReplacementPlan {
     return joined(
         stageWithout("verify", List.of("verify.switchover", "verify.switch-back")),
         List.of(StepBuilder.of("replace.healthy").always().guardedBy(healthy)),
+        // The result of the last test restore was on the standby, which might be the old node.
+        only(List.of("backup.first-drill")),
         newNode.finish());
   }
 

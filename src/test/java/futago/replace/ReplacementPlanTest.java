@@ -138,8 +138,7 @@ class ReplacementPlanTest {
             "verify.switch-back",
             "backup.archive",
             "backup.restart",
-            "backup.first",
-            "backup.first-drill");
+            "backup.first");
   }
 
   @Test
