@@ -40,6 +40,22 @@ record WorkshopSteps(TestWindow window, Duration patience, Consumer<String> pict
     picture.accept("row-survived");
   }
 
+  /// Does the six exercises in order, with fencing as the protection.
+  void allExercises() {
+    switchover();
+    next();
+    powerLoss();
+    next();
+    killedServer();
+    next();
+    splitBrain();
+    next();
+    repair();
+    next();
+    protectedCut("#add-fencing");
+    assertThat(window.has("#exercise-finished")).isTrue();
+  }
+
   void switchover() {
     predict(0);
     String active = insertWhenAsked("before the switchover");

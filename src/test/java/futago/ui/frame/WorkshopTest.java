@@ -25,18 +25,7 @@ class WorkshopTest extends WindowFixture {
     SimulatedPair.openEquipped(window, PlatformName.DEBIAN_COROSYNC);
     steps.build();
     window.click("#start-exercises");
-    steps.switchover();
-    steps.next();
-    steps.powerLoss();
-    steps.next();
-    steps.killedServer();
-    steps.next();
-    steps.splitBrain();
-    steps.next();
-    steps.repair();
-    steps.next();
-    steps.protectedCut("#add-fencing");
-    assertThat(window.has("#exercise-finished")).isTrue();
+    steps.allExercises();
 
     window.click("#exercise-previous");
     assertThat(window.text("#exercise-obstacle")).contains("is protected against split brain");
