@@ -6,6 +6,7 @@ import futago.engine.Journal;
 import futago.engine.Plan;
 import futago.engine.RunEvent;
 import futago.engine.RunOptions;
+import futago.engine.StepId;
 import futago.text.Message;
 import futago.ui.ScriptedRuns;
 import futago.ui.UiFixture;
@@ -53,7 +54,7 @@ class RecentTest {
   @Test
   void saysWhereItFailed() throws Exception {
     assertThat(lastOf(run(new ScriptedRuns(plan).failing("drbd.start"))))
-        .isEqualTo(Message.of("ui.recent.failed", Message.of("step.drbd.start.title")));
+        .isEqualTo(Message.of("ui.recent.failed", StepId.of("drbd.start").title()));
   }
 
   @Test
@@ -69,7 +70,7 @@ class RecentTest {
                 .findFirst()
                 .orElseThrow());
     assertThat(lastOf(events.subList(0, middle + 1)))
-        .isEqualTo(Message.of("ui.recent.stopped", Message.of("step.drbd.disk.title")));
+        .isEqualTo(Message.of("ui.recent.stopped", StepId.of("drbd.disk").title()));
   }
 
   private Settings read(String text) throws IOException {
