@@ -34,17 +34,17 @@ class FailoverAnimation extends WindowFixture {
     // Encode afterward, because the failover does not wait.
     var frames = new ArrayList<>(List.of(frame()));
     window.fire("#power-alice");
+    window.await(PATIENCE, () -> window.says("#now", "The database is down"));
+    frames.add(frame());
     while (!window.says("#guest-book", "Read from bob")) {
       String before = state();
-      window.await(PATIENCE, () -> !state().equals(before));
+      window.await(PATIENCE, () -> !state().equals(before) && hasVirtualIpArrived());
       frames.add(frame());
     }
     System.out.printf(
         "From Home to the surviving row: %d s%n",
         Duration.ofNanos(System.nanoTime() - begun).toSeconds());
-    window.await(
-        PATIENCE,
-        () -> window.says("#now", "bob took over") && window.isInside("#virtual-ip", "#node-bob"));
+    window.await(PATIENCE, () -> window.says("#now", "bob took over") && hasVirtualIpArrived());
     frames.add(frame());
     try (var gif = new GifFile(FILE)) {
       for (int i = 0; i < frames.size(); i++) {
@@ -52,6 +52,13 @@ class FailoverAnimation extends WindowFixture {
       }
     }
     assertThat(window.words("#book-bob")).contains("Will this row survive?");
+  }
+
+  /// Whether the virtual IP has finished its move. It is small while no node has it.
+  private boolean hasVirtualIpArrived() {
+    return window.isInside("#virtual-ip.small", "#drbd-link")
+        || window.isInside("#virtual-ip", "#node-alice")
+        || window.isInside("#virtual-ip", "#node-bob");
   }
 
   /// The window's text without its counters.
