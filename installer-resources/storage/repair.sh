@@ -33,11 +33,12 @@ start_resync() {
   fi
 }
 
-# On the active node.
+# On the active node. Argument: the KiB that the user has agreed to overwrite.
 do_resync() {
-  local said deadline=$((SECONDS + RECONNECT_SECONDS))
+  local confirmed=${1:-} said marked deadline=$((SECONDS + RECONNECT_SECONDS))
   is_mounted || fail not-active
-  is_at_rest || fail not-at-rest
+  is_at_rest && marked=$(out_of_sync_kib) || fail not-at-rest
+  [ -z "$confirmed" ] || ((marked <= confirmed)) || fail more-differences "$marked"
   said=$(start_resync 2>&1) || fail not-resynced "$said"
   until is_at_rest && [ "$(out_of_sync_kib)" = 0 ]; do
     if [[ $(drbdsetup events2 --now "$RESOURCE") == *replication:SyncSource* ]]; then

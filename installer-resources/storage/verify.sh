@@ -91,10 +91,17 @@ do_verify() {
   printf '%s\n' "$result"
 }
 
-# Called every night, so a verification that was missed or interrupted runs the next night.
-do_verify_if_due() {
+# A result does not count if it is older than the drbdmeta wrapper: without the wrapper, a disk that grew might have
+# been resynchronized wrongly.
+is_verification_due() {
   local age=$(($(date +%s) - $(last_verification_time)))
-  is_mounted && is_at_rest && ((age >= VERIFY_INTERVAL_SECONDS || age < 0)) || return 0
+  ((age >= VERIFY_INTERVAL_SECONDS || age < 0)) || [ /usr/local/sbin/drbdmeta -nt "$MOUNT/$RESULT_FILE" ]
+}
+
+# Called by "futago apply" and every night, so a verification that was missed or interrupted runs the next night.
+# A cluster that is still being built has no database to verify.
+do_verify_if_due() {
+  is_mounted && [ -e "$MOUNT/data/PG_VERSION" ] && is_at_rest && is_verification_due || return 0
   do_verify
 }
 

@@ -52,6 +52,15 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
                     .plannedIf(growsDrbd)
                     .runs(
                         call("resize-drbd").withBrief(keepsMounted, "drbdadm resize " + resource)),
+                StepBuilder.of("grow.metadata")
+                    .on(Target.BOTH)
+                    .always()
+                    .runs(
+                        program
+                            .callAnywhere("record-metadata-location", resource)
+                            .withBrief(
+                                Message.of("growth.brief.metadata"),
+                                "drbdadm check-resize " + resource)),
                 resizing("grow.file-system", false)
                     .runs(
                         call("resize-file-system")

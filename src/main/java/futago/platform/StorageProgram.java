@@ -17,9 +17,13 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
   public static final String PARTS_DIRECTORY = "/usr/local/lib/futago-storage";
   public static final String MAIN = "futago-storage.sh";
 
+  /// Precedes the real `drbdmeta` in the search path, so that the program runs whenever DRBD starts,
+  /// whether at boot, through Pacemaker or by hand.
+  public static final String DRBDMETA_WRAPPER = "/usr/local/sbin/drbdmeta";
+
   /// The files that the main script loads.
   public static final List<String> PARTS =
-      Stream.of("settings common reserve room usage state verify checksums repair".split(" "))
+      Stream.of("settings common reserve room usage state verify checksums repair metadata".split(" "))
           .map(part -> part + ".sh")
           .toList();
 
@@ -41,11 +45,10 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
   }
 
   /// Calls the installed program. A node without it reports the failure `not-installed`.
-  public static Run call(String verb) {
+  public static Run call(String verb, String... arguments) {
     return Run.script(
         "[ -x \"$1\" ] || { printf 'failed\\tnot-installed\\t-\\n'; exit 1; }; exec \"$@\"",
-        PATH,
-        verb);
+        Stream.concat(Stream.of(PATH, verb), Stream.of(arguments)).toList());
   }
 
   /// Calls the program even if it is not installed, by sending it along. A cluster of an older

@@ -249,6 +249,12 @@ class LabEndToEndTest {
 
   @Test
   @Order(10)
+  void aStandbyThatWasBehindCatchesUpAfterOfflineGrowth() throws Exception {
+    new OfflineGrowth(cluster).assertThatTheStandbyCatchesUp();
+  }
+
+  @Test
+  @Order(11)
   void removeTakesItDownAndKeepsTheData() throws Exception {
     looks.sql("CREATE TABLE kept AS SELECT 42 AS answer");
 
@@ -309,7 +315,7 @@ class LabEndToEndTest {
 
   /// Skips the verification stage, which the first `apply` already ran.
   @Test
-  @Order(11)
+  @Order(12)
   void applyOnTheUsedNodesFindsTheDataAgain() throws Exception {
     cluster.succeeds("apply", "--until", "pacemaker");
 

@@ -48,6 +48,7 @@ class GrowPlannerTest {
   private static String text(Proposal proposal) {
     return switch (proposal) {
       case Proposal.Refused refused -> "refused: " + ENGLISH.format(refused.why().what());
+      case Proposal.Overridable refused -> "overridable: " + ENGLISH.format(refused.why().what());
       case Proposal.NothingToDo nothing -> "nothing: " + ENGLISH.format(nothing.message());
       case Proposal.Ready ready ->
           ready.plan().steps().stream().map(Step::id).toList()

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Installs and removes `futago-storage`, with its timers for the reserve space and for the monthly
-/// verification.
+/// verification, and its wrapper for `drbdmeta`.
 record StorageSteps(PlanInput input) {
   private static final String UNITS = "/etc/systemd/system/";
   private static final List<String> JOBS = List.of("futago-reserve", "futago-verify");
@@ -36,6 +36,8 @@ record StorageSteps(PlanInput input) {
     actions.add(Run.asRoot("systemctl", "daemon-reload"));
     actions.add(input.platform().services().enable(timers));
     actions.add(input.platform().services().restart(timers));
+    // The service verifies the disks only if that is due, as it is after the wrapper was added.
+    actions.add(Run.asRoot("systemctl", "start", "--no-block", "futago-verify.service"));
     return StepBuilder.of("drbd.storage")
         .plannedIf(isPlanned())
         .probing(_ -> timersRun)
@@ -43,6 +45,7 @@ record StorageSteps(PlanInput input) {
         .runs(actions);
   }
 
+  /// The wrapper calls the program, so it is written after the program and removed before it.
   private List<WriteFile> files() {
     var program = new StorageProgram(input.spec(), input.platform());
     var files = new ArrayList<WriteFile>();
@@ -51,6 +54,9 @@ record StorageSteps(PlanInput input) {
     }
     files.add(
         WriteFile.text(StorageProgram.PATH, program.text(StorageProgram.MAIN))
+            .with(FileMode.EXECUTABLE));
+    files.add(
+        WriteFile.text(StorageProgram.DRBDMETA_WRAPPER, program.text("drbdmeta"))
             .with(FileMode.EXECUTABLE));
     units().forEach(unit -> files.add(WriteFile.text(UNITS + unit, program.text(unit))));
     return files;
@@ -72,7 +78,7 @@ record StorageSteps(PlanInput input) {
             "for unit in \"$@\"; do [ ! -e \"%s$unit\" ] || systemctl disable --now \"$unit\" || exit; done"
                 .formatted(UNITS),
             units().toList()));
-    files().forEach(file -> actions.add(FileScripts.restore(file.path())));
+    files().reversed().forEach(file -> actions.add(FileScripts.restore(file.path())));
     // An interrupted run might have left a temporary file.
     actions.add(
         Run.script(

@@ -1,0 +1,90 @@
+# shellcheck shell=bash
+# Written by Futago. Protects the data when the backing disk has grown while DRBD was down.
+# DRBD keeps its metadata at the end of the disk, and "drbdmeta check-resize" moves it to the new end. That command
+# shifts the bitmap of the blocks that the peer lacks (drbd-utils 9.34 and earlier). DRBD would then copy the wrong
+# blocks and report both disks as UpToDate. Therefore, every block is marked after a move.
+
+MINOR=${DEVICE#/dev/drbd}
+# Exists from before the move until all blocks are marked, so that a power loss in between cannot skip the marking.
+MOVE_MARKER=/var/lib/drbd/futago-minor-$MINOR.moving
+
+# Succeeds if DRBD's superblock is at the end of the disk. Returns 1 if it is not, and 2 if the disk cannot be read.
+metadata_is_at_end() {
+  local disk=$1 bytes magic
+  bytes=$(blockdev --getsize64 "$disk") &&
+    magic=$(dd if="$disk" bs=4096 skip=$((bytes / 4096 - 1)) count=1 iflag=direct status=none |
+      od --address-radix=n --format=x1 --skip-bytes=60 --read-bytes=4) || return 2
+  # The last digit tells the format, and whether DRBD was stopped cleanly.
+  [[ $magic == ' 83 74 02 6'[bcd] ]]
+}
+
+# Sets every bit of the bitmap, which lies between the data and the activity log in both metadata formats.
+mark_all_blocks() {
+  local format=$1 disk=$2 header bitmap_start bitmap_end
+  header=$(drbdmeta --force "$MINOR" "$format" "$disk" internal dump-md 2>/dev/null | grep '^# [a-z]*_offset ') &&
+    [[ $header =~ bm_offset\ ([0-9]+) ]] && bitmap_start=${BASH_REMATCH[1]} &&
+    [[ $header =~ al_offset\ ([0-9]+) ]] && bitmap_end=${BASH_REMATCH[1]} &&
+    ((0 < bitmap_start && bitmap_start < bitmap_end)) || return
+  head --bytes=$((bitmap_end - bitmap_start)) /dev/zero | tr '\0' '\377' |
+    dd of="$disk" bs=1M seek="$bitmap_start" iflag=fullblock oflag=seek_bytes conv=notrunc,fsync status=none
+}
+
+# DRBD copies the marked blocks only if one node is ahead, or has crashed as the Primary. If both nodes stopped with
+# the same data, the marks would stay and be reported as differences. The flag does not override a peer that is ahead.
+mark_as_crashed_primary() {
+  local format=$1 disk=$2
+  case $format in
+  v08) drbdmeta --force "$MINOR" v08 "$disk" internal set-gi ::::::::::1 ;;
+  v09) drbdmeta --force "$MINOR" v09 "$disk" internal --node-id=0 set-gi :::::::1 ;;
+  esac >/dev/null 2>&1
+}
+
+# If this fails, the marker stays and DRBD does not attach the disk.
+finish_move() {
+  local format=$1 disk=$2
+  [ -e "$MOVE_MARKER" ] || return 0
+  metadata_is_at_end "$disk"
+  case $? in
+  0)
+    mark_all_blocks "$format" "$disk" && mark_as_crashed_primary "$format" "$disk" || return
+    logger --tag futago-storage --priority local0.warning \
+      "$disk has grown while DRBD was down. DRBD will resynchronize the entire disk." 2>/dev/null
+    ;;
+  1) ;; # There was no metadata to move.
+  *) return 1 ;;
+  esac
+  rm -f "$MOVE_MARKER"
+}
+
+# Runs the real drbdmeta with these arguments: options, MINOR FORMAT DISK internal COMMAND.
+do_drbdmeta() {
+  local ours=" ($MINOR|$DEVICE) (v0[89]) (.+) (flex-)?internal " format disk status=0
+  [[ " $* " =~ $ours ]] || exec drbdmeta "$@"
+  format=${BASH_REMATCH[2]} disk=${BASH_REMATCH[3]}
+  if [[ " $* " == *' check-resize '* ]] && ! metadata_is_at_end "$disk"; then
+    : >"$MOVE_MARKER" && sync --file-system "$MOVE_MARKER" || return
+  fi
+  drbdmeta "$@" || status=$?
+  if ! finish_move "$format" "$disk"; then
+    echo "futago-storage: $disk has grown, but its blocks could not be marked for a full resynchronization." \
+      "Check the disk with \"journalctl -k\", and start DRBD again." >&2
+    return 1
+  fi
+  return "$status"
+}
+
+# An online resize moves the metadata on both nodes, but DRBD records the new location only on the node that ran the
+# command. The other node would not find its metadata after its disk has grown again.
+# DRBD records the end of the disk as the location, which is wrong for a disk that has grown but was not resized yet.
+do_record_metadata_location() {
+  local disk
+  [[ $(drbdsetup events2 --now "$RESOURCE" 2>/dev/null) =~ \ disk:(UpToDate|Consistent|Outdated|Inconsistent) ]] ||
+    return 0
+  disk=$(drbdadm sh-ll-dev "$RESOURCE") || return
+  metadata_is_at_end "$disk"
+  case $? in
+  0) drbdadm check-resize "$RESOURCE" ;;
+  1) ;;
+  *) return 1 ;;
+  esac
+}

@@ -1,0 +1,77 @@
+package futago.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Planned work on real machines that must cost neither data nor a long outage.
+@Tag("upkeep")
+@ExtendWith(StopAtFirstFailure.class)
+class DataSafetyLabTest {
+  private static final String POSTGRES = "/usr/lib/postgresql/*/bin/postgres";
+
+  private static UpkeepLab lab;
+  private static LabCluster cluster;
+
+  @BeforeAll
+  static void buildCluster() throws Exception {
+    lab = new UpkeepLab();
+    cluster = lab.cluster;
+    if (lab.startNodes()) {
+      cluster.succeeds("apply", "--yes");
+    }
+    lab.startClient();
+  }
+
+  @AfterAll
+  static void removeLab() throws Exception {
+    lab.close();
+  }
+
+  @Test
+  void aStandbyThatWasBehindCatchesUpAfterOfflineGrowth() throws Exception {
+    new OfflineGrowth(cluster).assertThatTheStandbyCatchesUp();
+    lab.assertHealthyWithoutLoss();
+  }
+
+  @Test
+  void equalDisksAreNotReportedAsDifferentAfterOfflineGrowth() throws Exception {
+    new OfflineGrowth(cluster).assertThatEqualDisksStayEqual();
+    lab.assertHealthyWithoutLoss();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"switchover", "standby"})
+  void theDatabaseReturnsIfItCannotStartOnTheTarget(String command) throws Exception {
+    String active = lab.looks.active();
+    String target = TwoHosts.peerOf(active);
+    String[] options =
+        command.equals("standby")
+            ? new String[] {active, "--yes", "--wait", "2m"}
+            : new String[] {"--yes", "--wait", "2m"};
+    cluster.mustOn(target, "chmod -x " + POSTGRES);
+    Instant start = Instant.now();
+    try {
+      assertThat(lab.exitsWith(1, cluster.spec(), command, options))
+          .contains("failed to start on " + target, "on its original node again");
+    } finally {
+      cluster.mustOn(target, "chmod +x " + POSTGRES);
+    }
+
+    assertThat(lab.looks.active()).isEqualTo(active);
+    // The move itself times out after five minutes.
+    assertThat(lab.outagesSince(start))
+        .singleElement()
+        .satisfies(outage -> assertThat(outage).isLessThan(Duration.ofMinutes(3)));
+    cluster.succeeds("cleanup", "--yes");
+    lab.assertHealthyWithoutLoss();
+  }
+}
