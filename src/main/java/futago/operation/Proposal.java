@@ -16,6 +16,12 @@ public sealed interface Proposal {
   ///   rejoins
   record Refused(Finding why, boolean retryable) implements Proposal {}
 
+  /// The operation is refused, but the user can override the refusal.
+  ///
+  /// @param why the reason and its remedy
+  /// @param anyway what runs after the override; it has a typed confirmation
+  record Overridable(Finding why, Ready anyway) implements Proposal {}
+
   /// The cluster is already in the requested state.
   record NothingToDo(Message message) implements Proposal {}
 

@@ -1,5 +1,6 @@
 package futago.update;
 
+import futago.cluster.action.DiskDifferences;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.operation.ClusterContext;
@@ -43,7 +44,8 @@ public final class RollingUpdate implements Operation {
       warnings = List.of(refreshFailure.userMessage(), Message.of("updates.note.cached"));
     }
     // Refreshing the package lists takes a while, so the status is read again.
-    return new UpdatePlanner(new UpdateSteps(cluster, script), cluster.status(), pending, warnings)
-        .propose();
+    ClusterStatus current = cluster.status();
+    var steps = new UpdateSteps(cluster, script, DiskDifferences.of(current));
+    return new UpdatePlanner(steps, current, pending, warnings).propose();
   }
 }

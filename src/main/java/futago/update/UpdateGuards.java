@@ -2,7 +2,6 @@ package futago.update;
 
 import futago.cluster.action.ActionGuards;
 import futago.cluster.action.ActionRequest;
-import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClientAccess;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdDisk;
@@ -38,7 +37,7 @@ record UpdateGuards(ClusterSpec spec, ClusterStatus status) {
         || status.clientAccess().isFailing()) {
       return Optional.of(Finding.of("updates.refused.not-serving", node.name(), peer));
     }
-    return againstStopping(node).or(() -> StorageFindings.unrepairedDifferences(status));
+    return againstStopping(node);
   }
 
   /// Returns why the node's Corosync cannot stop now. With a witness, the peer keeps quorum only

@@ -42,7 +42,13 @@ record UpdatePlanner(
       return new Proposal.NothingToDo(
           joined(Stream.concat(Stream.of(Message.of("updates.nothing")), notes()).toList()));
     }
-    return refusal(first).<Proposal>map(refused -> refused).orElseGet(() -> ready(first, all));
+    Optional<Proposal.Refused> refusal = refusal(first);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    Proposal.Ready ready = ready(first, all);
+    boolean takesNodeOut = pending.of(first).needsMaintenance() && !isTakenOut(first);
+    return takesNodeOut || switchesOver(first) ? steps.differences().refusing(ready) : ready;
   }
 
   /// Returns the node to update first. If the database is down, only an unfinished update can
@@ -143,7 +149,7 @@ record UpdatePlanner(
         .orElseGet(() -> steps.script().platform().drbd().series() == DrbdSeries.NINE ? "9" : "8");
   }
 
-  private Proposal ready(NodeSpec first, List<Step> all) {
+  private Proposal.Ready ready(NodeSpec first, List<Step> all) {
     NodeSpec second = spec().peerOf(first);
     var announcement = new ArrayList<>(warnings);
     pending.nodes().forEach(node -> announcement.add(node.summary()));

@@ -1,5 +1,8 @@
 package futago.update;
 
+import futago.operation.Proposal;
+import futago.cluster.action.MoveOutput;
+import futago.cluster.action.DiskDifferences;
 import futago.cluster.action.ActionCommands;
 import futago.cluster.action.ActionGuards;
 import futago.cluster.action.ActionRequest;
@@ -8,26 +11,24 @@ import futago.cluster.model.Service;
 import futago.command.OnlyIf;
 import futago.command.Reboot;
 import futago.command.Run;
-import futago.command.Template;
 import futago.command.WaitFor;
 import futago.engine.Guard;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.platform.ClusterShell;
-import futago.platform.ResourceNames;
 import futago.spec.NodeSpec;
 import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// The steps of a rolling update.
-record UpdateSteps(ClusterContext cluster, UpdateScript script) {
+///
+/// @param differences the differences between the disks when the update was proposed
+record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences differences) {
   /// How long a guard waits for the cluster to settle.
   private static final Duration SETTLE = Duration.ofMinutes(5);
 
@@ -53,7 +54,14 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script) {
   /// Puts a node in standby mode. The peer runs the command, because the node might not be a
   /// member.
   List<Step> leave(NodeSpec node) {
-    Guard guard = guard(guards -> guards.againstLeaving(node));
+    Guard guard =
+        cluster.refusingGuard(
+            SETTLE,
+            status ->
+                new UpdateGuards(cluster.spec(), status)
+                    .againstLeaving(node)
+                    .map(why -> new Proposal.Refused(why, true))
+                    .or(() -> differences.refusalIfExceeded(status)));
     return List.of(
         StepBuilder.of("update.begin", node).always().guardedBy(guard).runs(script.begin()),
         StepBuilder.of("update.standby", node)
@@ -136,25 +144,15 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script) {
   /// Moves the database to the updated node, or lets it return if it cannot start there.
   List<Step> switchover(NodeSpec from, NodeSpec to) {
     var commands = new ActionCommands(cluster.spec(), script.platform());
-    Run move = commands.move(Service.OURS, to.name());
-    List<String> arguments =
-        Stream.concat(
-                Stream.of(to.name(), String.join(" ", ResourceNames.MEMBERS)), move.argv().stream())
-            .toList();
-    Run moveOrReturn =
-        Run.script(Template.render("update/move.sh", Map.of()), arguments)
-            .within(move.timeout())
-            .withBrief(
-                Message.of("updates.brief.move"),
-                move.brief().orElseThrow().commands().toArray(String[]::new));
     return List.of(
         StepBuilder.of("update.switchover", to)
             .on(from)
             .always()
             .guardedBy(
                 ActionGuards.allowing(
-                    cluster, new ActionRequest.Switchover(Optional.of(to.name())), SETTLE))
-            .runs(commands.checkpoint(), moveOrReturn));
+                    cluster, new ActionRequest.Switchover(Optional.of(to.name())), differences, SETTLE))
+            .runs(commands.checkpoint(), commands.move(Service.OURS, to.name()))
+.readBy(new MoveOutput(to.name())));
   }
 
   private Guard guard(Function<UpdateGuards, Optional<Finding>> problem) {

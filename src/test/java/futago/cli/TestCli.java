@@ -44,6 +44,10 @@ public final class TestCli {
   public Interrupts interrupts = Interrupts.NONE;
   Locale locale = Locale.ENGLISH;
   public String input = "";
+
+  /// Runs while a prompt is open.
+  public Runnable duringPrompt = () -> {};
+
   Clock clock = Clock.systemUTC();
   private final Path home;
   private Optional<Deque<String>> typed = Optional.empty();
@@ -124,6 +128,7 @@ public final class TestCli {
       @Override
       public Optional<String> line(String question) {
         questions.add(question);
+        duringPrompt.run();
         return Optional.ofNullable(lines.poll());
       }
     };

@@ -2,6 +2,7 @@ package futago.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.action.DiskDifferences;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.WitnessVote;
@@ -28,7 +29,10 @@ class UpdatePlannerTest {
   private static final String COROSYNC = "package corosync 3.1.7-1 3.1.7-2 security";
 
   private static Proposal propose(String state, String alice, String bob) {
-    ClusterStatus status = Example.status(state);
+    return propose(Example.status(state), alice, bob);
+  }
+
+  private static Proposal propose(ClusterStatus status, String alice, String bob) {
     var cluster =
         new ClusterContext(
             Example.SPEC,
@@ -44,7 +48,7 @@ class UpdatePlannerTest {
         new PendingUpdates(
             List.of(NodeUpdates.parse("alice", alice, true), NodeUpdates.parse("bob", bob, true)));
     return new UpdatePlanner(
-            new UpdateSteps(cluster, UpdateScript.of(Example.SPEC, status)),
+            new UpdateSteps(cluster, UpdateScript.of(Example.SPEC, status), DiskDifferences.of(status)),
             status,
             pending,
             List.of())
@@ -62,6 +66,19 @@ class UpdatePlannerTest {
   private static String refusal(Proposal proposal) {
     assertThat(proposal).isInstanceOf(Proposal.Refused.class);
     return ((Proposal.Refused) proposal).why().what().key();
+  }
+
+  @Test
+  void knownDifferencesRefuseTheUpdateUntilTheyAreAccepted() {
+    String differs = "alice: data-disk = space 4096 262144 200000\nverified\t1790000000\t9644";
+    ClusterStatus status = new Situation("pacemaker-2.1.5", "healthy", List.of(differs)).status();
+
+    assertThat(propose(status, COROSYNC, COROSYNC))
+        .isInstanceOfSatisfying(
+            Proposal.Overridable.class,
+            refused ->
+                assertThat(refused.anyway().confirmation().orElseThrow().expected())
+                    .isEqualTo("9644"));
   }
 
   @Test

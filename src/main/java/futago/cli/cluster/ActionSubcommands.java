@@ -1,5 +1,6 @@
 package futago.cli.cluster;
 
+import futago.cli.ask.DifferencesOption;
 import futago.cli.context.Cli;
 import futago.cli.operation.Consent;
 import futago.cli.operation.OperationOptions;
@@ -46,8 +47,8 @@ public final class ActionSubcommands {
   /// Returns the commands by name, in help order.
   public static Map<String, Function<Cli, Object>> all() {
     var all = new LinkedHashMap<String, Function<Cli, Object>>();
-    all.put("switchover", cli -> asked(cli, option("--to", "to"), Switchover::new));
-    all.put("standby", cli -> asked(cli, node(), node -> new Standby(node.orElseThrow())));
+    all.put("switchover", cli -> moving(cli, option("--to", "to"), Switchover::new));
+    all.put("standby", cli -> moving(cli, node(), node -> new Standby(node.orElseThrow())));
     all.put("online", cli -> asked(cli, node(), node -> new Online(node.orElseThrow())));
     all.put(
         "cleanup",
@@ -59,8 +60,8 @@ public final class ActionSubcommands {
                 cli,
                 positional("on|off", "on-off", "1", Wanted.class),
                 wanted -> new Maintenance(wanted.equals(Optional.of("on")))));
-    all.put("reconnect", cli -> command(cli, Optional.empty(), _ -> new Reconnect()));
-    all.put("make-room", cli -> command(cli, Optional.empty(), _ -> new MakeRoom()));
+    all.put("reconnect", cli -> command(cli, Optional.empty(), _ -> new Reconnect(), Consent::yes));
+    all.put("make-room", cli -> command(cli, Optional.empty(), _ -> new MakeRoom(), Consent::yes));
     all.put("repair", ActionSubcommands::repair);
     all.put(
         "serve-old-data",
@@ -115,11 +116,24 @@ public final class ActionSubcommands {
   /// Builds a command that asks for a yes/no confirmation.
   private static CommandSpec asked(
       Cli cli, ArgSpec argument, Function<Optional<String>, ActionRequest> request) {
-    return command(cli, Optional.of(argument), request);
+    return command(cli, Optional.of(argument), request, Consent::yes);
   }
 
+  /// Builds a command that is refused while the disks differ, unless the user accepts that.
+  private static CommandSpec moving(
+      Cli cli, ArgSpec argument, Function<Optional<String>, ActionRequest> request) {
+    var differences = new DifferencesOption();
+    return command(
+            cli, Optional.of(argument), request, yes -> Consent.overriding(yes, differences.typed()))
+        .addMixin("differences", CommandSpec.forAnnotatedObject(differences));
+  }
+
+  /// @param consent creates the consent from the value of `--yes`
   private static CommandSpec command(
-      Cli cli, Optional<ArgSpec> argument, Function<Optional<String>, ActionRequest> request) {
+      Cli cli,
+      Optional<ArgSpec> argument,
+      Function<Optional<String>, ActionRequest> request,
+      Function<Boolean, Consent> consent) {
     var options = new OperationOptions();
     OptionSpec yes =
         OptionSpec.builder("-y", "--yes").descriptionKey("yes").type(boolean.class).build();
@@ -130,7 +144,7 @@ public final class ActionSubcommands {
                 new ActionOperation(request.apply(argument.flatMap(ActionSubcommands::value)));
             return runner
                 .showingCommands()
-                .run(action, Consent.yes(Boolean.TRUE.equals(yes.getValue())));
+                .run(action, consent.apply(Boolean.TRUE.equals(yes.getValue())));
           }
         };
     CommandSpec command = with(call, options).addOption(yes);

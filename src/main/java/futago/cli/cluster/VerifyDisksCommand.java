@@ -121,7 +121,7 @@ public final class VerifyDisksCommand implements Callable<Integer> {
             .map(directory -> cli.text("cli.verify.saved", disks.standby(), directory))
             .orElseGet(() -> cli.text("cli.verify.nothing-saved")));
     cli.out(cli.text("cli.verify.overwriting", disks.standby()));
-    overwriteStandby(cluster, disks);
+    overwriteStandby(cluster, disks, found);
     long remaining = compare(disks).kib();
     if (remaining > 0) {
       throw new DiskVerificationException(
@@ -129,13 +129,13 @@ public final class VerifyDisksCommand implements Callable<Integer> {
     }
   }
 
-  private void overwriteStandby(ClusterContext cluster, DiskVerification disks)
+  private void overwriteStandby(ClusterContext cluster, DiskVerification disks, Differences found)
       throws DiskVerificationException, InterruptedException {
     var run =
         new OperationRun(
             cluster,
             "verify-disks --repair",
-            disks.overwriteStandby(cluster),
+            disks.overwriteStandby(cluster, found),
             lock.breakLock(),
             Optional.of(cli.context().stateDirectory()),
             EventListener.NONE);

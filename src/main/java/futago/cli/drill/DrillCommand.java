@@ -1,5 +1,6 @@
 package futago.cli.drill;
 
+import futago.cli.ask.DifferencesOption;
 import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.PlatformOption;
 import futago.cli.ask.SpecFile;
@@ -64,6 +65,8 @@ public final class DrillCommand implements Callable<Integer> {
   @Option(names = "--accept-risk", descriptionKey = "drill-accept-risk")
   private boolean acceptRisk;
 
+  @Mixin private final DifferencesOption differences = new DifferencesOption();
+
   @Option(names = "--stay", descriptionKey = "drill-stay")
   private boolean stay;
 
@@ -99,7 +102,7 @@ public final class DrillCommand implements Callable<Integer> {
     ClusterSpec spec =
         demo ? ExampleSpec.of(platform.platform()) : SpecFile.of(words.getFirst()).read(cli);
     List<Drill> drills = chosen(words.getLast(), spec);
-    var settings = new DrillSettings(yes, acceptRisk, stay, patience, json);
+    var settings = new DrillSettings(yes, acceptRisk, differences.typed(), stay, patience, json);
     if (demo) {
       return new DrillDemo(cli, settings, platform.platform()).run(drills);
     }

@@ -1,5 +1,7 @@
 package futago.cli.drill;
 
+import futago.cluster.action.DiskDifferences;
+import futago.cli.operation.Consent;
 import futago.cli.ask.Confirmation;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
@@ -84,6 +86,7 @@ final class DrillConsole {
           case DrillPlan.Refused refused -> throw refused(refused.why());
           case DrillPlan.Ready ready -> ready;
         };
+    requireAccepted(plan.differences());
     if (!settings.json()) {
       text.plan(plan, environment.power()).forEach(cli::out);
       cli.out("");
@@ -92,7 +95,8 @@ final class DrillConsole {
     DrillResult result;
     // Interrupt instead of exiting, so that the drill reverts its fault first.
     try (var _ = cli.context().interrupts().handle(Thread.currentThread()::interrupt)) {
-      result = runner.run(plan, options, this::onEvent);
+      boolean mightBeOutdated = cli.context().prompter().isPresent();
+      result = runner.run(mightBeOutdated ? runner.replan(plan) : plan, options, this::onEvent);
     } catch (DrillRefusedException e) {
       throw refused(List.of(e.why()));
     }
@@ -107,6 +111,18 @@ final class DrillConsole {
     return new CliFailure(
         ExitStatus.REFUSED,
         why.stream().map(each -> CliError.of(each.what(), each.cure())).toList());
+  }
+
+  private void requireAccepted(DiskDifferences differences) throws CliFailure {
+    if (!differences.exist()) {
+      return;
+    }
+    if (settings.acceptedDifferences().isEmpty()
+        && (settings.yes() || cli.context().prompter().isEmpty())) {
+      throw refused(List.of(differences.refusal()));
+    }
+    cli.err(cli.texts().format(differences.refusal().what()));
+    Consent.requireTyped(cli, differences.confirmation(), settings.acceptedDifferences());
   }
 
   private void ask(Drill drill) throws CliFailure {

@@ -1,5 +1,6 @@
 package futago.cli.drill;
 
+import java.util.Optional;
 import futago.cluster.drill.DrillOptions;
 import java.time.Duration;
 
@@ -7,11 +8,12 @@ import java.time.Duration;
 ///
 /// @param yes whether to skip the confirmation for an ordinary drill
 /// @param acceptRisk whether to skip the confirmation for a drill that puts data at risk
+/// @param acceptedDifferences the amount by which the user accepts that the disks differ
 /// @param stay whether to leave the database on its new node
 /// @param timeout the timeout for the cluster to recover
 /// @param json whether to print the results as JSON
 record DrillSettings(
-    boolean yes, boolean acceptRisk, boolean stay, Duration timeout, boolean json) {
+    boolean yes, boolean acceptRisk, Optional<String> acceptedDifferences, boolean stay, Duration timeout, boolean json) {
   DrillOptions options() {
     DrillOptions options = DrillOptions.DEFAULT.withTimeout(timeout);
     return stay ? options.staying() : options;

@@ -1,5 +1,6 @@
 package futago.cli.operation;
 
+import futago.text.AsciiNormalizer;
 import futago.cli.ask.Confirmation;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
@@ -14,6 +15,27 @@ public interface Consent {
   ///
   /// @throws CliFailure if the operation is not confirmed
   void require(Cli cli, Proposal.Ready proposal) throws CliFailure;
+
+  /// Whether the user has given, or can still type, the confirmation that overrides a refusal.
+  default boolean mightOverride(boolean canPrompt) {
+    return false;
+  }
+
+  /// The consent of a command that has `--yes`, and an option that overrides a refusal. With
+  /// `--yes`, there is no prompt for the override.
+  static Consent overriding(boolean yes, Optional<String> override) {
+    return new Consent() {
+      @Override
+      public void require(Cli cli, Proposal.Ready proposal) throws CliFailure {
+        ask(cli, proposal, yes, override);
+      }
+
+      @Override
+      public boolean mightOverride(boolean canPrompt) {
+        return override.isPresent() || (canPrompt && !yes);
+      }
+    };
+  }
 
   /// The consent of a command that has the option `--yes`, which never replaces a typed
   /// confirmation.
@@ -35,7 +57,8 @@ public interface Consent {
     }
   }
 
-  private static void requireTyped(
+  /// Requires the text of a confirmation, and prompts for it unless an option has given it.
+  static void requireTyped(
       Cli cli, Proposal.TypedConfirmation confirmation, Optional<String> typed) throws CliFailure {
     String question = cli.texts().format(confirmation.question()) + " ";
     Optional<String> answer =
@@ -44,7 +67,7 @@ public interface Consent {
       throw new CliFailure(
           ExitStatus.REFUSED, "cli.operation.unconfirmed", confirmation.expected());
     }
-    if (!confirmation.accepts(answer.get())) {
+    if (!confirmation.accepts(AsciiNormalizer.text(answer.get()))) {
       throw new CliFailure(ExitStatus.REFUSED, "cli.operation.mistyped", confirmation.expected());
     }
   }

@@ -76,6 +76,12 @@ public final class OperationRunner implements AutoCloseable {
       throws CliFailure, InterruptedException {
     return switch (proposal) {
       case Proposal.Refused refused -> throw failure(ExitStatus.REFUSED, refused.why());
+      case Proposal.Overridable refused -> {
+        if (!consent.mightOverride(!options.dryRun && cli.context().prompter().isPresent())) {
+          throw failure(ExitStatus.REFUSED, refused.why());
+        }
+        yield run(name, refused.anyway(), consent);
+      }
       case Proposal.NothingToDo nothing -> {
         print(nothing.message());
         yield ExitStatus.DONE;

@@ -1,5 +1,6 @@
 package futago.cli.upkeep;
 
+import futago.cli.ask.DifferencesOption;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
@@ -30,6 +31,7 @@ public final class UpdateCommand implements Callable<Integer> {
   private final Cli cli;
 
   @Mixin private final OperationOptions options = new OperationOptions();
+  @Mixin private final DifferencesOption differences = new DifferencesOption();
 
   @Option(names = "--check", descriptionKey = "update-check")
   private boolean check;
@@ -46,7 +48,7 @@ public final class UpdateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     try (var runner = new OperationRunner(cli, options.file().read(cli), options)) {
-      return check ? list(runner.cluster()) : runner.run(new RollingUpdate(), Consent.yes(yes));
+      return check ? list(runner.cluster()) : runner.run(new RollingUpdate(), Consent.overriding(yes, differences.typed()));
     }
   }
 

@@ -13,6 +13,7 @@ public final class ActionGuards {
   private ActionGuards() {}
 
   /// Returns why an action would be refused in this status; empty if it is possible or unnecessary.
+  /// The caller must also consider the {@link DiskDifferences}, which the user can accept.
   public static Optional<Proposal.Refused> refusal(
       ClusterSpec spec, ActionRequest request, ClusterStatus status) {
     return Planner.plan(spec, request, status) instanceof ActionPlan.Refused refused
@@ -22,8 +23,12 @@ public final class ActionGuards {
 
   /// Creates a guard that lets a step start only if the action would not be refused.
   ///
+  /// @param accepted the differences between the disks that the user has accepted
   /// @param patience how long to wait for a retryable refusal to clear
-  public static Guard allowing(ClusterContext cluster, ActionRequest request, Duration patience) {
-    return cluster.refusingGuard(patience, status -> refusal(cluster.spec(), request, status));
+  public static Guard allowing(
+      ClusterContext cluster, ActionRequest request, DiskDifferences accepted, Duration patience) {
+    return cluster.refusingGuard(
+        patience,
+        status -> refusal(cluster.spec(), request, status).or(() -> accepted.refusalIfExceeded(status)));
   }
 }

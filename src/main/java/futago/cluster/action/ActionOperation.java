@@ -52,7 +52,7 @@ public record ActionOperation(ActionRequest request) implements Operation {
     return switch (Planner.plan(cluster.spec(), request, status)) {
       case ActionPlan.Refused refused -> new Proposal.Refused(refused.why(), refused.retryable());
       case ActionPlan.NothingToDo nothing -> new Proposal.NothingToDo(nothing.message());
-      case ActionPlan.Ready ready -> proposal(cluster, ready, status.groupOn());
+      case ActionPlan.Ready ready -> ready.differences().refusing(proposal(cluster, ready, status.groupOn()));
     };
   }
 
@@ -64,17 +64,17 @@ public record ActionOperation(ActionRequest request) implements Operation {
       ClusterContext cluster, ActionPlan.Ready action, Optional<String> active) {
     var freeSpace = new FreeSpaceOutput();
     boolean makesRoom = action.request() instanceof ActionRequest.MakeRoom;
+    Guard stillAsConfirmed =
+        cluster.refusingGuard(SETTLE, new ConfirmedAction(cluster.spec(), action)::refusal);
     var steps = new ArrayList<Step>();
     for (ActionPlan.Work work : action.work()) {
       StepBuilder step =
           StepBuilder.of(STAGE + "." + work.step(), cluster.node(work.node()))
               .always()
               .runs(work.commands())
-              .readBy(makesRoom ? freeSpace : new ClusterOutput());
+              .readBy(makesRoom ? freeSpace : readerOf(work, action));
       steps.add(
-          steps.isEmpty() && givesUpData(action.request())
-              ? step.guardedBy(stillAsConfirmed(cluster, action))
-              : step);
+steps.isEmpty() ? step.guardedBy(stillAsConfirmed) : step);
     }
     List<NodeSpec> nodes =
         action.work().stream().map(work -> cluster.node(work.node())).distinct().toList();
@@ -91,32 +91,10 @@ public record ActionOperation(ActionRequest request) implements Operation {
                     .toList());
   }
 
-  private static boolean givesUpData(ActionRequest request) {
-    return request instanceof ActionRequest.Repair || request instanceof ActionRequest.ServeOldData;
-  }
-
-  /// A confirmation can stay open for minutes. In that time, a missing node can return with newer
-  /// data, or somebody else can repair the cluster.
-  private static Guard stillAsConfirmed(ClusterContext cluster, ActionPlan.Ready confirmed) {
-    return cluster.refusingGuard(
-        SETTLE,
-        status ->
-            switch (Planner.plan(cluster.spec(), confirmed.request(), status)) {
-              case ActionPlan.Refused refused ->
-                  Optional.of(new Proposal.Refused(refused.why(), refused.retryable()));
-              case ActionPlan.Ready fresh when isEquivalent(fresh, confirmed) -> Optional.empty();
-              default -> Optional.of(Proposal.refused("cluster.refused.changed"));
-            });
-  }
-
-  /// Ignores details that change constantly, such as the age of the data.
-  private static boolean isEquivalent(ActionPlan.Ready one, ActionPlan.Ready other) {
-    return one.expectation().key().equals(other.expectation().key())
-        && stepsOf(one).equals(stepsOf(other));
-  }
-
-  private static List<String> stepsOf(ActionPlan.Ready action) {
-    return action.work().stream().map(ActionPlan.Work::step).toList();
+  private static ClusterOutput readerOf(ActionPlan.Work work, ActionPlan.Ready action) {
+    return work.step().equals("move")
+        ? new MoveOutput(action.groupWillBeOn().orElseThrow())
+        : new ClusterOutput();
   }
 
   /// Judges the action by the cluster status, and remembers that status for the summary.

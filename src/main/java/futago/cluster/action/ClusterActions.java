@@ -46,10 +46,10 @@ public record ClusterActions(ClusterContext cluster, Optional<Path> state) {
 
   /// Returns the steps of a planned action, for the engine.
   public Proposal.Ready proposal(ActionPlan.Ready plan) {
-    return ActionOperation.proposal(cluster, plan, Optional.empty());
+    return plan.differences().confirming(ActionOperation.proposal(cluster, plan, Optional.empty()));
   }
 
-  /// Executes a freshly made plan.
+  /// Executes a plan that the user has confirmed, unless the cluster has changed since.
   ///
   /// @throws InterruptedException if the calling thread was interrupted; the running command is
   ///   killed, and a switchover in progress removes its location constraint

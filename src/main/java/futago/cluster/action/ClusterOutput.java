@@ -37,7 +37,7 @@ public class ClusterOutput implements OutputReader {
 
   /// Returns the last non-blank line of standard error, or of standard output if standard error is
   /// blank.
-  private static String lastLine(String error, String output) {
+  static String lastLine(String error, String output) {
     return (error.isBlank() ? output : error)
         .lines()
         .filter(line -> !line.isBlank())

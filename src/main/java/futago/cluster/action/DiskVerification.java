@@ -120,14 +120,15 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
     return Optional.of(expect(run(standby, save).first("saved", "\\d+\t/.+"), standby).get(1));
   }
 
-  /// Returns the plan that overwrites the standby's differing blocks.
-  public Proposal.Ready overwriteStandby(ClusterContext cluster) {
+  /// Returns the plan that overwrites the standby's differing blocks. It fails if more blocks
+  /// differ than the user has confirmed.
+  public Proposal.Ready overwriteStandby(ClusterContext cluster, Differences confirmed) {
     NodeSpec source = cluster.node(active);
     Step overwrite =
         StepBuilder.of("action.overwrite", cluster.node(standby))
             .on(source)
             .always()
-            .runs(StorageProgram.call("resync").within(DEADLINE))
+            .runs(StorageProgram.call("resync", Long.toString(confirmed.kib())).within(DEADLINE))
             .readBy(new StorageFailures());
     List<InstallStage> stages = List.of(new InstallStage("action", List.of(overwrite)));
     return Proposal.ready(new Plan(cluster.spec(), source, stages, List.of(source)), List.of());

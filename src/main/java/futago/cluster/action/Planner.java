@@ -13,13 +13,11 @@ import futago.cluster.action.ActionRequest.ServeOldData;
 import futago.cluster.action.ActionRequest.Standby;
 import futago.cluster.action.ActionRequest.Switchover;
 import futago.cluster.health.StaleDataFindings;
-import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterResource;
 import futago.cluster.model.ClusterResource.Primitive;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdFenceConstraint;
 import futago.cluster.model.FailedAction;
-import futago.cluster.model.Finding;
 import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
@@ -74,19 +72,22 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
       return new NothingToDo(Message.of("cluster.nothing.already-there", to));
     }
     preconditions.requireFailoverReady(view, to);
+    return new Ready(
+        request,
+        view.service().builtByFutago()
+            ? Message.of("cluster.expect.switchover", from, to)
+            : Message.of("cluster.expect.switchover-foreign", from, to, view.service().group()),
+        move(view, from, to),
+        Optional.of(to),
+        DiskDifferences.of(status));
+  }
+
+  private List<Work> move(PacemakerView view, String from, String to) {
     Work move = new Work("move", view.seenFrom(), List.of(commands.move(view.service(), to)));
     // Skip the checkpoint if Futago did not build the cluster, because the path of psql is unknown.
     return view.service().builtByFutago()
-        ? new Ready(
-            request,
-            Message.of("cluster.expect.switchover", from, to),
-            List.of(new Work("checkpoint", from, List.of(commands.checkpoint())), move),
-            Optional.of(to))
-        : new Ready(
-            request,
-            Message.of("cluster.expect.switchover-foreign", from, to, view.service().group()),
-            List.of(move),
-            Optional.of(to));
+        ? List.of(new Work("checkpoint", from, List.of(commands.checkpoint())), move)
+        : List.of(move);
   }
 
   private ActionPlan standby(Standby request) throws ActionRefusedException {
@@ -103,25 +104,23 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
       throw new ActionRefusedException(
           "cluster.refused.not-online", node.name(), node.condition().label());
     }
-    Optional<Finding> differences = StorageFindings.unrepairedDifferences(status);
-    if (differences.isPresent()) {
-      return new ActionPlan.Refused(differences.get(), false);
-    }
     boolean moves = status.groupOn().equals(Optional.of(node.name()));
+    var work = new ArrayList<Work>();
     if (moves) {
       preconditions.requireFailoverReady(view, peer);
+      // Switch over first: the database could not return to a node that is in standby mode.
+      work.addAll(move(view, node.name(), peer));
     }
+    work.addAll(
+        work("standby", view, commands.shell().standby(node.name()), commands.shell().waitUntilIdle()));
     return new Ready(
         request,
         moves
             ? Message.of("cluster.expect.standby-moves", node.name(), peer)
             : Message.of("cluster.expect.standby", node.name()),
-        work(
-            "standby",
-            view,
-            commands.shell().standby(node.name()),
-            commands.shell().waitUntilIdle()),
-        moves ? Optional.of(peer) : status.groupOn());
+        work,
+        moves ? Optional.of(peer) : status.groupOn(),
+        DiskDifferences.of(status));
   }
 
   private ActionPlan online(Online request) throws ActionRefusedException {

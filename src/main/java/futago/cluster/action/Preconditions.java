@@ -1,5 +1,6 @@
 package futago.cluster.action;
 
+import futago.cluster.model.FailedAction;
 import futago.cluster.health.PromotionFindings;
 import futago.cluster.health.StaleDataFindings;
 import futago.cluster.health.StorageFindings;
@@ -201,6 +202,27 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
     if (view.cannotPromote(name)) {
       // The DRBD resource agent sets the promotion score at its next monitor operation.
       throw ActionRefusedException.of(PromotionFindings.of(name, status), true);
+    }
+    requireNotBanned(view, name);
+  }
+
+  /// A switchover bans the current node. If the target is banned too, the database would stop and
+  /// start nowhere.
+  private void requireNotBanned(PacemakerView view, String name) throws ActionRefusedException {
+    for (FailedAction failure : view.failedActions()) {
+      if (failure.node().equals(name)
+          && failure.operation().equals("start")
+          && view.service().members().contains(failure.resource())) {
+        throw new ActionRefusedException("cluster.refused.start-failed", name, failure.resource());
+      }
+    }
+    Optional<String> ban =
+        status.evidence().takeover().stream()
+            .filter(takeover -> takeover.standby().equals(name) && takeover.isBlocked())
+            .flatMap(takeover -> takeover.constraints().stream())
+            .findFirst();
+    if (ban.isPresent()) {
+      throw new ActionRefusedException("health.banned", name, ban.get());
     }
   }
 

@@ -48,6 +48,7 @@ record StorageOutput(List<String> lines) {
           case "not-recorded" -> Finding.of("storage.failed.not-recorded", node, detail);
           case "not-checked" -> Finding.of("storage.failed.not-checked", node, detail);
           case "not-saved" -> Finding.of("storage.failed.not-saved", node, detail);
+          case "more-differences" -> Finding.of("storage.failed.more-differences", node, detail);
           case "not-resynced" -> Finding.of("storage.failed.not-resynced", node, detail);
           default -> null;
         });

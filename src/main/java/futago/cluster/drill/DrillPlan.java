@@ -1,5 +1,6 @@
 package futago.cluster.drill;
 
+import futago.cluster.action.DiskDifferences;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import java.util.List;
@@ -34,6 +35,18 @@ public sealed interface DrillPlan {
     public Ready {
       injectSteps = List.copyOf(injectSteps);
       revertSteps = List.copyOf(revertSteps);
+    }
+
+    /// The differences between the disks, which the user must accept before the drill runs.
+    public DiskDifferences differences() {
+      return DiskDifferences.of(before);
+    }
+
+    /// Whether a confirmation of this plan also covers the other one.
+    public boolean covers(Ready other) {
+      return drill == other.drill
+          && active.equals(other.active)
+          && differences().covers(other.differences());
     }
   }
 }

@@ -4,7 +4,6 @@ import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
 import futago.cluster.action.ClusterActions;
 import futago.cluster.health.ClusterHealth;
-import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.PacemakerView;
@@ -51,10 +50,6 @@ public final class DrillRunner {
     ClusterHealth health = ClusterHealth.of(status);
     if (!health.healthy()) {
       return new DrillPlan.Refused(health.findings());
-    }
-    Optional<Finding> differences = StorageFindings.unrepairedDifferences(status);
-    if (differences.isPresent()) {
-      return new DrillPlan.Refused(List.of(differences.get()));
     }
     if (health.foreign()) {
       return new DrillPlan.Refused(
@@ -103,6 +98,19 @@ public final class DrillRunner {
           new DrillPlan.Refused(
               List.of(new Finding(nothing.message(), Message.of("drill.refused.wait"))));
       case ActionPlan.Ready move -> ready(drill, status, move);
+    };
+  }
+
+  /// Plans a confirmed drill again, because the cluster can change while the prompt is open.
+  ///
+  /// @throws DrillRefusedException if the drill is no longer possible, or not as it was shown
+  public DrillPlan.Ready replan(DrillPlan.Ready confirmed)
+      throws DrillRefusedException, InterruptedException {
+    return switch (plan(confirmed.drill())) {
+      case DrillPlan.Refused refused -> throw new DrillRefusedException(refused.why().getFirst());
+      case DrillPlan.Ready fresh when confirmed.covers(fresh) -> fresh;
+      case DrillPlan.Ready _ ->
+          throw new DrillRefusedException(Finding.of("cluster.refused.changed"));
     };
   }
 

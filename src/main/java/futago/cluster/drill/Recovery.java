@@ -134,6 +134,7 @@ record Recovery(
     var request = new ActionRequest.Switchover(Optional.of(plan.active()));
     boolean moved =
         actions.plan(request, status) instanceof ActionPlan.Ready ready
+            && plan.differences().covers(ready.differences())
             && DrillStepExecutor.failureOf(
                     actions.execute(
                         ready, EventListener.ofOutput(line -> observer.output("", line))))

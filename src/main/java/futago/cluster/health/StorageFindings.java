@@ -1,5 +1,6 @@
 package futago.cluster.health;
 
+import java.util.Set;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DataDisk;
 import futago.cluster.model.DrbdConnection;
@@ -13,6 +14,9 @@ import java.util.Optional;
 
 /// Findings about the data disk: full, failed, or different on the two nodes.
 public final class StorageFindings {
+  private static final Set<DrbdConnection> REPLICATING =
+      Set.of(DrbdConnection.CONNECTED, DrbdConnection.VERIFY_SOURCE, DrbdConnection.VERIFY_TARGET);
+
   private StorageFindings() {}
 
   /// Whether the data disk is known to be full.
@@ -81,12 +85,12 @@ public final class StorageFindings {
     return findings;
   }
 
-  /// DRBD counts blocks as out of sync between two connected, up-to-date disks after a verification
-  /// found differences. The recorded result still counts when DRBD has forgotten them.
-  private static long differingKib(ClusterStatus status) {
+  /// DRBD counts blocks as out of sync between two connected, up-to-date disks as soon as a verification
+  /// has found differences. The recorded result still counts when DRBD has forgotten them.
+  public static long differingKib(ClusterStatus status) {
     return status.nodes().stream()
         .flatMap(report -> report.drbd().stream())
-        .filter(device -> device.connection() == DrbdConnection.CONNECTED && device.isSameOnBoth())
+        .filter(device -> REPLICATING.contains(device.connection()) && device.isSameOnBoth())
         .map(DrbdDevice::outOfSyncKib)
         .filter(kib -> kib > 0)
         .max(Long::compare)

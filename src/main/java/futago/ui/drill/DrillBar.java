@@ -1,6 +1,6 @@
 package futago.ui.drill;
 
-import futago.cluster.drill.Drill;
+import futago.cluster.action.DiskDifferences;
 import futago.ui.drill.DrillModel.State;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
@@ -13,7 +13,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 
 /// The buttons to run, confirm and stop a drill. If data could be lost, the user confirms by typing
-/// the drill's name.
+/// a token.
 final class DrillBar extends VBox {
   private final DrillModel model;
   private final Language language;
@@ -40,7 +40,7 @@ final class DrillBar extends VBox {
         .accessibleTextProperty()
         .bind(
             language.bindText(
-                () -> language.format("ui.drill.type", model.chosen().get().id()), model.chosen()));
+                () -> language.format("ui.drill.type", model.token()), model.chosen(), model.state()));
     token.textProperty().addListener((_, _, typed) -> yes.setDisable(!model.isConfirmation(typed)));
     token.setOnAction(_ -> model.confirm(token.getText()));
     Widgets.styled(this, "#drill-bar").setMinHeight(USE_PREF_SIZE);
@@ -67,7 +67,7 @@ final class DrillBar extends VBox {
     switch (now) {
       case State.Confirming _ -> {
         token.clear();
-        (model.chosen().get().endangersData() ? token : no).requestFocus();
+        (model.token().isEmpty() ? no : token).requestFocus();
       }
       case State.Running _ -> stop.requestFocus();
       case State.Ended _ -> close.requestFocus();
@@ -78,19 +78,11 @@ final class DrillBar extends VBox {
   }
 
   private void draw() {
-    Drill drill = model.chosen().get();
     run.setDisable(!model.isPossible());
     yes.setDisable(!model.isConfirmation(token.getText()));
     switch (model.state().get()) {
       case State.Choosing _, State.Refused _ -> show(List.of(), Widgets.spacer(), run);
-      case State.Confirming _ ->
-          show(
-              drill.endangersData()
-                  ? List.of(questionLabel(language.format("ui.drill.type", drill.id())), token)
-                  : List.of(questionLabel(language.format("ui.drill.sure"))),
-              Widgets.spacer(),
-              no,
-              yes);
+      case State.Confirming confirming -> show(question(confirming), Widgets.spacer(), no, yes);
       case State.Running running -> {
         stop.setDisable(running.stopping());
         show(
@@ -102,6 +94,17 @@ final class DrillBar extends VBox {
       }
       case State.Ended _ -> show(List.of(), Widgets.spacer(), close);
     }
+  }
+
+  private List<Node> question(State.Confirming confirming) {
+    if (model.token().isEmpty()) {
+      return List.of(questionLabel(language.format("ui.drill.sure")));
+    }
+    Label type = questionLabel(language.format("ui.drill.type", model.token()));
+    DiskDifferences differences = confirming.plan().differences();
+    return differences.exist()
+        ? List.of(questionLabel(language.format(differences.refusal().what())), type, token)
+        : List.of(type, token);
   }
 
   private static Label questionLabel(String text) {

@@ -1,5 +1,7 @@
 package futago.ui.drill;
 
+import futago.text.AsciiNormalizer;
+import java.util.ArrayList;
 import futago.cluster.drill.Drill;
 import futago.cluster.drill.DrillEnvironment;
 import futago.cluster.drill.DrillLog;
@@ -40,7 +42,9 @@ public final class DrillModel {
     record Choosing() implements State {}
 
     /// The drill awaits confirmation.
-    record Confirming() implements State {}
+    ///
+    /// @param plan the plan when the confirmation was requested
+    record Confirming(DrillPlan.Ready plan) implements State {}
 
     /// The drill is running.
     ///
@@ -130,6 +134,11 @@ public final class DrillModel {
 
   private void replan() {
     plan.set(status.map(read -> runner.plan(chosen.get(), read)));
+    if (state.get() instanceof State.Confirming(DrillPlan.Ready shown)
+        && plan.get().orElse(null) instanceof DrillPlan.Ready fresh
+        && !shown.covers(fresh)) {
+      state.set(new State.Refused(List.of(Finding.of("cluster.refused.changed"))));
+    }
   }
 
   /// Selects a drill. Does nothing while a drill is running.
@@ -143,8 +152,8 @@ public final class DrillModel {
 
   /// Asks the user to confirm the selected drill.
   void requestConfirmation() {
-    if (isPossible()) {
-      state.set(new State.Confirming());
+    if (isPossible() && plan.get().orElseThrow() instanceof DrillPlan.Ready ready) {
+      state.set(new State.Confirming(ready));
     }
   }
 
@@ -168,22 +177,34 @@ public final class DrillModel {
     return !(now instanceof State.Choosing);
   }
 
-  /// Whether the input confirms the drill. A drill that can lose data requires its name; others
-  /// accept any input.
+  /// The text that the user must type: the name of a drill that can lose data, and the amount by
+  /// which the disks differ. Empty if neither applies.
+  String token() {
+    var words = new ArrayList<String>();
+    if (chosen.get().endangersData()) {
+      words.add(chosen.get().id());
+    }
+    if (state.get() instanceof State.Confirming(DrillPlan.Ready shown) && shown.differences().exist()) {
+      words.add(shown.differences().confirmation().expected());
+    }
+    return String.join(" ", words);
+  }
+
+  /// Whether the input confirms the drill.
   boolean isConfirmation(String typed) {
-    return !chosen.get().endangersData() || typed.strip().equals(chosen.get().id());
+    return token().isEmpty() || AsciiNormalizer.text(typed).equals(token());
   }
 
   /// Starts the drill if the input confirms it.
   ///
   /// @param typed the confirmation token
   void confirm(String typed) {
-    if (!(state.get() instanceof State.Confirming) || !isPossible() || !isConfirmation(typed)) {
+    if (!(state.get() instanceof State.Confirming(DrillPlan.Ready shown)) || !isPossible() || !isConfirmation(typed)) {
       return;
     }
     Drill drill = chosen.get();
     progress.clear();
-    Thread thread = Thread.ofPlatform().daemon().name("futago-drill").unstarted(() -> run(drill));
+    Thread thread = Thread.ofPlatform().daemon().name("futago-drill").unstarted(() -> run(shown));
     worker = Optional.of(thread);
     state.set(new State.Running(drill, false));
     thread.start();
@@ -198,15 +219,10 @@ public final class DrillModel {
         });
   }
 
-  private void run(Drill drill) {
+  private void run(DrillPlan.Ready confirmed) {
     try {
-      switch (runner.plan(drill)) {
-        case DrillPlan.Refused refused -> end(new State.Refused(refused.why()));
-        case DrillPlan.Ready ready -> {
-          DrillResult result = runner.run(ready, options, progress::onEvent);
-          end(new State.Ended(result, history.save(result)));
-        }
-      }
+      DrillResult result = runner.run(runner.replan(confirmed), options, progress::onEvent);
+      end(new State.Ended(result, history.save(result)));
     } catch (DrillRefusedException e) {
       end(new State.Refused(List.of(e.why())));
     } catch (InterruptedException e) {

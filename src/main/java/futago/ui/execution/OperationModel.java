@@ -52,6 +52,8 @@ public final class OperationModel implements OperationControls {
             case Proposal.Refused refused -> impossible(title, refused.why());
             case Proposal.NothingToDo nothing ->
                 show(new OperationState.Informing(title, List.of(nothing.message()), List.of()));
+            case Proposal.Overridable refused ->
+                ask(new Selection(title, operation.name(), refused.anyway()));
             case Proposal.Ready ready -> ask(new Selection(title, operation.name(), ready));
           }
         });

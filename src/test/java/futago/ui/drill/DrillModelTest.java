@@ -2,6 +2,8 @@ package futago.ui.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.reading.Situation;
+import futago.cluster.model.ClusterStatus;
 import futago.cluster.drill.Drill;
 import futago.cluster.drill.DrillEnvironment;
 import futago.cluster.drill.DrillLog;
@@ -75,6 +77,30 @@ class DrillModelTest {
     stands(State.Confirming.class);
     model.dismiss();
     stands(State.Choosing.class);
+  }
+
+  private static ClusterStatus differingBy(int kib) {
+    String disk = "alice: data-disk = space 4096 262144 200000\nverified\t1790000000\t" + kib;
+    return new Situation("pacemaker-2.1.5", "healthy", List.of(disk)).status();
+  }
+
+  @Test
+  void knownDifferencesNeedTheirAmountTyped() {
+    model.update(differingBy(9644));
+    model.requestConfirmation();
+
+    assertThat(model.isConfirmation("")).isFalse();
+    assertThat(model.isConfirmation("9644")).isTrue();
+  }
+
+  @Test
+  void theConfirmationClosesIfDifferencesAreFoundWhileItIsOpen() {
+    ask("healthy", Drill.SWITCHOVER);
+
+    model.update(differingBy(0));
+    stands(State.Confirming.class);
+    model.update(differingBy(9644));
+    stands(State.Refused.class);
   }
 
   @Test
