@@ -15,7 +15,10 @@ readonly APT_OPTIONS=(-qq -o "Dir::State::Lists=$STATE_DIRECTORY/lists" -o Dir::
 
 check_certificate() {
   local file=$MOUNT/data/server.crt expiry severity=$THIS_WEEK
-  data_is_mounted && expiry=$(openssl x509 -noout -enddate -in "$file" 2>/dev/null) || return 0
+  data_is_mounted || return 0
+  # postgres owns the file, and could replace it with a pipe or with a link to a device.
+  expiry=$(setpriv --reuid=postgres --regid=postgres --init-groups timeout -k 1 10 \
+    openssl x509 -noout -enddate -in "$file" 2>/dev/null) || return 0
   expiry=$(date -d "${expiry#*=}" +%s) || return 0
   ((expiry - now >= WEEK)) || severity=$TODAY
   if ((expiry - now > CERTIFICATE_WARNING_SECONDS)); then

@@ -58,8 +58,8 @@ query_server() {
   writes_checked=false rejection=
   send_query "$IS_READ_ONLY, $ACTIVITY, $MIGHT_BE_FULL, $IS_CLOSED"
   await_answer "$TIMEOUT_SECONDS" || return
-  [ "${columns[3]}" != t ] || rejection="$APPLICATION_DATABASE: ALLOW_CONNECTIONS, CONNECTION LIMIT"
-  [ "${columns[2]}" != t ] || try_second_connection
+  [ "${columns[3]:-}" != t ] || rejection="$APPLICATION_DATABASE: ALLOW_CONNECTIONS, CONNECTION LIMIT"
+  [ "${columns[2]:-}" != t ] || try_second_connection
 }
 
 # A new session can always take the slot that the old one has just freed, so only a second one shows a full server.
@@ -74,7 +74,7 @@ try_second_connection() {
 # each attempt would occupy a connection.
 check_commit() {
   local began=$uptime status
-  [ "${columns[1]}" != "$committed_activity" ] || is_near_wraparound || return 0
+  [ "${columns[1]:-}" != "$committed_activity" ] || is_near_wraparound || return 0
   committed_activity=
   send_query "pg_logical_emit_message(true, 'futago-health', '')"
   while await_answer "$TIMEOUT_SECONDS"; status=$? && ((status == TIMED_OUT)); do
@@ -89,7 +89,7 @@ check_commit() {
   fi
   send_query "$ACTIVITY"
   await_answer "$TIMEOUT_SECONDS" || { close_session && return 1; }
-  committed_activity=${columns[0]}
+  committed_activity=${columns[0]:-}
 }
 
 # A synchronous write through DRBD shows a hanging or read-only disk even while the database is idle. The directory
@@ -154,7 +154,7 @@ check_client() {
     "$ANSWERED")
       role_created=false
       $active || disk_error='' committed_activity=''
-      if [ "${columns[0]}" = t ]; then
+      if [ "${columns[0]:-}" = t ]; then
         set_result read-only "$began" 'transaction_read_only = on'
       elif [ -n "$rejection" ]; then
         set_result rejected "$began" "$rejection"

@@ -22,9 +22,11 @@ check_configuration() {
   touch "$CONFIGURATION_CHECKED"
   errors=$(setpriv --reuid=postgres --regid=postgres --init-groups timeout -k 1 60 \
     sh -c "$(<"${0%/*}/configuration-errors.sh")" futago "${PSQL%/*}" "$MOUNT/data") || return 0
-  IFS='|' read -r _ file line message <<<"${errors//$'\t'/ }"
+  errors=${errors%%$'\n'*}
+  IFS='|' read -r _ file line message <<<"${errors//[[:cntrl:]]/ }"
+  are_numbers "$line" || line='?'
   {
-    [ -z "$errors" ] || warn configuration today "$file" "$line" "${message:0:300}"
+    [ -z "$errors" ] || warn configuration today "${file:0:300}" "$line" "${message:0:300}"
   } >"$CONFIGURATION_WARNINGS.new" && mv "$CONFIGURATION_WARNINGS.new" "$CONFIGURATION_WARNINGS"
 }
 

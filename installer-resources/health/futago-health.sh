@@ -9,6 +9,8 @@ set -u
 umask 077
 . "${0%/*}/settings.sh"
 . "${0%/*}/node.sh"
+# shellcheck source=../postgresql/superuser.sh
+. "${0%/*}/superuser.sh"
 . "${0%/*}/role.sh"
 . "${0%/*}/session.sh"
 . "${0%/*}/client.sh"

@@ -17,11 +17,12 @@ write_password_file() {
 }
 
 # Runs the statements on standard input. Without a terminal, \password reads from there too.
-as_superuser() {
-  PGOPTIONS='-c default_transaction_read_only=off -c log_statement=none -c log_min_error_statement=panic' \
-    setsid --wait setpriv --reuid=postgres --regid=postgres --init-groups timeout -k 1 10 \
+as_superuser() (
+  superuser_environment "$POSTGRESQL_VERSION" log_statement=none log_min_error_statement=panic \
+    session_replication_role=replica
+  setsid --wait setpriv --reuid=postgres --regid=postgres --init-groups timeout -k 1 10 \
     "$PSQL" -Xqw -v ON_ERROR_STOP=1 -h /var/run/postgresql -p "$PORT" -d postgres
-}
+)
 
 # Also repairs the role, which a restored backup might lack or have with another password.
 create_role() {

@@ -14,7 +14,7 @@ pending_line=
 # Replaces the shell that calls it. Arguments: further options.
 exec_psql() {
   export PGPASSFILE=$PASSWORD_FILE PGAPPNAME=futago-health PGGSSENCMODE=disable PGCLIENTENCODING=UTF8
-  export PGOPTIONS='-c client_min_messages=error -c statement_timeout=0 -c search_path=pg_catalog'
+  export PGOPTIONS='-c client_min_messages=error -c statement_timeout=0 -c search_path=pg_catalog,pg_temp'
   exec "$PSQL" -XAtqw -v ON_ERROR_STOP=1 -h "$VIRTUAL_IP" -p "$PORT" -U "$ROLE" -d postgres "$@" 2>&1
 }
 

@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2034
 # Written by Futago, the same on both nodes. To undo: futago remove.
 readonly VIRTUAL_IP='{{virtualIp}}' PORT='{{port}}' PSQL='{{psql}}' ROLE='{{role}}'
+readonly POSTGRESQL_VERSION='{{version}}'
 # Empty if cluster.json names none.
 readonly APPLICATION_DATABASE='{{database}}'
 readonly DRBD_RESOURCE='{{resource}}' DRBD_DEVICE='{{device}}' MOUNT='{{mount}}' FULL_BYTES='{{fullBytes}}'

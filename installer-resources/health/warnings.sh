@@ -34,9 +34,19 @@ is_near_wraparound() {
   ((xid_age >= CRITICAL_XID_AGE))
 }
 
-# Arguments: the columns of LIMITS_QUERY.
+# Bash evaluates text in arithmetic, including commands in it, and a database superuser controls every query result.
+are_numbers() {
+  local value
+  for value; do
+    [[ $value =~ ^(0|[1-9][0-9]{0,14})$ ]] || return 1
+  done
+}
+
+# Sets xid_age. Fails without output if a value is malformed. Arguments: the columns of LIMITS_QUERY.
 database_warnings() {
-  local used=$1 allowed=$2 age=$3 freeze_age=$4 slot=$5 retained_mib=$6 database=${7:-?}
+  local used=${1:-} allowed=${2:-} age=${3:-} freeze_age=${4:-} slot=${5:-} retained_mib=${6:-0} database=${7:-?}
+  are_numbers "$used" "$allowed" "$age" "$freeze_age" "$retained_mib" && [[ $slot =~ ^[a-z0-9_]*$ ]] || return 1
+  xid_age=$age database=${database//[[:cntrl:]]/ }
   ((used * 100 < allowed * CONNECTIONS_PERCENT)) || warn connections today "$used" "$allowed"
   if ((age >= CRITICAL_XID_AGE)); then
     warn wraparound now "$database" $((age / 1000000))
@@ -78,7 +88,6 @@ check_warnings() {
     next_database_check=$((uptime + WARNING_SECONDS))
     send_query "$LIMITS_QUERY"
     await_answer "$TIMEOUT_SECONDS" || { close_session && return; }
-    xid_age=${columns[2]}
-    database_warnings "${columns[@]}" >"$DATABASE_WARNINGS"
+    database_warnings "${columns[@]}" >"$DATABASE_WARNINGS.new" && mv "$DATABASE_WARNINGS.new" "$DATABASE_WARNINGS"
   fi
 }

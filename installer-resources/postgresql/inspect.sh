@@ -43,12 +43,15 @@ print_configured() {
   listens_on "$value" "$virtual_ip" || echo 'listens|no'
 }
 
+# A setting that this session has overridden is shown as the files have it.
 print_live() {
   find_our_settings
   # shellcheck disable=SC2086 # One name per word.
   names=$(sql_list listen_addresses archive_mode $wanted_names $our_names)
   query "SELECT 'live', lower(name), context, source, reset_val FROM pg_settings WHERE lower(name) IN ($names)" \
-    "SELECT 'shown', lower(name), current_setting(name) FROM pg_settings WHERE lower(name) IN ($names)" \
+    "SELECT 'shown', lower(name), CASE source WHEN 'client' THEN coalesce((SELECT setting FROM pg_file_settings f
+        WHERE lower(f.name) = lower(s.name) ORDER BY seqno DESC LIMIT 1), boot_val) ELSE current_setting(name) END
+      FROM pg_settings s WHERE lower(name) IN ($names)" \
     "SELECT 'origin', lower(name), sourceline, sourcefile FROM pg_file_settings
       WHERE lower(name) IN ($names) AND sourcefile IS NOT NULL ORDER BY seqno" \
     "$pending_query" \

@@ -24,13 +24,19 @@ is_running() {
   [ -n "$port" ]
 }
 
-# Prints the rows of each query, with | between the columns.
+# Prints the rows of each query, with | between the columns. The setting named in inherited keeps its configured value.
+inherited=
 query() {
   for statement; do
     shift
     set -- "$@" -c "$statement"
   done
-  rows=$("$programs/psql" -XAtq -v ON_ERROR_STOP=1 -p "$port" -d postgres "$@" -c "SELECT 'end'") || exit 2
+  rows=$(
+    read -r version <"$data/PG_VERSION" || exit
+    superuser_environment "$version"
+    superuser_inherit "$inherited"
+    "$programs/psql" -XAtq -v ON_ERROR_STOP=1 -p "$port" -d postgres "$@" -c "SELECT 'end'"
+  ) || exit 2
   case $rows in
     end) ;;
     *"${newline}end") printf '%s\n' "${rows%"${newline}end"}" ;;

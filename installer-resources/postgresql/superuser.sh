@@ -36,3 +36,12 @@ superuser_environment() {
   export PGOPTIONS PGUSER PGDATABASE PGCLIENTENCODING PGCONNECT_TIMEOUT
   unset PGSERVICE PGHOSTADDR PGDATESTYLE PGTARGETSESSIONATTRS
 }
+
+# superuser_inherit NAME
+# Takes one setting out of the environment again, for a check that must see the value that clients get.
+superuser_inherit() {
+  case $PGOPTIONS in *" -c $1="*) ;; *) return 0 ;; esac
+  superuser_rest=${PGOPTIONS#*" -c $1="}
+  PGOPTIONS=${PGOPTIONS%%" -c $1="*}
+  case $superuser_rest in *' -c '*) PGOPTIONS="$PGOPTIONS -c ${superuser_rest#*' -c '}" ;; esac
+}

@@ -1,4 +1,5 @@
 # Prints "ready STATUS" from pg_isready. On the active node, the query's output and "query STATUS" follow.
+# Needs superuser.sh.
 PATH={{programs}}:$PATH
 port={{port}}
 
@@ -24,13 +25,16 @@ if cd / && id postgres >/dev/null; then
   if [ "$ready" = 0 ]; then
     sql={{query}}
     password=
-    output=$(query '')
+    # The version of a foreign server is unknown.
+    output=$(superuser_environment '' && superuser_inherit default_transaction_read_only && query '')
     status=$?
     if [ "$status" = 2 ]; then
       # As Pacemaker's monitor logs in. Without a terminal, psql reads the password from its standard input.
       user=$(parameter monitor_user | grep -x '[A-Za-z0-9_.-]*')
       sockets=$(parameter socketdir | grep -x '[A-Za-z0-9_./-]*')
       password=$(parameter monitor_password)
+      # That role need not be a superuser, so it can choose only some settings.
+      export PGOPTIONS='-c search_path=pg_catalog,pg_temp'
       output=$(query "${user:+-U $user} ${sockets:+-h $sockets}")
       status=$?
     fi

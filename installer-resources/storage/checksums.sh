@@ -17,8 +17,9 @@ link_scratch_cluster() {
 
 # pg_checksums skips a page whose header says that it is unused, even if the rest of the page is not zero.
 # PostgreSQL rejects such a page. Prints "FILE block N" for each.
+# It runs as postgres, which owns the files and could replace one with a link.
 pages_without_header() {
-  python3 - "$MOUNT/data" <<'END'
+  as_postgres python3 -I - "$MOUNT/data" <<'END'
 import glob, os, re, sys
 
 PAGE, UPPER = 8192, slice(14, 16)

@@ -35,10 +35,12 @@ as_postgres() {
   setpriv --reuid=postgres --regid=postgres --init-groups "$@"
 }
 
+PG_VERSION={{version}}
+{{superuser}}
 # query SECONDS DATABASE SQL prints the rows, and is not logged by PostgreSQL.
-query() {
-  local options='-c log_statement=none -c log_duration=off -c log_min_duration_statement=-1'
-  options+=' -c log_disconnections=off -c search_path=pg_catalog'
-  PGDATABASE=$2 PGOPTIONS=$options PGCLIENTENCODING=UTF8 as_postgres timeout -k 1 "$1" \
+query() (
+  superuser_environment "$PG_VERSION" log_statement=none log_duration=off log_min_duration_statement=-1 \
+    log_disconnections=off session_replication_role=replica
+  PGDATABASE=$2 as_postgres timeout -k 1 "$1" \
     "$PG_BIN/psql" -XAtqw -F $'\t' -h /var/run/postgresql -p "$PG_PORT" -U postgres -c "$3" </dev/null
-}
+)

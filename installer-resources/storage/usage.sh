@@ -26,6 +26,7 @@ report_tables() {
   databases=$(query 30 postgres "SELECT regexp_replace(encode(textsend(datname), 'hex'), '(..)', '\\\\x\\1', 'g')
     FROM pg_database WHERE datallowconn") || { emit unreadable pg_database; return; }
   for hex in $databases; do
+    [[ $hex =~ ^(\\x[0-9a-f]{2})+$ ]] || { emit unreadable pg_database; continue; }
     printf -v name %b "$hex"
     largest_tables "$name" || emit unreadable "${name//[[:cntrl:]]/?}"
   done | sort -t $'\t' -k 2,2nr | awk -v most="$TABLES_SHOWN" '$1 != "table" || ++tables <= most'

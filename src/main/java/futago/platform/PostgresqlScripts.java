@@ -13,9 +13,9 @@ public final class PostgresqlScripts {
     return Template.render("postgresql/" + name + ".sh", Map.of());
   }
 
-  /// Prepends the functions of `server.sh` to the commands.
+  /// Prepends the functions of `superuser.sh` and `server.sh` to the commands.
   public static String withServer(String commands) {
-    return part("server") + commands;
+    return Superuser.functions() + part("server") + commands;
   }
 
   /// Prepends the functions of `server.sh` and `errors.sh` to the commands.

@@ -41,6 +41,8 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
             "mount", Shell.quote(spec.drbd().mount()),
             "programs", Shell.quote(platform.postgresqlPrograms(spec.postgresql().version())),
             "port", spec.postgresql().port(),
+            "version", Shell.quote(spec.postgresql().version()),
+            "superuser", Superuser.functions(),
             "full", FULL_BYTES));
   }
 

@@ -4,6 +4,7 @@ import futago.command.Content;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Template;
+import futago.platform.Superuser;
 import futago.spec.NodeSpec;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -25,12 +26,13 @@ record AddOns(List<String> items) {
     return Probe.text(
         "postgresql-add-ons",
         "(?s)(.*\\n)?end",
-        Template.render(
-            "replace/add-ons.sh",
-            Map.of(
-                "programs", input.platform().postgresqlPrograms(version),
-                "version", version,
-                "port", input.spec().postgresql().port())));
+        Superuser.functions()
+            + Template.render(
+                "replace/add-ons.sh",
+                Map.of(
+                    "programs", input.platform().postgresqlPrograms(version),
+                    "version", version,
+                    "port", input.spec().postgresql().port())));
   }
 
   /// Reads the answer to [#probe].

@@ -11,10 +11,16 @@ final class JdbcConnection implements ProbeConnection {
   /// concurrently: a unique violation in the catalog, or a duplicate table.
   private static final Set<String> CONCURRENT_CREATE_STATES = Set.of("23505", "42P07");
 
+  /// Creates the table, and fails if another role has taken its name. That role's triggers and
+  /// defaults would run with the probe's privileges.
   static final String CREATE =
-      "CREATE TABLE IF NOT EXISTS "
-          + RoleTarget.TABLE
-          + " (run bigint, n bigint, written timestamptz DEFAULT now(), PRIMARY KEY (run, n))";
+      """
+      CREATE TABLE IF NOT EXISTS %1$s (run bigint, n bigint, written timestamptz DEFAULT now(), PRIMARY KEY (run, n));
+      DO $$BEGIN IF NOT EXISTS (SELECT 1 FROM pg_class c JOIN pg_roles r ON r.oid = c.relowner
+        WHERE c.oid = '%1$s'::regclass AND (r.rolsuper OR r.rolname = '%2$s'))
+      THEN RAISE EXCEPTION '%1$s belongs to another role. Rename or drop it.'; END IF; END$$\
+      """
+          .formatted(RoleTarget.TABLE, RoleTarget.ROLE);
 
   /// The first key ("futa") of the advisory lock that marks a session as a writer. The second key
   /// identifies the run. No session ever waits for this lock.

@@ -70,6 +70,8 @@ final class JdbcTarget implements ProbeTarget {
     properties.setProperty("sslmode", wanted.access().requiresTls() ? "require" : "prefer");
     properties.setProperty("connectTimeout", CONNECT_TIMEOUT);
     properties.setProperty("socketTimeout", SOCKET_TIMEOUT);
+    // The login might be the superuser's. The other settings stay as they are for every client.
+    properties.setProperty("options", "-c search_path=pg_catalog,pg_temp");
     properties.setProperty("ApplicationName", "futago probe");
     return properties;
   }

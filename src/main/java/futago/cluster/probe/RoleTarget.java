@@ -3,6 +3,7 @@ package futago.cluster.probe;
 import futago.command.Content;
 import futago.command.Run;
 import futago.command.Secret;
+import futago.platform.Superuser;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
@@ -23,7 +24,7 @@ public final class RoleTarget implements ProbeTarget {
 
   public static final String TABLE = "public.futago_probe";
 
-  private static final String ROLE = "futago_probe";
+  static final String ROLE = "futago_probe";
 
   /// Drops the role, unless another probe is still writing to its table. A table that is kept
   /// passes to the superuser.
@@ -132,7 +133,7 @@ public final class RoleTarget implements ProbeTarget {
   private void execute(String statements) throws ProbeException {
     String port = Integer.toString(spec.postgresql().port());
     Run psql =
-        Run.as("postgres", "psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", "-p", port)
+        Superuser.psql(spec, "psql", "-q", "-v", "ON_ERROR_STOP=1", "-p", port)
             .withInput(new Content.Confidential(Secret.of(statements)))
             .within(DEADLINE);
     var why = new ProbeException("no node has the database", null);

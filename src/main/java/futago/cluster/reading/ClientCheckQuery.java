@@ -8,6 +8,7 @@ import futago.command.Probe;
 import futago.command.Shell;
 import futago.command.Template;
 import futago.platform.Platforms;
+import futago.platform.Superuser;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 import java.util.Map;
@@ -45,16 +46,17 @@ final class ClientCheckQuery {
             .postgresqlPrograms(spec.postgresql().version());
     return Probe.unchecked(
         active ? "client.active" : "client.standby",
-        Template.render(
-            "scripts/client-check.sh",
-            Map.of(
-                "programs", Shell.quote(programs),
-                "address", Shell.quote(status.virtualIp()),
-                "port", spec.postgresql().port(),
-                "resource", Shell.quote(status.service().database()),
-                "foreign", !status.service().builtByFutago(),
-                "active", active,
-                "query", Shell.quote(QUERY))));
+        Superuser.functions()
+            + Template.render(
+                "scripts/client-check.sh",
+                Map.of(
+                    "programs", Shell.quote(programs),
+                    "address", Shell.quote(status.virtualIp()),
+                    "port", spec.postgresql().port(),
+                    "resource", Shell.quote(status.service().database()),
+                    "foreign", !status.service().builtByFutago(),
+                    "active", active,
+                    "query", Shell.quote(QUERY))));
   }
 
   /// Empty if the node could not make the check.

@@ -1,7 +1,7 @@
 package futago.cluster.reading;
 
 import futago.cluster.model.Usage;
-import futago.command.Run;
+import futago.platform.Superuser;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
@@ -30,9 +30,7 @@ public final class UsageQuery {
     String port = Integer.toString(spec.postgresql().port());
     return parse(
         active
-            .run(
-                Run.as("postgres", "psql", "-X", "-At", "-w", "-p", port, "-c", SQL)
-                    .within(TIMEOUT))
+            .run(Superuser.psql(spec, "psql", "-At", "-w", "-p", port, "-c", SQL).within(TIMEOUT))
             .output());
   }
 

@@ -11,6 +11,7 @@ import futago.engine.Step;
 import futago.platform.Exporter;
 import futago.platform.Firewall.Port;
 import futago.platform.Firewall.RuleSet;
+import futago.platform.Superuser;
 import futago.stage.CommonProbes;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
@@ -105,7 +106,7 @@ public record Exporters(PlanInput input) {
   }
 
   private Run sql(String statement) {
-    return Run.as("postgres", "psql", "-X", "-At", "-p", port(), "-c", statement);
+    return Superuser.psql(input.spec(), "psql", "-At", "-p", port(), "-c", statement);
   }
 
   private String port() {

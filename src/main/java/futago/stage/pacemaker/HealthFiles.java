@@ -16,11 +16,14 @@ import java.util.stream.Stream;
 public record HealthFiles(ClusterSpec spec, String psql) {
   private static final String CONFIGURATION_CHECK = "configuration-errors";
 
+  private static final String SUPERUSER = "superuser";
+
   /// The program comes last, so that it never starts without its parts.
   private static final List<String> SCRIPTS =
       List.of(
           "settings",
           "node",
+          SUPERUSER,
           "role",
           "session",
           "client",
@@ -51,6 +54,7 @@ public record HealthFiles(ClusterSpec spec, String psql) {
             Map.entry("virtualIp", spec.virtualIp().address()),
             Map.entry("port", spec.postgresql().port()),
             Map.entry("psql", psql),
+            Map.entry("version", spec.postgresql().version()),
             Map.entry("role", HealthProgram.ROLE),
             Map.entry("database", spec.postgresql().access().database().orElse("")),
             Map.entry("resource", spec.drbd().resource()),
@@ -64,6 +68,9 @@ public record HealthFiles(ClusterSpec spec, String psql) {
 
   /// `futago check` finds configuration errors with the same script.
   private static String text(String path, Map<String, Object> values) {
+    if (path.equals(path(SUPERUSER))) {
+      return PostgresqlScripts.part(SUPERUSER);
+    }
     return path.equals(path(CONFIGURATION_CHECK))
         ? "# Written by Futago, the same on both nodes. To undo: futago remove.\n"
             + PostgresqlScripts.withErrorCheck(

@@ -6,6 +6,7 @@ import futago.command.Run;
 import futago.command.Shell;
 import futago.engine.Target;
 import futago.platform.HealthProgram;
+import futago.platform.Superuser;
 import futago.spec.AccessSpec;
 import futago.spec.ClusterSpec;
 import futago.stage.CheckContext;
@@ -56,10 +57,13 @@ public final class Access {
         """
         data=%s
         [ -s "$data/PG_VERSION" ] || exit 0
-        if [ -s "$data/postmaster.pid" ] && read -r server <"$data/postmaster.pid" && kill -0 "$server"; then
+        server=
+        [ ! -f "$data/postmaster.pid" ] || read -r server <"$data/postmaster.pid"
+        case $server in 0* | *[!0-9]*) server= ;; esac
+        if [ -n "$server" ] && kill -0 "$server"; then
           port=$(sed -n 4p "$data/postmaster.pid")
           case $port in '' | *[!0-9]*) exit 2 ;; esac
-          found=$(su - postgres -s /bin/sh -c "psql -X -At -p $port -c "%s) || exit 2
+          found=$(su - postgres -s /bin/sh -c %s" -p $port") || exit 2
           echo running $found
         elif [ -e %s ]; then
           echo tried
@@ -69,7 +73,7 @@ public final class Access {
         """
             .formatted(
                 Shell.quote(spec.drbd().mount() + "/data"),
-                Shell.quote(Shell.quote(select)),
+                Shell.quote(Shell.quote(Superuser.psql(spec, "psql", "-At", "-c", select).argv())),
                 REACHED));
   }
 
@@ -123,12 +127,19 @@ public final class Access {
                     "postgres",
                     "sh",
                     "-c",
-                    """
-                    %1$s
-                    printf '%%s\\n' 'BEGIN;' 'CREATE ROLE %2$s LOGIN;' '\\password %2$s' "$password" "$password" 'COMMIT;' |
-                      %3$s -X -q -v ON_ERROR_STOP=1 -p %4$s\
-                    """
-                        .formatted(READ_PASSWORD, access.role(), input.postgresql("psql"), port))
+                    Superuser.functions()
+                        + """
+                        superuser_environment %5$s
+                        %1$s
+                        printf '%%s\\n' 'BEGIN;' 'CREATE ROLE %2$s LOGIN;' '\\password %2$s' "$password" "$password" 'COMMIT;' |
+                          %3$s -X -q -v ON_ERROR_STOP=1 -p %4$s\
+                        """
+                            .formatted(
+                                READ_PASSWORD,
+                                access.role(),
+                                input.postgresql("psql"),
+                                port,
+                                input.spec().postgresql().version()))
                 .withInput(new Content.Confidential(input.secrets().postgres().line())));
   }
 
@@ -138,10 +149,9 @@ public final class Access {
     String name = access.database().orElse("");
     return creationStep("postgresql.database", "database", name)
         .runs(
-            Run.as(
-                "postgres",
+            Superuser.psql(
+                input.spec(),
                 input.postgresql("psql"),
-                "-X",
                 "-p",
                 port,
                 "-c",
@@ -159,10 +169,9 @@ public final class Access {
         .on(Target.ACT)
         .orMissing("stage.missing.new-owner", name, access.role())
         .runs(
-            Run.as(
-                "postgres",
+            Superuser.psql(
+                input.spec(),
                 input.postgresql("psql"),
-                "-X",
                 "-p",
                 port,
                 "-c",

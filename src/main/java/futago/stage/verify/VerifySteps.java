@@ -11,6 +11,7 @@ import futago.command.WriteFile;
 import futago.engine.Step;
 import futago.engine.Target;
 import futago.platform.ResourceNames;
+import futago.platform.Superuser;
 import futago.spec.NodeSpec;
 import futago.stage.AppliedSpec;
 import futago.stage.CommonProbes;
@@ -22,7 +23,6 @@ import futago.text.Message;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Verifies that the cluster accepts writes and can switch over (slide "動作確認"). A verified
 /// configuration is not verified again, so a later run with no changes causes no switchover.
@@ -37,7 +37,7 @@ public final class VerifySteps {
   private static final String PASSWORD_FILE = "/var/run/futago.pgpass";
 
   private static final String ROW_IS_THERE =
-      "SELECT 1 / count(*) AS row_is_there FROM futago_verify";
+      "SELECT 1 / count(*) AS row_is_there FROM public.futago_verify";
 
   /// The switchover timeout. 35 s was measured on emulated machines.
   private static final int SWITCHOVER_SECONDS = 300;
@@ -116,10 +116,10 @@ public final class VerifySteps {
     return List.of(
         new WaitFor(
             Message.of("stage.wait.row-written", input.spec().virtualIp().address()),
-            psql("INSERT INTO futago_verify (by_host) VALUES ('" + node.name() + "')"),
+            psql("INSERT INTO public.futago_verify (by_host) VALUES ('" + node.name() + "')"),
             Duration.ofMinutes(4),
             Duration.ofSeconds(2)),
-        psql("SELECT written, by_host FROM futago_verify ORDER BY written"));
+        psql("SELECT written, by_host FROM public.futago_verify ORDER BY written"));
   }
 
   /// Switches over to the standby node, then reads the previously written row through the virtual
@@ -157,7 +157,7 @@ public final class VerifySteps {
                 Message.of("stage.condition.database-here"),
                 CommonProbes.mounted(input.spec().drbd().mount()),
                 List.of(
-                    drop("DROP TABLE IF EXISTS futago_verify"),
+                    drop("DROP TABLE IF EXISTS public.futago_verify"),
                     drop("DROP ROLE IF EXISTS futago_verify"))),
             deletePasswordFile(),
             Run.script(
@@ -184,11 +184,11 @@ public final class VerifySteps {
             new Content.Confidential(
                 Secret.of(
                     """
-                    DROP TABLE IF EXISTS futago_verify;
+                    DROP TABLE IF EXISTS public.futago_verify;
                     DROP ROLE IF EXISTS futago_verify;
                     CREATE ROLE futago_verify LOGIN PASSWORD '%s';
-                    CREATE TABLE futago_verify (written timestamptz NOT NULL DEFAULT now(), by_host text NOT NULL);
-                    GRANT SELECT, INSERT ON futago_verify TO futago_verify;
+                    CREATE TABLE public.futago_verify (written timestamptz NOT NULL DEFAULT now(), by_host text NOT NULL);
+                    GRANT SELECT, INSERT ON public.futago_verify TO futago_verify;
                     """
                         .formatted(password()))));
   }
@@ -198,10 +198,7 @@ public final class VerifySteps {
   }
 
   private Run onActive(String... options) {
-    String[] argv =
-        Stream.concat(Stream.of(input.postgresql("psql"), "-X"), Stream.of(options))
-            .toArray(String[]::new);
-    return Run.as("postgres", argv);
+    return Superuser.psql(input.spec(), input.postgresql("psql"), options);
   }
 
   /// Runs a statement through the virtual IP.

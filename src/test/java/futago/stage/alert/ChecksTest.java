@@ -172,7 +172,7 @@ class ChecksTest {
 
   @Test
   void anExpiringCertificateAndARequestedReboot() throws Exception {
-    alice.define("openssl() { echo notAfter=Jan  9 12:00:00 2027 GMT; }\napt-get() { :; }");
+    alice.define("setpriv() { echo notAfter=Jan  9 12:00:00 2027 GMT; }\napt-get() { :; }");
     alice.write("run/reboot-required", "");
     assertThat(String.join("\n", found("system")))
         .contains("2027-01-09 12:00:00 UTC", "only after a reboot");
