@@ -75,11 +75,11 @@ await_shutdown() {
   return 1
 }
 
-checkpoint() {
-  local port
+checkpoint() (
   port=$(sed -n 4p postmaster.pid) &&
-    timeout -s KILL "$PREPARE_SECONDS" "${PG_CTL%/*}/psql" -XAqw -h "$RUN_DIRECTORY" -p "$port" -c CHECKPOINT
-}
+    as_superuser timeout -s KILL "$PREPARE_SECONDS" \
+      "${PG_CTL%/*}/psql" -XAqw -h "$RUN_DIRECTORY" -p "$port" -c CHECKPOINT
+)
 
 # Does the slow parts of a shutdown and an unmount while clients are still served: writing dirty buffers, and freeing
 # the page cache of large files.

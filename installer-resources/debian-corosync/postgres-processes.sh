@@ -12,8 +12,21 @@ readonly HUNG_MARK=$RUN_DIRECTORY/futago-hung
 
 postmaster=
 { read -r postmaster <postmaster.pid; } 2>/dev/null
+# To kill, 0 and negative numbers mean whole process groups.
+[[ $postmaster =~ ^[1-9][0-9]*$ ]] || postmaster=
 idle_samples=0
 previous_ticks=
+
+{{superuser}}
+# Runs a client program as the superuser. Call it in a subshell, so that no server inherits the environment.
+# The callers have their own time limits.
+as_superuser() {
+  local version=
+  { read -r version <PG_VERSION; } 2>/dev/null
+  superuser_environment "$version"
+  unset PGCONNECT_TIMEOUT
+  "$@"
+}
 
 postmaster_is_alive() {
   [ -n "$postmaster" ] && kill -0 "$postmaster" 2>/dev/null

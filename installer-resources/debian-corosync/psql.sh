@@ -42,7 +42,8 @@ has_time_left() {
 tolerate_for() {
   local pid since
   read_uptime
-  if ! { read -r pid since <"$UNANSWERED_MARK"; } 2>/dev/null || [ "$pid" != "$postmaster" ]; then
+  if ! { read -r pid since <"$UNANSWERED_MARK"; } 2>/dev/null || [ "$pid" != "$postmaster" ] ||
+    [[ ! $since =~ ^[1-9][0-9]*$ ]]; then
     since=$now
     echo "$postmaster $since" >"$UNANSWERED_MARK"
   fi
@@ -55,7 +56,7 @@ run_query() {
   local output client part descendants
   answer='' status=''
   exec {output}< <(
-    "$PSQL" -X -w "$@" 2>&1
+    as_superuser "$PSQL" -X -w "$@" 2>&1
     printf '\n%d\0' $?
   )
   client=$!

@@ -5,6 +5,7 @@ import futago.command.Probe;
 import futago.command.WriteFile;
 import futago.platform.MembershipLayer;
 import futago.platform.ResourceNames;
+import futago.platform.Superuser;
 import futago.spec.ClusterSpec;
 import futago.spec.IpFamily;
 import futago.stage.FenceDevice;
@@ -38,7 +39,8 @@ record Configuration(PlanInput input) {
           .runs(
               WriteFile.text(
                   ResourceNames.PROCESS_FUNCTIONS,
-                  input.configuration("postgres-processes.sh", Map.of())),
+                  input.configuration(
+                      "postgres-processes.sh", Map.of("superuser", Superuser.functions()))),
               wrapper(ResourceNames.PG_CTL_WRAPPER, "pg_ctl"),
               wrapper(ResourceNames.PSQL_WRAPPER, "psql"),
               configuration);

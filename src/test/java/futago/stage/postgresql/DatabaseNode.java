@@ -16,6 +16,7 @@ import futago.engine.RunOutcome;
 import futago.engine.Runner;
 import futago.engine.Step;
 import futago.engine.StepState;
+import futago.platform.Superuser;
 import futago.remote.CommandResult;
 import futago.remote.FreeLock;
 import futago.remote.LocalNode;
@@ -98,7 +99,8 @@ final class DatabaseNode implements AutoCloseable {
     install("/usr/local/bin/crm_resource", PACEMAKER);
     install(
         "/usr/local/lib/postgres-processes.sh",
-        Template.render("debian-corosync/postgres-processes.sh", Map.of()));
+        Template.render(
+            "debian-corosync/postgres-processes.sh", Map.of("superuser", Superuser.functions())));
     install(
         "/usr/local/lib/pg_ctl",
         Template.render(
