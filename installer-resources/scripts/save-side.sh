@@ -8,6 +8,7 @@ resource=$1 mount=$2 programs=$3 directory=$4
 image=$directory/image.tmp
 dump=$directory/$(uname -n)-$(date +%Y%m%d-%H%M%S).sql.gz
 
+{{superuser}}
 fail() {
   echo "$1 Nothing has been discarded." >&2
   exit 1
@@ -23,7 +24,7 @@ dump_image() {
   mkdir -p "$sockets"
   mount -t tmpfs -o mode=1777 none "$sockets"
   mount -o loop "$1" "$2"
-  rm -f "$data/postmaster.pid"
+  runuser -u postgres -- rm -f "$data/postmaster.pid"
   echo 'local all postgres peer' >"$sockets/hba"
   chmod 644 "$sockets/hba"
   printf -v options -- '-c %s ' "hba_file=$sockets/hba" "unix_socket_directories=$sockets" port=5432 \
@@ -34,6 +35,9 @@ dump_image() {
     tail -n 5 "$sockets/log" >&2
     return 1
   fi
+  superuser_environment "$(runuser -u postgres -- cat "$data/PG_VERSION")" default_transaction_read_only=on
+  # Each database is dumped in its own encoding.
+  unset PGCLIENTENCODING
   runuser -u postgres -- "$3/pg_dumpall" -h "$sockets" -p 5432
 }
 
@@ -66,7 +70,8 @@ else
 fi
 echo "Dumping all databases"
 unshare --mount --net --ipc --pid --fork --mount-proc --kill-child \
-  bash -ec "$(declare -f dump_image); dump_image \"\$@\"" dump "$image" "$mount" "$programs" | gzip >"$dump.tmp" ||
+  bash -ec "$(declare -f superuser_environment dump_image); dump_image \"\$@\"" dump "$image" "$mount" "$programs" |
+  gzip >"$dump.tmp" ||
   fail "The databases could not be dumped."
 [[ $(gzip -dc "$dump.tmp" | tail -n 10) == *'database cluster dump complete'* ]] || fail "The dump is incomplete."
 sync "$dump.tmp"

@@ -11,6 +11,7 @@ import futago.platform.ClusterShell;
 import futago.platform.Platform;
 import futago.platform.Platforms;
 import futago.platform.ResourceNames;
+import futago.platform.Superuser;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 import futago.text.Message;
@@ -62,10 +63,9 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
   /// Runs a checkpoint while clients are still connected, which shortens the shutdown checkpoint
   /// and therefore the downtime.
   public Run checkpoint() {
-    return Run.as(
-        "postgres",
+    return Superuser.psql(
+        spec,
         platform.postgresqlPrograms(spec.postgresql().version()) + "/psql",
-        "-X",
         "-p",
         Integer.toString(spec.postgresql().port()),
         "-d",
@@ -79,7 +79,7 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
     return Run.asRoot(
             "bash",
             "-c",
-            Template.render("scripts/save-side.sh", Map.of()),
+            Template.render("scripts/save-side.sh", Map.of("superuser", Superuser.functions())),
             "futago",
             resource(),
             spec.drbd().mount(),
