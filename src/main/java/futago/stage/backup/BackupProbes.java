@@ -5,6 +5,7 @@ import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.platform.BackupProgram;
+import futago.platform.Superuser;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.stage.CheckContext;
@@ -70,14 +71,8 @@ public final class BackupProbes {
   /// Returns the probe that queries the {@link Database}.
   public static Probe database(ClusterSpec spec) {
     Run query =
-        Run.as(
-            "postgres",
-            "psql",
-            "-XAt",
-            "-p",
-            Integer.toString(spec.postgresql().port()),
-            "-c",
-            SETTINGS);
+        Superuser.psql(
+            spec, "psql", "-At", "-p", Integer.toString(spec.postgresql().port()), "-c", SETTINGS);
     return Probe.text(
         "archiving",
         "(?s)none|-?\\d+\\|\\d{1,18}\\|(on|off|always)\\|.*",
