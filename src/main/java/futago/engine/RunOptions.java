@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
 /// @param from the first step or stage to run
 /// @param until the last step or stage to run
 /// @param skip the steps to skip
-/// @param erase the confirmation tokens that the user typed: the subjects of conflicts that may be
-///   overwritten
+/// @param confirmations the conflicts that may be overwritten
 /// @param secrets passwords to mask in output, in addition to those in the plan's actions
 /// @param hasText whether a key is in the text bundles, so that a step can define its own remedy as
 ///   `step.ID.cure`
@@ -24,13 +23,12 @@ public record RunOptions(
     Optional<String> from,
     Optional<String> until,
     Set<StepId> skip,
-    Set<String> erase,
+    Confirmations confirmations,
     Set<Secret> secrets,
     Predicate<String> hasText,
     double pace) {
   public RunOptions {
     skip = Set.copyOf(skip);
-    erase = Set.copyOf(erase);
     secrets = Set.copyOf(secrets);
     if (!(pace > 0)) {
       throw new IllegalArgumentException("time must go on: " + pace);
@@ -40,41 +38,57 @@ public record RunOptions(
   /// Returns the defaults: run all steps and overwrite nothing.
   public static RunOptions defaults() {
     return new RunOptions(
-        Optional.empty(), Optional.empty(), Set.of(), Set.of(), Set.of(), _ -> false, 1);
+        Optional.empty(),
+        Optional.empty(),
+        Set.of(),
+        Confirmations.of(Set.of()),
+        Set.of(),
+        _ -> false,
+        1);
   }
 
   /// Returns a copy that starts at this step or stage.
   public RunOptions from(String name) {
-    return new RunOptions(Optional.of(name), until, skip, erase, secrets, hasText, pace);
+    return new RunOptions(Optional.of(name), until, skip, confirmations, secrets, hasText, pace);
   }
 
   /// Returns a copy that ends after this step or stage.
   public RunOptions until(String name) {
-    return new RunOptions(from, Optional.of(name), skip, erase, secrets, hasText, pace);
+    return new RunOptions(from, Optional.of(name), skip, confirmations, secrets, hasText, pace);
   }
 
   public RunOptions skipping(Set<StepId> steps) {
-    return new RunOptions(from, until, steps, erase, secrets, hasText, pace);
+    return new RunOptions(from, until, steps, confirmations, secrets, hasText, pace);
   }
 
   /// Returns a copy that may overwrite the conflicts with these subjects.
   public RunOptions erasing(Set<String> subjects) {
-    return new RunOptions(from, until, skip, subjects, secrets, hasText, pace);
+    return confirming(Confirmations.of(subjects));
+  }
+
+  /// Returns a copy with these confirmations.
+  public RunOptions confirming(Confirmations given) {
+    return new RunOptions(from, until, skip, given, secrets, hasText, pace);
+  }
+
+  /// Returns the confirmation tokens that the user typed.
+  public Set<String> erase() {
+    return confirmations.tokens();
   }
 
   /// Returns a copy that also masks these secrets in output.
   public RunOptions masking(Set<Secret> others) {
-    return new RunOptions(from, until, skip, erase, others, hasText, pace);
+    return new RunOptions(from, until, skip, confirmations, others, hasText, pace);
   }
 
   /// Returns a copy that uses this predicate to find step-specific remedies.
   public RunOptions withTexts(Predicate<String> known) {
-    return new RunOptions(from, until, skip, erase, secrets, known, pace);
+    return new RunOptions(from, until, skip, confirmations, secrets, known, pace);
   }
 
   /// Returns a copy whose clock runs at this multiple of real time.
   public RunOptions atPace(double otherPace) {
-    return new RunOptions(from, until, skip, erase, secrets, hasText, otherPace);
+    return new RunOptions(from, until, skip, confirmations, secrets, hasText, otherPace);
   }
 
   /// Returns the steps of a plan that these options select, in order.

@@ -171,7 +171,7 @@ public final class Runner {
     connections.forEach((name, node) -> nodes.put(name, new MeteredNode(name, node, meter)));
     var failures = new FailureFactory(reporter.masker(), new Diagnosis(options.hasText()));
     var context = new RunContext(nodes, reporter, failures, cancellation, locks);
-    return new StepLoop(plan, selected, options.erase(), context, counter);
+    return new StepLoop(plan, selected, options.confirmations(), context, counter);
   }
 
   private List<String> names() {

@@ -59,6 +59,12 @@ public interface Step {
   /// @param all the probe results of all of the step's hosts by name, for checks that compare nodes
   StepState check(NodeSpec node, Facts facts, Map<String, Facts> all);
 
+  /// Like {@link #check}, with one state for each object on the node. A step that can destroy
+  /// several objects returns a conflict for each, so that each needs its own confirmation.
+  default List<StepState> checkEach(NodeSpec node, Facts facts, Map<String, Facts> all) {
+    return List.of(check(node, facts, all));
+  }
+
   /// Whether the witness is probed too and its results are passed to {@link #check}. Other steps
   /// see only the two nodes.
   default boolean involvesWitness() {
@@ -69,6 +75,11 @@ public interface Step {
   /// run before the step's actions, and only if the user has typed the conflict's subject.
   default List<Action> conflictCleanup(NodeSpec node) {
     return List.of();
+  }
+
+  /// Like {@link #conflictCleanup(NodeSpec)}, for one of the conflicts from {@link #checkEach}.
+  default List<Action> conflictCleanup(NodeSpec node, StepState.Conflict conflict) {
+    return conflictCleanup(node);
   }
 
   /// Returns the postconditions for a node. They are checked only after all nodes have finished the

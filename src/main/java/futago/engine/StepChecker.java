@@ -8,24 +8,23 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Holds the latest probe results of the nodes and derives the state of each step from them.
 final class StepChecker {
   private final Plan plan;
-  private final Set<String> erase;
+  private final Confirmations confirmations;
+  private final RunCounter counter;
   private final RunContext context;
   private final FactReader reader;
 
   private Map<String, Facts> facts = Map.of();
 
   /// Creates an instance that has no results yet.
-  ///
-  /// @param erase the subjects of the conflicts that the user has confirmed
-  StepChecker(Plan plan, Set<String> erase, RunContext context) {
+  StepChecker(Plan plan, Confirmations confirmations, RunContext context, RunCounter counter) {
     this.plan = plan;
-    this.erase = erase;
+    this.confirmations = confirmations;
+    this.counter = counter;
     this.context = context;
     this.reader = new FactReader(plan, context);
   }
@@ -41,22 +40,22 @@ final class StepChecker {
     return gathered;
   }
 
-  /// Returns the state of a step on each of its nodes. The step must be among those last probed.
-  Map<NodeSpec, StepState> states(Step step) {
-    var states = new LinkedHashMap<NodeSpec, StepState>();
+  /// Returns the states of a step on each of its nodes. The step must be among those last probed.
+  Map<NodeSpec, List<StepState>> states(Step step) {
+    var states = new LinkedHashMap<NodeSpec, List<StepState>>();
     for (NodeSpec node : plan.nodesOf(step)) {
-      states.put(node, state(step, node));
+      states.put(node, states(step, node));
     }
     return states;
   }
 
   /// Treats an unanswered probe as a conflict, because it justifies neither applying nor skipping
   /// the step.
-  private StepState state(Step step, NodeSpec node) {
+  private List<StepState> states(Step step, NodeSpec node) {
     try {
-      return step.check(node, facts.get(node.name()), answersFor(step));
+      return step.checkEach(node, facts.get(node.name()), answersFor(step));
     } catch (UnansweredProbeException e) {
-      return new StepState.Conflict(e.userMessage(), "");
+      return List.of(new StepState.Conflict(e.userMessage(), ""));
     }
   }
 
@@ -66,26 +65,30 @@ final class StepChecker {
   }
 
   /// Returns the conflicts among these states that the user has not confirmed.
-  List<Refusal> refusals(Step step, Map<NodeSpec, StepState> states) {
+  List<Refusal> refusals(Step step, Map<NodeSpec, List<StepState>> states) {
     var refusals = new ArrayList<Refusal>();
     boolean chosen = isOneSideDiscarded(states.values());
     states.forEach(
-        (node, state) -> {
-          if (context.reporter().masker().state(state) instanceof StepState.Conflict conflict
-              && !(conflict.isSide() ? chosen : erase.contains(conflict.subject()))) {
-            refusals.add(new Refusal(step.id(), node.name(), conflict));
+        (node, ofNode) -> {
+          for (StepState state : ofNode) {
+            if (context.reporter().masker().state(state) instanceof StepState.Conflict conflict
+                && !(conflict.isSide() ? chosen : isConfirmed(state))) {
+              refusals.add(new Refusal(step.id(), node.name(), conflict));
+            }
           }
         });
     return refusals;
   }
 
+  /// Whether the state is a conflict that the user has confirmed. The user sees conflicts masked.
+  boolean isConfirmed(StepState state) {
+    return context.reporter().masker().state(state) instanceof StepState.Conflict conflict
+        && confirmations.cover(conflict, counter.appliedAny());
+  }
+
   /// Whether the user has chosen exactly one side of a split brain to discard its changes.
-  private boolean isOneSideDiscarded(Collection<StepState> states) {
-    return states.stream()
-            .filter(
-                state -> state instanceof StepState.Conflict side && erase.contains(side.subject()))
-            .count()
-        == 1;
+  private boolean isOneSideDiscarded(Collection<List<StepState>> states) {
+    return states.stream().flatMap(List::stream).filter(this::isConfirmed).count() == 1;
   }
 
   /// Whether any of these steps has an unconfirmed conflict.

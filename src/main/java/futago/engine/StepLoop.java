@@ -13,11 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Checks, applies and verifies the steps of one run, in order.
 final class StepLoop {
@@ -26,7 +24,7 @@ final class StepLoop {
 
   private final Plan plan;
   private final List<Step> steps;
-  private final Set<String> erase;
+  private final Confirmations confirmations;
   private final RunContext context;
   private final RunCounter counter;
   private final StepChecker answers;
@@ -45,13 +43,18 @@ final class StepLoop {
   /// satisfied.
   private int batchSize = 1;
 
-  StepLoop(Plan plan, List<Step> steps, Set<String> erase, RunContext context, RunCounter counter) {
+  StepLoop(
+      Plan plan,
+      List<Step> steps,
+      Confirmations confirmations,
+      RunContext context,
+      RunCounter counter) {
     this.plan = plan;
     this.steps = steps;
-    this.erase = erase;
+    this.confirmations = confirmations;
     this.context = context;
     this.counter = counter;
-    this.answers = new StepChecker(plan, erase, context);
+    this.answers = new StepChecker(plan, confirmations, context, counter);
     this.reporter = context.reporter();
   }
 
@@ -89,7 +92,7 @@ final class StepLoop {
     }
     var refusals = new ArrayList<Refusal>();
     for (Step step : steps) {
-      Map<NodeSpec, StepState> states = answers.states(step);
+      Map<NodeSpec, List<StepState>> states = answers.states(step);
       announce(step, states);
       refusals.addAll(answers.refusals(step, states));
     }
@@ -125,7 +128,7 @@ final class StepLoop {
   private Optional<OutcomeBuilder> refuseUpFront() {
     var refusals = new ArrayList<Refusal>();
     for (Step step : steps) {
-      Map<NodeSpec, StepState> states = answers.states(step);
+      Map<NodeSpec, List<StepState>> states = answers.states(step);
       List<Refusal> ofStep = answers.refusals(step, states);
       if (!ofStep.isEmpty()) {
         Instant start = announce(step, states);
@@ -143,7 +146,7 @@ final class StepLoop {
       return earlyExit;
     }
     Step step = steps.get(index);
-    Map<NodeSpec, StepState> states = answers.states(step);
+    Map<NodeSpec, List<StepState>> states = answers.states(step);
     List<Refusal> refusals = answers.refusals(step, states);
     List<NodeSpec> todo = todo(step, states);
     if (needsLocks && !context.locks().areAcquired() && refusals.isEmpty() && !todo.isEmpty()) {
@@ -165,10 +168,13 @@ final class StepLoop {
     return apply(step, states, todo, start);
   }
 
-  private List<NodeSpec> todo(Step step, Map<NodeSpec, StepState> states) {
+  private List<NodeSpec> todo(Step step, Map<NodeSpec, List<StepState>> states) {
     boolean verifyAgain = step.verifiesOnly() && counter.appliedAny();
     return states.entrySet().stream()
-        .filter(entry -> verifyAgain || !(entry.getValue() instanceof StepState.Satisfied))
+        .filter(
+            entry ->
+                verifyAgain
+                    || !entry.getValue().stream().allMatch(StepState.Satisfied.class::isInstance))
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -180,7 +186,10 @@ final class StepLoop {
         plan.nodes().stream().map(node -> context.remote(node).node()).toList();
     try {
       List<NodeLocks.Refused> refused =
-          context.locks().acquire(nodes, name -> erase.contains(NodeLock.confirmationToken(name)));
+          context
+              .locks()
+              .acquire(
+                  nodes, name -> confirmations.tokens().contains(NodeLock.confirmationToken(name)));
 
       replacedLocks = context.locks().replaced();
       return refused.isEmpty() ? Optional.empty() : Optional.of(inUse(step, refused.getFirst()));
@@ -211,7 +220,7 @@ final class StepLoop {
   }
 
   private Optional<OutcomeBuilder> apply(
-      Step step, Map<NodeSpec, StepState> states, List<NodeSpec> todo, Instant start) {
+      Step step, Map<NodeSpec, List<StepState>> states, List<NodeSpec> todo, Instant start) {
     Phase perform = (work, node) -> work.perform(actions(step, node, states.get(node)));
     Phase verify = (work, node) -> work.verify(step.verification(node));
     var broken = new AtomicBoolean();
@@ -236,12 +245,17 @@ final class StepLoop {
     return Optional.empty();
   }
 
-  /// Returns a node's actions, preceded by the cleanup if the user confirmed its conflict. The only
-  /// other conflict that can reach this point is the surviving side of a split brain.
-  private List<Action> actions(Step step, NodeSpec node, StepState state) {
-    return state instanceof StepState.Conflict conflict && erase.contains(conflict.subject())
-        ? Stream.concat(step.conflictCleanup(node).stream(), step.actions(node).stream()).toList()
-        : step.actions(node);
+  /// Returns a node's actions, preceded by the cleanup for each conflict that the user confirmed.
+  /// The only other conflict that can reach this point is the surviving side of a split brain.
+  private List<Action> actions(Step step, NodeSpec node, List<StepState> states) {
+    var actions = new ArrayList<Action>();
+    for (StepState state : states) {
+      if (state instanceof StepState.Conflict conflict && answers.isConfirmed(conflict)) {
+        actions.addAll(step.conflictCleanup(node, conflict));
+      }
+    }
+    actions.addAll(step.actions(node));
+    return actions;
   }
 
   private interface Phase {
@@ -268,14 +282,15 @@ final class StepLoop {
     return context.fanOut().onAll(nodes, task);
   }
 
-  private Instant announce(Step step, Map<NodeSpec, StepState> states) {
+  private Instant announce(Step step, Map<NodeSpec, List<StepState>> states) {
     Instant start = reporter.now();
     states.forEach(
-        (node, state) -> {
+        (node, ofNode) -> {
           reporter.emit(at -> new RunEvent.Started(at, step.id(), node.name()));
-          reporter.emit(
-              at ->
-                  new RunEvent.Checked(at, step.id(), node.name(), reporter.masker().state(state)));
+          for (StepState state : ofNode) {
+            StepState masked = reporter.masker().state(state);
+            reporter.emit(at -> new RunEvent.Checked(at, step.id(), node.name(), masked));
+          }
         });
     return start;
   }

@@ -7,6 +7,7 @@ import futago.cluster.reading.ClusterReader;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Run;
+import futago.engine.Confirmations;
 import futago.engine.EventListener;
 import futago.engine.Guard;
 import futago.engine.NoSuchStepException;
@@ -84,8 +85,16 @@ public record ClusterContext(
   ///
   /// @param tokens the subjects of the conflicts that the user has confirmed
   public Runner runner(Plan plan, Set<String> tokens, EventListener listener) {
+    return runner(plan, Confirmations.of(tokens), listener);
+  }
+
+  /// Like {@link #runner(Plan, Set, EventListener)}, for conflicts that a prompt might have shown.
+  public Runner runner(Plan plan, Confirmations confirmations, EventListener listener) {
     RunOptions options =
-        RunOptions.defaults().withTexts(Texts.in(Locale.ENGLISH)::has).erasing(tokens).atPace(pace);
+        RunOptions.defaults()
+            .withTexts(Texts.in(Locale.ENGLISH)::has)
+            .confirming(confirmations)
+            .atPace(pace);
     try {
       return new Runner(plan, hosts(), listener, options, clock.withZone(ZoneOffset.UTC));
     } catch (NoSuchStepException e) {

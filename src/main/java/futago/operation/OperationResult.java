@@ -4,11 +4,11 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.engine.Refusal;
 import futago.engine.RunOutcome;
+import futago.engine.StepState;
 import futago.remote.NodeLock;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /// How an operation ended.
 public sealed interface OperationResult {
@@ -33,9 +33,14 @@ public sealed interface OperationResult {
   ///
   /// @param why the reason and its remedy
   /// @param stale whether the reason is a lock whose holder might be dead, so that it can be broken
-  /// @param token what the user can type to overwrite the conflict; empty if that is not possible
+  /// @param conflicts what the user can overwrite by typing each token; empty if that would not be
+  ///   enough
   record Refused(
-      Duration took, Finding why, ClusterStatus after, boolean stale, Optional<String> token)
+      Duration took,
+      Finding why,
+      ClusterStatus after,
+      boolean stale,
+      List<StepState.Conflict> conflicts)
       implements OperationResult {}
 
   /// A step failed.
@@ -57,13 +62,8 @@ public sealed interface OperationResult {
             : new Done(took, lines.getFirst(), lines.subList(1, lines.size()), cluster.status());
       }
       case RunOutcome.Refused refused -> {
-        Refusal first = refused.refusals().getFirst();
-        Optional<String> token =
-            Optional.of(first.conflict().subject())
-                .filter(
-                    subject ->
-                        !subject.isEmpty() && !first.isStaleLock() && !first.conflict().isSide());
-        yield new Refused(took, reasonFor(refused), cluster.status(), first.isStaleLock(), token);
+        boolean stale = refused.refusals().getFirst().isStaleLock();
+        yield new Refused(took, reasonFor(refused), cluster.status(), stale, overwritable(refused));
       }
       case RunOutcome.Failed failed -> new Failed(took, reasonFor(failed), cluster.status());
       case RunOutcome.Cancelled _ -> {
@@ -74,11 +74,27 @@ public sealed interface OperationResult {
     };
   }
 
-  /// Returns the first reason for a refusal.
+  private static List<StepState.Conflict> overwritable(RunOutcome.Refused refused) {
+    List<StepState.Conflict> conflicts =
+        refused.refusals().stream().map(Refusal::conflict).toList();
+    boolean blocked =
+        refused.refusals().stream().anyMatch(Refusal::isStaleLock)
+            || conflicts.stream().anyMatch(each -> each.subject().isEmpty() || each.isSide());
+    return blocked ? List.of() : conflicts;
+  }
+
+  /// Returns all reasons for a refusal.
   static Finding reasonFor(RunOutcome.Refused refused) {
     Message found = refused.refusals().getFirst().conflict().found();
+    if (NodeLock.isReportedBy(found)) {
+      return Finding.of("cluster.locked", found);
+    }
     return Finding.of(
-        NodeLock.isReportedBy(found) ? "cluster.locked" : "operation.conflict", found);
+        "operation.conflict",
+        refused.refusals().stream()
+            .map(refusal -> refusal.conflict().found())
+            .reduce((one, other) -> Message.of("operation.conflicts", one, other))
+            .orElseThrow());
   }
 
   /// Returns the first reason for a failure.

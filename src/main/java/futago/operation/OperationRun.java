@@ -1,5 +1,6 @@
 package futago.operation;
 
+import futago.engine.Confirmations;
 import futago.engine.EventListener;
 import futago.engine.Journal;
 import futago.engine.Plan;
@@ -15,7 +16,6 @@ import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /// One execution of an operation's plan on the engine. Both front ends use it.
@@ -43,19 +43,30 @@ public final class OperationRun {
       boolean breakLock,
       Optional<Path> state,
       EventListener listener) {
+    this(cluster, name, proposal, Confirmations.of(proposal.tokens()), breakLock, state, listener);
+  }
+
+  /// Prepares a run with these confirmations instead of the proposal's tokens.
+  public OperationRun(
+      ClusterContext cluster,
+      String name,
+      Proposal.Ready proposal,
+      Confirmations confirmations,
+      boolean breakLock,
+      Optional<Path> state,
+      EventListener listener) {
     this.plan = proposal.plan().named(name);
     this.clock = cluster.clock().withZone(ZoneOffset.UTC);
     this.state = state;
     this.listener = listener;
-    this.runner = cluster.runner(plan, tokens(proposal, breakLock), this::onEvent);
+    this.runner =
+        cluster.runner(plan, breakLock ? withLocks(confirmations) : confirmations, this::onEvent);
   }
 
-  private static Set<String> tokens(Proposal.Ready proposal, boolean breakLock) {
-    var tokens = new HashSet<>(proposal.tokens());
-    if (breakLock) {
-      proposal.plan().nodes().forEach(node -> tokens.add(NodeLock.confirmationToken(node.name())));
-    }
-    return tokens;
+  private Confirmations withLocks(Confirmations confirmations) {
+    var tokens = new HashSet<>(confirmations.tokens());
+    plan.nodes().forEach(node -> tokens.add(NodeLock.confirmationToken(node.name())));
+    return new Confirmations(tokens, confirmations.shown());
   }
 
   /// Runs the plan. See {@link Runner#run}.

@@ -48,7 +48,7 @@ final class DebianDisks implements Disks {
   @Override
   public String signatures() {
     return """
-    seen=$(wipefs --no-act --noheadings --output TYPE,LABEL "$device") || exit 2
+    seen=$(wipefs --no-act --noheadings --output TYPE,LABEL,UUID "$device") || exit 2
     case $seen in '' | [A-Za-z]*) set -f; echo $seen ;; *) exit 2 ;; esac
     """;
   }

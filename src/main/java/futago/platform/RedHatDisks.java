@@ -44,7 +44,7 @@ final class RedHatDisks implements Disks {
   public String signatures() {
     // blkid exits with 2 if it finds no signature, and with 8 if it finds more than one.
     return """
-    seen=$(blkid -p -o value -s TYPE -s PTTYPE "$device")
+    seen=$(blkid -p -o value -s TYPE -s PTTYPE -s UUID "$device")
     case $?:$seen in 0:?*) set -f; echo $seen ;; 2:) ;; 8:*) echo "more than one kind of data" ;; *) exit 2 ;; esac
     """;
   }

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 public final class StepBuilder implements Step {
   private final StepId id;
   private final List<Function<CheckContext, Optional<StepState>>> rules = new ArrayList<>();
+  private Function<CheckContext, List<StepState>> objectConflicts = _ -> List.of();
+  private Optional<Function<StepState.Conflict, List<Action>>> objectCleanup = Optional.empty();
   private boolean planned = true;
   private Target target = Target.BOTH;
   private Optional<NodeSpec> namedNode = Optional.empty();
@@ -227,6 +229,18 @@ public final class StepBuilder implements Step {
     return this;
   }
 
+  /// Reports a conflict for each of several objects on a node. The rules apply only if there is
+  /// none.
+  ///
+  /// @param cleanupOfOne returns the actions that remove the object of one confirmed conflict
+  public StepBuilder conflictsEach(
+      Function<CheckContext, List<StepState>> conflicts,
+      Function<StepState.Conflict, List<Action>> cleanupOfOne) {
+    objectConflicts = conflicts;
+    objectCleanup = Optional.of(cleanupOfOne);
+    return this;
+  }
+
   /// Sets the postconditions, which are checked on each node after all nodes have finished.
   public StepBuilder waitsFor(Function<NodeSpec, List<WaitFor>> conditions) {
     waits = conditions;
@@ -294,16 +308,31 @@ public final class StepBuilder implements Step {
   }
 
   @Override
+  public List<Action> conflictCleanup(NodeSpec node, StepState.Conflict conflict) {
+    return objectCleanup.map(each -> each.apply(conflict)).orElseGet(() -> conflictCleanup(node));
+  }
+
+  @Override
   public List<WaitFor> verification(NodeSpec node) {
     return waits.apply(node);
   }
 
   @Override
   public StepState check(NodeSpec node, Facts facts, Map<String, Facts> all) {
+    return checkEach(node, facts, all).getFirst();
+  }
+
+  @Override
+  public List<StepState> checkEach(NodeSpec node, Facts facts, Map<String, Facts> all) {
     var context = new CheckContext(node, facts, all);
+    List<StepState> conflicts = objectConflicts.apply(context);
+    return conflicts.isEmpty() ? List.of(applyRules(context)) : conflicts;
+  }
+
+  private StepState applyRules(CheckContext context) {
     return rules.stream()
         .flatMap(rule -> rule.apply(context).stream())
         .findFirst()
-        .orElseGet(() -> context.files(actions(node)));
+        .orElseGet(() -> context.files(actions(context.node())));
   }
 }

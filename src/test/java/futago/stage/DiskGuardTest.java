@@ -12,6 +12,7 @@ import futago.engine.StepState;
 import futago.platform.DrbdTools;
 import futago.platform.Platform;
 import futago.spec.PlatformName;
+import futago.stage.drbd.RemoveResource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,6 +155,38 @@ class DiskGuardTest {
         "mkfs.ext4 -q %1$s 200M && drbdmeta --force 0 v08 %1$s internal create-md"
             .formatted(device));
     assertThat(conflict().found().arguments().toString()).contains("drbd");
+  }
+
+  @Test
+  void anExchangedDiskIsADifferentConflict() throws Exception {
+    done("mkfs.ext4 -q " + device);
+    StepState.Conflict shown = conflict();
+    assertThat(conflict()).isEqualTo(shown);
+
+    done("mkfs.ext4 -qF " + device);
+
+    assertThat(conflict()).isNotEqualTo(shown);
+  }
+
+  @Test
+  void removalDoesNotEraseAnotherDiskWithTheRecordedName() throws Exception {
+    Files.writeString(directory.resolve("note"), device + "\n");
+    Run erase =
+        RemoveResource.step(input(device), true).actions(StageFixture.ALICE).stream()
+            .filter(action -> action instanceof Run run && run.toString().contains("wipefs -a"))
+            .map(Run.class::cast)
+            .findFirst()
+            .orElseThrow();
+    String script =
+        Shell.quote(erase.argv()).replace(NodePaths.STATE + "/disk", directory + "/note");
+    done("mkfs.ext4 -q %s 200M".formatted(device));
+
+    assertThat(tell(script).error()).contains("was not erased");
+    assertThat(done("wipefs -n " + device)).contains("ext4");
+
+    done("drbdmeta --force 0 v08 %s internal create-md".formatted(device));
+    done(script);
+    assertThat(done("wipefs -n " + device)).isEmpty();
   }
 
   @Test

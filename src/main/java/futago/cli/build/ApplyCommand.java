@@ -14,6 +14,7 @@ import futago.cli.operation.DryRunResult;
 import futago.cli.operation.PlanRun;
 import futago.cli.operation.RunSettings;
 import futago.command.Secret;
+import futago.engine.Confirmations;
 import futago.engine.NoSuchStepException;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
@@ -76,7 +77,8 @@ public final class ApplyCommand implements Callable<Integer> {
     }
     cli.context().connector().prepare();
     RunOptions options =
-        new RunOptions(from, until, Set.of(), allowed(spec), Set.of(), cli.texts()::has, 1);
+        new RunOptions(
+            from, until, Set.of(), Confirmations.of(allowed(spec)), Set.of(), cli.texts()::has, 1);
     try (Site site = CliSite.open(cli, spec, hostKeys.accept())) {
       if (!settings.json()) {
         CliSite.describe(cli, site);
@@ -108,11 +110,12 @@ public final class ApplyCommand implements Callable<Integer> {
         cli.report("backups.restart");
       }
       if (!yes && cli.context().prompter().isPresent()) {
-        confirm(
-            siteWithAlerts,
-            options,
-            feasible.apply(
-                siteWithAlerts.installation(PostgresPassword.UNKNOWN, Map.of(), backups)));
+        options =
+            confirm(
+                siteWithAlerts,
+                options,
+                feasible.apply(
+                    siteWithAlerts.installation(PostgresPassword.UNKNOWN, Map.of(), backups)));
       }
       Secret postgres = secrets.postgres(options);
       Plan plan =
@@ -142,11 +145,16 @@ public final class ApplyCommand implements Callable<Integer> {
 
   /// Before anything changes, shows the number of pending steps and the target hosts, and asks for
   /// confirmation.
-  private void confirm(Site site, RunOptions options, Plan plan)
+  ///
+  /// @return the options, whose tokens now cover only what the prompt has shown
+  private RunOptions confirm(Site site, RunOptions options, Plan plan)
       throws CliFailure, NoSuchStepException {
     DryRunResult dryRun = DryRunResult.run(cli, plan, site.nodes(), options);
+    RunOptions asShown =
+        options.confirming(
+            dryRun.show(cli, options.erase(), settings.json() ? cli::err : cli::out));
     if (dryRun.todo().isEmpty()) {
-      return;
+      return asShown;
     }
     Confirmation.require(
         cli,
@@ -155,6 +163,7 @@ public final class ApplyCommand implements Callable<Integer> {
             Integer.toString(dryRun.todo().size()),
             site.survey().spec().act().name(),
             site.survey().spec().sby().name()));
+    return asShown;
   }
 
   /// Returns the command that resumes this run. It needs no `--from`, because completed steps are

@@ -6,6 +6,7 @@ import futago.cli.ask.LockOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
+import futago.cli.context.ExitStatus;
 import futago.cli.operation.PlanRun;
 import futago.cli.operation.RunSettings;
 import futago.engine.RunOptions;
@@ -56,6 +57,7 @@ public final class RemoveCommand implements Callable<Integer> {
     }
     cli.context().connector().prepare();
     try (Site site = CliSite.openToRemove(cli, spec, hostKeys.accept())) {
+      requireSameCluster(spec, site);
       return new PlanRun(
               cli,
               settings,
@@ -64,6 +66,16 @@ public final class RemoveCommand implements Callable<Integer> {
               RunOptions.defaults().withTexts(cli.texts()::has).erasing(lock.subjects(spec)),
               "futago remove " + file.typed() + (eraseData ? " --erase-data" : ""))
           .run();
+    }
+  }
+
+  /// The confirmation names the cluster in `cluster.json`, which might have been copied from that
+  /// of another cluster.
+  private static void requireSameCluster(ClusterSpec spec, Site site) throws CliFailure {
+    String installed =
+        site.survey().hostFacts().applied().fields().getOrDefault("name", spec.name());
+    if (!installed.equals(spec.name())) {
+      throw new CliFailure(ExitStatus.REFUSED, "operation.other-cluster", installed, spec.name());
     }
   }
 

@@ -4,6 +4,7 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.engine.Confirmations;
 import futago.engine.EventListener;
 import futago.engine.NoSuchStepException;
 import futago.engine.Plan;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// The result of a dry run on both hosts.
@@ -70,6 +72,24 @@ public record DryRunResult(List<RunEvent.Checked> found, RunOutcome outcome) {
       case RunOutcome.Cancelled _ ->
           throw new CliFailure(ExitStatus.CANCELLED, "cli.failure.cancelled");
     }
+  }
+
+  /// Prints the conflicts that the tokens confirm, for a prompt that follows.
+  ///
+  /// @return confirmations that cover these conflicts only in the state that was printed
+  public Confirmations show(Cli cli, Set<String> tokens, Consumer<String> print) {
+    List<StepState.Conflict> conflicts =
+        found.stream()
+            .map(RunEvent.Checked::state)
+            .filter(StepState.Conflict.class::isInstance)
+            .map(StepState.Conflict.class::cast)
+            .filter(conflict -> tokens.contains(conflict.subject()))
+            .distinct()
+            .toList();
+    conflicts.forEach(
+        conflict ->
+            print.accept(cli.text("operation.erasing", conflict.subject(), conflict.found())));
+    return Confirmations.of(tokens).asShown(conflicts);
   }
 
   /// The steps that are not yet satisfied on every node.

@@ -9,12 +9,14 @@ import futago.cli.context.ExitStatus;
 import futago.cli.progress.Progress;
 import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
+import futago.engine.Confirmations;
 import futago.engine.Plan;
 import futago.engine.RunOutcome;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.OperationRun;
 import futago.operation.Proposal;
+import futago.operation.Recheck;
 import futago.remote.RemoteException;
 import futago.slide.PlanJson;
 import futago.slide.SlideText;
@@ -59,16 +61,38 @@ public final class OperationRunner implements AutoCloseable {
     return this;
   }
 
-  /// Runs an operation. Retryable refusals are waited out for the time given by `--wait`.
+  /// Runs an operation. Retryable refusals are waited out for the time given by `--wait`. After a
+  /// prompt, the operation runs only if it would still do what was announced.
   ///
   /// @return the exit status
   /// @throws CliFailure if the operation is refused or not confirmed
   public int run(Operation operation, Consent consent)
       throws CliFailure, RemoteException, InterruptedException {
-    return run(
-        operation.name(),
-        cluster.propose(operation, options.wait.timeout(), this::printWaiting),
-        consent);
+    Proposal proposal = propose(operation);
+    if (proposal instanceof Proposal.Overridable refused) {
+      proposal = overridden(refused, consent);
+    }
+    if (!(proposal instanceof Proposal.Ready ready) || options.dryRun) {
+      return run(operation.name(), proposal, consent);
+    }
+    ready.announcement().forEach(this::print);
+    RunDisplay display = display(ready);
+    Confirmations confirmations = confirm(ready, display, consent);
+    if (canPrompt()) {
+      Optional<Finding> objection = Recheck.objection(ready, propose(operation));
+      if (objection.isPresent()) {
+        throw failure(ExitStatus.REFUSED, objection.get());
+      }
+    }
+    return execute(operation.name(), ready, display, confirmations);
+  }
+
+  private Proposal propose(Operation operation) throws RemoteException, InterruptedException {
+    return cluster.propose(operation, options.wait.timeout(), this::printWaiting);
+  }
+
+  private boolean canPrompt() {
+    return cli.context().prompter().isPresent();
   }
 
   /// Like {@link #run(Operation, Consent)}, for a proposal that has been made already.
@@ -76,41 +100,62 @@ public final class OperationRunner implements AutoCloseable {
       throws CliFailure, InterruptedException {
     return switch (proposal) {
       case Proposal.Refused refused -> throw failure(ExitStatus.REFUSED, refused.why());
-      case Proposal.Overridable refused -> {
-        if (!consent.mightOverride(!options.dryRun && cli.context().prompter().isPresent())) {
-          throw failure(ExitStatus.REFUSED, refused.why());
-        }
-        yield run(name, refused.anyway(), consent);
-      }
+      case Proposal.Overridable refused -> run(name, overridden(refused, consent), consent);
       case Proposal.NothingToDo nothing -> {
         print(nothing.message());
         yield ExitStatus.DONE;
       }
       case Proposal.Ready ready -> {
         ready.announcement().forEach(this::print);
-        yield options.dryRun ? dryRun(ready) : confirmAndExecute(name, ready, consent);
+        if (options.dryRun) {
+          yield dryRun(ready);
+        }
+        RunDisplay display = display(ready);
+        yield execute(name, ready, display, confirm(ready, display, consent));
       }
     };
   }
 
-  private int confirmAndExecute(String name, Proposal.Ready proposal, Consent consent)
-      throws CliFailure, InterruptedException {
-    RunDisplay display =
-        showsCommands
-            ? new CommandDisplay(cli, proposal.plan(), options.fullScripts.wanted())
-            : new StepDisplay(
-                cli,
-                options.settings,
-                proposal.plan(),
-                cli.context().clock(),
-                options.commandLine());
+  /// Returns what runs if the user overrides the refusal.
+  ///
+  /// @throws CliFailure if there is neither an option nor a prompt for the override
+  private Proposal.Ready overridden(Proposal.Overridable refused, Consent consent)
+      throws CliFailure {
+    if (!consent.mightOverride(!options.dryRun && canPrompt())) {
+      throw failure(ExitStatus.REFUSED, refused.why());
+    }
+    return refused.anyway();
+  }
+
+  private RunDisplay display(Proposal.Ready proposal) {
+    return showsCommands
+        ? new CommandDisplay(cli, proposal.plan(), options.fullScripts.wanted())
+        : new StepDisplay(
+            cli, options.settings, proposal.plan(), cli.context().clock(), options.commandLine());
+  }
+
+  /// Shows what will happen, including what the tokens overwrite, and obtains the consent.
+  private Confirmations confirm(Proposal.Ready proposal, RunDisplay display, Consent consent)
+      throws CliFailure {
     display.preview();
+    Confirmations confirmations =
+        canPrompt() && !proposal.tokens().isEmpty()
+            ? DryRunResult.run(cluster, proposal).show(cli, proposal.tokens(), this::print)
+            : Confirmations.of(proposal.tokens());
     consent.require(cli, proposal);
+    return confirmations;
+  }
+
+  private int execute(
+      String name, Proposal.Ready proposal, RunDisplay display, Confirmations confirmations)
+      throws CliFailure, InterruptedException {
     OperationRun run;
     RunOutcome outcome;
     try (Progress progress = display.progress()) {
       Optional<Path> state = Optional.of(cli.context().stateDirectory());
-      run = new OperationRun(cluster, name, proposal, options.lock.breakLock(), state, progress);
+      run =
+          new OperationRun(
+              cluster, name, proposal, confirmations, options.lock.breakLock(), state, progress);
       try (var _ =
           cli.context().interrupts().handle(RunDisplay.stopping(cli, run::cancel, progress))) {
         outcome = run.run();

@@ -37,14 +37,18 @@ public final class RemoveResource {
   }
 
   /// Wipes the device only if the marker file names it, because `cluster.json` might now specify a
-  /// different disk.
+  /// different disk. It must also have DRBD metadata or be blank, because device names can change
+  /// at a reboot.
   private static Run erase(String device) {
     return Run.script(
             """
             [ -e %1$s ] || exit 0
             read -r noted <%1$s
             [ "$noted" = "$(readlink -f "$1")" ] || { echo "Futago took $noted, not $1: nothing was erased" >&2; exit 1; }
-            exec wipefs -a "$1"
+            seen=$(blkid -p "$1" 2>&1)
+            case $?:$seen in 2: | *'TYPE="drbd"'*) exec wipefs -a "$1" ;; esac
+            echo "$1 is not the DRBD disk that Futago created, and was not erased: $seen" >&2
+            exit 1
             """
                 .formatted(NodePaths.STATE + "/disk"),
             device)

@@ -1,13 +1,19 @@
 package futago.ui.execution;
 
 import futago.cluster.model.Finding;
+import futago.engine.Confirmations;
+import futago.engine.StepState;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.OperationResult;
 import futago.operation.Proposal;
+import futago.operation.Recheck;
 import futago.remote.RemoteException;
 import futago.text.Message;
 import futago.ui.theme.Value;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +27,17 @@ public final class OperationModel implements OperationControls {
   private final Value<Optional<OperationState>> state = new Value<>(Optional.empty());
   private Optional<Selection> selection = Optional.empty();
 
+  /// The conflicts of the selection whose tokens the user has typed, as they were shown.
+  private final List<StepState.Conflict> confirmed = new ArrayList<>();
+
+  /// The conflicts whose tokens are still to be typed. The first one is being shown.
+  private final Deque<StepState.Conflict> unconfirmed = new ArrayDeque<>();
+
   /// The proposal that is shown, or that ran last.
-  private record Selection(Message title, String name, Proposal.Ready proposal) {}
+  ///
+  /// @param operation what made the proposal; empty if the user confirmed it elsewhere
+  private record Selection(
+      Message title, String name, Proposal.Ready proposal, Optional<Operation> operation) {}
 
   public OperationModel(OperationWorker worker) {
     this.worker = worker;
@@ -52,9 +67,8 @@ public final class OperationModel implements OperationControls {
             case Proposal.Refused refused -> impossible(title, refused.why());
             case Proposal.NothingToDo nothing ->
                 show(new OperationState.Informing(title, List.of(nothing.message()), List.of()));
-            case Proposal.Overridable refused ->
-                ask(new Selection(title, operation.name(), refused.anyway()));
-            case Proposal.Ready ready -> ask(new Selection(title, operation.name(), ready));
+            case Proposal.Overridable refused -> selectAndAsk(title, operation, refused.anyway());
+            case Proposal.Ready ready -> selectAndAsk(title, operation, ready);
           }
         });
   }
@@ -84,14 +98,23 @@ public final class OperationModel implements OperationControls {
   /// Starts a proposal that the user has confirmed already. Does nothing while busy.
   public void start(Message title, String name, Proposal.Ready proposal) {
     if (!isBusy()) {
-      execute(new Selection(title, name, proposal), false);
+      select(new Selection(title, name, proposal, Optional.empty()));
+      execute(false);
     }
   }
 
   @Override
   public void confirm() {
-    if (state.get().orElse(null) instanceof OperationState.Confirming) {
-      execute(selection.orElseThrow(), false);
+    if (!(state.get().orElse(null) instanceof OperationState.Confirming)) {
+      return;
+    }
+    if (!unconfirmed.isEmpty()) {
+      confirmed.add(unconfirmed.removeFirst());
+    }
+    if (unconfirmed.isEmpty()) {
+      executeIfUnchanged(false);
+    } else {
+      askToOverwrite(unconfirmed.getFirst());
     }
   }
 
@@ -101,25 +124,19 @@ public final class OperationModel implements OperationControls {
         instanceof OperationState.Ended(_, OperationResult.Refused refused, _))) {
       return;
     }
-    Selection last = selection.orElseThrow();
     if (refused.stale()) {
-      execute(last, true);
-    } else {
-      refused.token().ifPresent(token -> askToOverwrite(last, refused.why(), token));
+      executeIfUnchanged(true);
+    } else if (!refused.conflicts().isEmpty()) {
+      unconfirmed.addAll(refused.conflicts());
+      askToOverwrite(unconfirmed.getFirst());
     }
   }
 
-  private void askToOverwrite(Selection last, Finding conflict, String token) {
-    Proposal.Ready before = last.proposal();
-    var tokens = new HashSet<>(before.tokens());
-    tokens.add(token);
-    Proposal.Ready again =
-        Proposal.ready(before.plan(), List.of(conflict.what()))
-            .overwriting(tokens)
-            .concluding(before.conclusion())
-            .advising(before.advice())
-            .confirmedByTyping(token, Message.of("operation.type-token", token));
-    ask(new Selection(last.title(), last.name(), again));
+  private void askToOverwrite(StepState.Conflict conflict) {
+    String token = conflict.subject();
+    ask(
+        Proposal.ready(selection.orElseThrow().proposal().plan(), List.of(conflict.found()))
+            .confirmedByTyping(token, Message.of("operation.type-token", token)));
   }
 
   @Override
@@ -139,14 +156,49 @@ public final class OperationModel implements OperationControls {
     worker.abort();
   }
 
-  private void ask(Selection selected) {
-    selection = Optional.of(selected);
-    worker.clear();
-    show(new OperationState.Confirming(selected.title(), selected.proposal()));
+  private void selectAndAsk(Message title, Operation operation, Proposal.Ready proposal) {
+    select(new Selection(title, operation.name(), proposal, Optional.of(operation)));
+    ask(proposal);
   }
 
-  private void execute(Selection selected, boolean breakLock) {
+  private void select(Selection selected) {
     selection = Optional.of(selected);
+    confirmed.clear();
+    unconfirmed.clear();
+  }
+
+  private void ask(Proposal.Ready question) {
+    worker.clear();
+    show(new OperationState.Confirming(selection.orElseThrow().title(), question));
+  }
+
+  /// Proposes the operation again, because the panel might have been open for a long time.
+  private void executeIfUnchanged(boolean breakLock) {
+    Selection selected = selection.orElseThrow();
+    if (selected.operation().isEmpty()) {
+      execute(breakLock);
+      return;
+    }
+    inspect(
+        selected.title(),
+        selected.operation().get()::propose,
+        current ->
+            Recheck.objection(selected.proposal(), current)
+                .ifPresentOrElse(
+                    why -> impossible(selected.title(), why), () -> execute(breakLock)));
+  }
+
+  private Confirmations confirmations(Proposal.Ready proposal) {
+    var tokens = new HashSet<>(proposal.tokens());
+    confirmed.forEach(conflict -> tokens.add(conflict.subject()));
+    // The proposal's own tokens were confirmed with its announcement, not with a conflict.
+    return proposal.tokens().isEmpty()
+        ? Confirmations.ofShown(confirmed)
+        : Confirmations.of(tokens);
+  }
+
+  private void execute(boolean breakLock) {
+    Selection selected = selection.orElseThrow();
     Message title = selected.title();
     List<Message> advice = selected.proposal().advice();
     List<Message> stopped =
@@ -154,6 +206,7 @@ public final class OperationModel implements OperationControls {
     worker.execute(
         selected.name(),
         selected.proposal(),
+        confirmations(selected.proposal()),
         breakLock,
         new OperationWorker.Endings<>(
             result -> show(new OperationState.Ended(title, result, advice)),

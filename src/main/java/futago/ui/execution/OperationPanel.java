@@ -226,7 +226,7 @@ public class OperationPanel extends VBox {
       }
       case OperationResult.Refused refused -> {
         notDone(ended.title(), took, refused.why(), List.of());
-        if (refused.stale() || refused.token().isPresent()) {
+        if (refused.stale() || !refused.conflicts().isEmpty()) {
           String key = refused.stale() ? "ui.cluster.action.take-over" : "operation.overwrite";
           buttons.getChildren().addFirst(button(key, controls::override, id("take-over")));
         }

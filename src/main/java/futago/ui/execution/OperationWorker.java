@@ -1,6 +1,7 @@
 package futago.ui.execution;
 
 import futago.cluster.model.Finding;
+import futago.engine.Confirmations;
 import futago.engine.RunEvent;
 import futago.engine.RunOutcome;
 import futago.engine.StepId;
@@ -101,12 +102,22 @@ public final class OperationWorker {
   /// Starts to execute a proposal. See {@link OperationRun} for the parameters.
   public void execute(
       String name, Proposal.Ready proposal, boolean breakLock, Endings<OperationResult> endings) {
+    execute(name, proposal, Confirmations.of(proposal.tokens()), breakLock, endings);
+  }
+
+  void execute(
+      String name,
+      Proposal.Ready proposal,
+      Confirmations confirmations,
+      boolean breakLock,
+      Endings<OperationResult> endings) {
     clear();
     var started =
         new OperationRun(
             cluster,
             name,
             proposal,
+            confirmations,
             breakLock,
             state,
             event -> fxExecutor.execute(() -> onEvent(event)));

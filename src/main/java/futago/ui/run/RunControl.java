@@ -1,7 +1,10 @@
 package futago.ui.run;
 
 import futago.command.Secret;
+import futago.engine.Confirmations;
+import futago.engine.Refusal;
 import futago.engine.RunOptions;
+import futago.engine.RunOutcome;
 import futago.engine.StepId;
 import futago.text.Message;
 import futago.ui.theme.Value;
@@ -22,8 +25,9 @@ public final class RunControl {
   private final RunOptions defaults;
   private final Value<Optional<Message>> error = new Value<>(Optional.empty());
 
-  /// The confirmation tokens that the user has typed. They apply to all later runs.
-  private final Set<String> erase = new HashSet<>();
+  /// The conflicts whose tokens the user has typed, as they were shown. Each confirmation lasts
+  /// until its step is done.
+  private final Set<Refusal> confirmed = new HashSet<>();
 
   private Optional<StepId> until = Optional.empty();
   private Optional<Runs.Run> current = Optional.empty();
@@ -70,7 +74,8 @@ public final class RunControl {
   /// @param last empty for the end of the plan
   public void run(StepId first, Optional<StepId> last) {
     until = last;
-    RunOptions part = defaults.from(first.value()).skipping(model.skipped()).erasing(erase);
+    RunOptions part =
+        defaults.from(first.value()).skipping(model.skipped()).confirming(confirmations());
     begin(last.map(step -> part.until(step.value())).orElse(part), false);
   }
 
@@ -86,12 +91,29 @@ public final class RunControl {
         .ifPresent(next -> run(next, until.filter(it -> steps.indexOf(it) >= steps.indexOf(next))));
   }
 
-  /// Resumes with permission to overwrite the given subjects.
+  /// Resumes with permission to overwrite the given subjects, in the state that the last run
+  /// reported.
   ///
   /// @param subjects the confirmation tokens that the user typed
   public void retryErasing(Set<String> subjects) {
-    erase.addAll(subjects);
+    if (model.outcome().get().orElse(null) instanceof RunOutcome.Refused refused) {
+      // The user has seen both sides of a split brain, and chooses anew.
+      if (refused.refusals().stream().anyMatch(each -> each.conflict().isSide())) {
+        confirmed.removeIf(each -> each.conflict().isSide());
+      }
+      refused.refusals().stream()
+          .filter(each -> subjects.contains(each.conflict().subject()))
+          .forEach(confirmed::add);
+    }
     retry();
+  }
+
+  private Confirmations confirmations() {
+    return Confirmations.ofShown(confirmed.stream().map(Refusal::conflict).toList());
+  }
+
+  private boolean isDone(Refusal refusal) {
+    return model.status(refusal.step()).get() == StepStatus.DONE;
   }
 
   /// Requests a stop. The first call lets running commands finish; the second stops immediately.
@@ -127,6 +149,7 @@ public final class RunControl {
           current = Optional.empty();
           error.set(failure);
           model.ended();
+          confirmed.removeIf(this::isDone);
           Optional<Runnable> asked = next;
           next = Optional.empty();
           asked.ifPresent(Runnable::run);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javafx.application.Platform;
 import javafx.scene.control.Button;
@@ -108,6 +109,58 @@ class OperationPanelTest {
     type("bob:/dev/sdb");
     press("#test-yes");
     assertThat(bob.commands()).containsExactly("discard");
+  }
+
+  @Test
+  void eachOfSeveralConflictsIsListedAndNeedsItsOwnToken() throws Exception {
+    List<StepState> conflicts = List.of(conflict("one", "ext4"), conflict("two", "xfs"));
+    propose(() -> ready(erasing(() -> conflicts)));
+    press("#test-yes");
+    assertThat(results()).contains("ext4", "xfs");
+    press("#test-take-over");
+    type("bob:one");
+    press("#test-yes");
+    type("bob:one");
+    press("#test-yes");
+    assertThat(bob.commands()).isEmpty();
+    type("bob:two");
+    press("#test-yes");
+    assertThat(bob.commands()).containsExactly("erase bob:one", "erase bob:two", "discard");
+  }
+
+  @Test
+  void aTokenDoesNotCoverAnObjectThatWasExchangedMeanwhile() throws Exception {
+    var found = new AtomicReference<>(conflict("one", "ext4"));
+    propose(() -> ready(erasing(() -> List.of(found.get()))));
+    press("#test-yes");
+    press("#test-take-over");
+    type("bob:one");
+    found.set(conflict("one", "xfs"));
+    press("#test-yes");
+    assertThat(bob.commands()).isEmpty();
+    assertThat(results()).contains("xfs");
+  }
+
+  @Test
+  void nothingRunsIfTheActiveNodeChangedMeanwhile() throws Exception {
+    var standby = new AtomicReference<>(spec.sby());
+    propose(() -> ready(step("standby").on(standby.get()).always()));
+    standby.set(spec.act());
+    press("#test-yes");
+    assertThat(bob.commands()).isEmpty();
+    assertThat(alice.commands()).isEmpty();
+    assertThat(results()).contains("The cluster changed");
+  }
+
+  private static StepState conflict(String disk, String contents) {
+    return new StepState.Conflict(
+        Message.of("stage.conflict.file-system", "bob", disk, contents), "bob:" + disk);
+  }
+
+  private StepBuilder erasing(Supplier<List<StepState>> conflicts) {
+    return step("discard")
+        .conflictsEach(
+            _ -> conflicts.get(), conflict -> List.of(Run.asRoot("erase", conflict.subject())));
   }
 
   @Test

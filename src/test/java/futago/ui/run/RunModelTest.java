@@ -2,10 +2,12 @@ package futago.ui.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.engine.Confirmations;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.StepId;
+import futago.engine.StepState;
 import futago.text.Message;
 import futago.ui.HeldWindow;
 import futago.ui.ScriptedRuns;
@@ -94,6 +96,24 @@ class RunModelTest {
   }
 
   @Test
+  void aTokenCoversOnlyTheConflictThatWasShown() {
+    var shown = new StepState.Conflict(Message.of("ui.ok"), "alice:/dev/sdb1");
+    runs.doneBefore("drbd.disk").conflict("drbd.disk", "alice", shown.subject(), shown.found());
+    run(DISK, Optional.of(DISK));
+    var seen = new ArrayList<RunOptions>();
+    Runs recording =
+        (options, _, _, _) -> {
+          seen.add(options);
+          return () -> {};
+        };
+
+    new RunControl(model, recording, Runnable::run, _ -> false, Set.of())
+        .retryErasing(Set.of(shown.subject(), "bob:/dev/sdb1"));
+
+    assertThat(seen.getFirst().confirmations()).isEqualTo(Confirmations.ofShown(List.of(shown)));
+  }
+
+  @Test
   void aStopEndsTheRunAndTellsWhereItGoesOn() {
     runs.haltingAt("install.rehearsal");
     control.run(model.steps().getFirst(), Optional.empty());
@@ -143,7 +163,7 @@ class RunModelTest {
 
     other.retryErasing(Set.of("bob:/dev/sdb1"));
 
-    assertThat(seen.getFirst().erase()).containsExactly("bob:/dev/sdb1");
+    assertThat(seen.getFirst().erase()).as("no conflict was shown").isEmpty();
     assertThat(seen.getFirst().skip()).containsExactly(StepId.of("ossettings.clock"));
     assertThat(seen.getFirst().from()).contains("install.rehearsal");
     assertThat(other.isBusy()).isFalse();

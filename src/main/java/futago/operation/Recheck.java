@@ -1,0 +1,38 @@
+package futago.operation;
+
+import futago.cluster.model.Finding;
+import futago.engine.Plan;
+import futago.text.Message;
+import java.util.List;
+import java.util.Optional;
+
+/// Compares a confirmed proposal with a new one, because the cluster can change while a prompt is
+/// open.
+public final class Recheck {
+  private Recheck() {}
+
+  /// What the user has agreed to. The arguments of the announcement are left out, because figures
+  /// such as the free space change all the time.
+  private record Outline(
+      String active, List<String> steps, List<String> announcement, Optional<String> typed) {
+    static Outline of(Proposal.Ready proposal) {
+      Plan plan = proposal.plan();
+      return new Outline(
+          plan.act().name(),
+          plan.steps().stream().map(step -> step.id() + " " + plan.nodesOf(step)).toList(),
+          proposal.announcement().stream().map(Message::key).toList(),
+          proposal.confirmation().map(Proposal.TypedConfirmation::expected));
+    }
+  }
+
+  /// Returns why the confirmed proposal must not run; empty if the current one is the same.
+  public static Optional<Finding> objection(Proposal.Ready confirmed, Proposal current) {
+    return switch (current) {
+      case Proposal.Refused refused -> Optional.of(refused.why());
+      case Proposal.Overridable refused -> objection(confirmed, refused.anyway());
+      case Proposal.Ready ready when Outline.of(ready).equals(Outline.of(confirmed)) ->
+          Optional.empty();
+      case Proposal.Ready _, Proposal.NothingToDo _ -> Optional.of(Finding.of("operation.changed"));
+    };
+  }
+}
