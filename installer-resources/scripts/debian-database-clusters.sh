@@ -1,14 +1,21 @@
+# shellcheck shell=sh disable=SC2154
+# Prints a line for each database cluster: "empty VERSION/NAME", "stopped VERSION/NAME CREATED DIRECTORY" or
+# "used VERSION/NAME CREATED DIRECTORY|DATABASES". CREATED is in seconds since 1970, or "-". Needs debian-clusters.sh.
 set -- /etc/postgresql/*/*
 [ -e "$1" ] || exit 0
 clusters=$(pg_lsclusters -h) && [ -n "$clusters" ] || exit 2
-echo "$clusters" | while read -r version name port status owner data _; do
+printf '%s\n' "$clusters" | while read_cluster; do
+  created=-
+  [ ! -e "$data/PG_VERSION" ] || created=$(stat -c %Y "$data/PG_VERSION") || exit 2
   case $status in
-    online*) used=$(su - postgres -s /bin/sh -c "psql -AtX -p $port -d postgres -c \"
-        select (select count(*) from pg_database where datname not in ('postgres', 'template0', 'template1'))
-             + (select count(*) from pg_class c join pg_namespace n on n.oid = c.relnamespace
-                where n.nspname not in ('pg_catalog', 'information_schema', 'pg_toast') and n.nspname not like 'pg_temp%')
-             + (select count(*) from pg_roles where rolname <> 'postgres' and rolname not like 'pg\_%')\"")
-      case $used in 0) echo "empty $version/$name" ;; [1-9]*) echo "used $version/$name $data" ;; *) exit 2 ;; esac ;;
-    *) echo "stopped $version/$name $data" ;;
+    online*)
+      used=$(used_databases -p "$port") || exit 2
+      if [ -z "$used" ]; then
+        echo "empty $version/$name"
+      else
+        printf '%s\n' "used $version/$name $created $data|$used"
+      fi
+      ;;
+    *) printf '%s\n' "stopped $version/$name $created $data" ;;
   esac
 done

@@ -1,13 +1,81 @@
+# shellcheck shell=sh disable=SC2154
+# Dumps and drops the database cluster VERSION/NAME, which the user has confirmed. Without an argument, it does so for
+# every cluster that is empty, and fails if another one is left. Needs debian-clusters.sh.
+confirmed=${1:-}
+backups=/var/lib/futago/backup
 umask 077
-mkdir -p /var/lib/futago/backup
-clusters=$(pg_lsclusters -h) || exit
-echo "$clusters" | while read -r version name port status rest; do
-  [ -n "$name" ] || exit 0
-  case $status in online*) ;; *) pg_ctlcluster "$version" "$name" start || exit ;; esac
-  kept=/var/lib/futago/backup/postgresql-$version-$name.$(date -u +%Y%m%dT%H%M%SZ).sql
-  su - postgres -s /bin/sh -c "pg_dumpall -p $port" >"$kept" && [ -s "$kept" ] || exit
-  [ -n "$1" ] || while read -r word kind rest; do
-    case "$word $kind" in "CREATE DATABASE" | "CREATE TABLE") echo "$version/$name holds something by now: it was not dropped" >&2; exit 1 ;; esac
-  done <"$kept" || exit
-  pg_dropcluster --stop "$version" "$name" || exit
+
+control() {
+  runuser -u "$owner" -- "/usr/lib/postgresql/$version/bin/pg_ctl" -s -w -t 3600 -D "$data" "$@" </dev/null
+}
+
+# Restarts the server on a private socket and without background workers, so that nothing writes after the dump.
+isolate() {
+  private=$(mktemp -d /tmp/futago-drop.XXXXXX) || return
+  echo 'local all all peer' >"$private/hba" && chown "$owner" "$private/hba" "$private" || return
+  options="-c config_file=/etc/postgresql/$version/$name/postgresql.conf -c hba_file=$private/hba"
+  options="$options -c listen_addresses= -c unix_socket_directories=$private -c external_pid_file= -c port=$port"
+  # A standby needs as many workers as its primary.
+  case $version:$status in *recovery* | 8.* | 9.[0-3]:*) ;; *) options="$options -c max_worker_processes=0" ;; esac
+  case $status in online*) pg_ctlcluster "$version" "$name" stop -m fast </dev/null || return ;; esac
+  control start -l "$private/log" -o "$options" || { runuser -u "$owner" -- tail -n 5 "$private/log" >&2; return 1; }
+}
+
+end_isolation() {
+  ! control status >/dev/null 2>&1 || control stop -m fast || return
+  [ -z "$private" ] || rm -rf "$private"
+  private=
+}
+
+# Leaves the cluster as it was found. Argument: the reason.
+keep() {
+  trap '' HUP INT TERM PIPE
+  end_isolation
+  rm -f "$dump.part"
+  case $status in
+    online*) control status >/dev/null 2>&1 || pg_ctlcluster "$version" "$name" start </dev/null ;;
+  esac
+  printf '%s\n' "$version/$name was not dropped: $1" >&2
+  exit 1
+}
+
+dump_all() {
+  closed=$(as_owner psql -AtXw -h "$private" -p "$port" -d template1 -c "
+    SELECT string_agg(datname, ', ') FROM pg_database WHERE NOT datallowconn AND datname <> 'template0'") ||
+    keep 'its databases could not be listed.'
+  [ -z "$closed" ] || keep "the dump would omit $closed. Set ALLOW_CONNECTIONS, or drop that database."
+  # Each database is dumped in its own encoding.
+  as_owner env -u PGCLIENTENCODING "/usr/lib/postgresql/$version/bin/pg_dumpall" -w -h "$private" -p "$port" \
+    >"$dump.part" || keep "it could not be dumped to $backups."
+  { sync "$dump.part" && mv "$dump.part" "$dump" && sync "$backups"; } || keep "$dump could not be written."
+}
+
+# A client might have written since the last check.
+require_empty() {
+  [ -z "$confirmed" ] || return 0
+  used=$(used_databases -h "$private" -p "$port") || keep 'its contents could not be checked.'
+  [ -z "$used" ] || keep "it now contains data, in $used."
+}
+
+drop() {
+  private='' dump=$backups/postgresql-$version-$name.$(date -u +%Y%m%dT%H%M%SZ).sql
+  trap 'keep "the script was interrupted."' HUP INT TERM PIPE
+  isolate || keep 'it could not be started for the dump.'
+  require_empty
+  dump_all
+  end_isolation || keep 'it could not be stopped.'
+  trap - HUP INT TERM PIPE
+  pg_dropcluster --stop "$version" "$name" </dev/null || exit
+  echo "Dropped $version/$name. Its dump is $dump."
+}
+
+mkdir -p "$backups" && clusters=$(pg_lsclusters -h) || exit
+printf '%s\n' "$clusters" | while read_cluster; do
+  if [ -n "$confirmed" ]; then
+    [ "$version/$name" = "$confirmed" ] || continue
+  elif ! used=$(used_databases -p "$port") || [ -n "$used" ] || [ "${status%%,*}" != online ]; then
+    echo "$version/$name was not dropped: it is stopped or contains data, and its deletion was not confirmed." >&2
+    exit 1
+  fi
+  drop
 done

@@ -91,7 +91,6 @@ final class World implements Scene {
   /// - `break NODE COMMAND: REASON`: makes command lines that end with COMMAND fail, until `repair
   ///   NODE`
   /// - `hang NODE COMMAND`: makes command lines that end with COMMAND hang, until `repair NODE`
-  /// - `script NODE NAME`: copies one of Futago's scripts to /root
   /// - `plug NODE INTERFACE ADDRESS`: adds an address until the next boot
   /// - `install NODE PROGRAM`, `uninstall NODE PROGRAM`: adds a no-op program, or removes a program
   /// - `pass SECONDS`: advances simulated time, in a cluster only
@@ -114,10 +113,6 @@ final class World implements Scene {
           machines(words[1])
               .forEach(
                   each -> each.faults().add(line -> line.endsWith(words[2]), new Faults.Hang()));
-      case "script" -> {
-        String script = read(Path.of("installer-resources/scripts", words[2]));
-        machines(words[1]).forEach(each -> each.files().install("/root/" + words[2], script));
-      }
       case "plug" ->
           machines(words[1]).forEach(each -> each.part(Addresses.class).add(address(words[2])));
       case "install" -> machines(words[1]).forEach(each -> each.install(words[2], _ -> 0));

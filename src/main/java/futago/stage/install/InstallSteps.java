@@ -60,7 +60,7 @@ public final class InstallSteps {
         packages.install("install.system", input.platform().systemPackages()),
         fenceAgents(),
         witness(),
-        OtherDatabases.dropDefault().plannedIf(isDebian),
+        DebianClusters.step().plannedIf(isDebian),
         stopWhatPackagesStarted());
   }
 

@@ -21,7 +21,7 @@ final class ClientPrograms {
 
   /// Runs `psql`. Row output is modeled only for `-At`.
   static int psql(Request request) throws IOException, InterruptedException {
-    if (!request.value('d', "postgres").equals("postgres")
+    if (!request.value('d', "postgres").matches("postgres|template1")
         || !request.value('v', "ON_ERROR_STOP=1").equals("ON_ERROR_STOP=1")) {
       return request.refuse();
     }

@@ -16,16 +16,6 @@ import java.util.regex.Pattern;
 /// @param role the current role
 /// @param now the current time, as text
 record Statements(Store store, String role, String now) {
-  /// Checks whether a cluster has user data, by counting the databases, tables and roles beyond the
-  /// built-in ones.
-  private static final String IS_ANYTHING_THERE =
-      """
-      select (select count(*) from pg_database where datname not in ('postgres', 'template0', 'template1'))
-           + (select count(*) from pg_class c join pg_namespace n on n.oid = c.relnamespace
-              where n.nspname not in ('pg_catalog', 'information_schema', 'pg_toast') and n.nspname not like 'pg_temp%')
-           + (select count(*) from pg_roles where rolname <> 'postgres' and rolname not like 'pg\\_%')
-      """;
-
   /// The result of a statement.
   ///
   /// @param tag the command tag, such as `INSERT 0 1`; empty for a query
@@ -83,7 +73,7 @@ record Statements(Store store, String role, String now) {
     know(
         "SELECT (\\w+(?:, \\w+)*) FROM <table>(?: WHERE <name> = (\\d+))?(?: ORDER BY <name>)?",
         TableStatements::select);
-    know(Pattern.quote(plain(IS_ANYTHING_THERE)), Statements::countAll);
+    know("SELECT .* AS used FROM pg_database WHERE .*", Statements::listUsedDatabases);
   }
 
   private static String plain(String statement) {
@@ -153,9 +143,12 @@ record Statements(Store store, String role, String now) {
     return Answer.done("DROP ROLE");
   }
 
-  private Answer countAll(Matcher words) throws FileSystemException {
-    int ofEveryCluster = ClusterFiles.DATABASES.size() + 1;
-    return Answer.value(
-        store.databases().size() + store.roles().size() + store.tables().size() - ofEveryCluster);
+  private Answer listUsedDatabases(Matcher words) throws FileSystemException {
+    List<String> used = new ArrayList<>(store.databases());
+    used.removeAll(ClusterFiles.DATABASES);
+    if (store.roles().size() > 1 || !store.tables().isEmpty()) {
+      used.add("postgres");
+    }
+    return Answer.value(String.join(", ", used) + ".");
   }
 }
