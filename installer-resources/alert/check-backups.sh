@@ -3,12 +3,17 @@
 # Backups, WAL archiving and test restores. The user postgres can write their state, so only digits count as a number.
 
 readonly TIME_PATTERN='([0-9]{1,11})' LINE_START=$'\n' REST_OF_LINE=$'([^\n]*)'
-readonly REPOSITORY_TIMEOUT_SECONDS=40
+readonly REPOSITORY_TIMEOUT_SECONDS=40 LOCK_HELD_STATUS=100
 declare -grA BACKUP_FAILURES=([archive]="backups.fails.archive" [list]="backups.fails.list"
   [backup]="backups.fails.backup")
 
+# The directory belongs to postgres, who could make the lock a link to any file, or a pipe that never opens.
 test_restore_is_running() {
-  [ -e "$BACKUP_STATE_DIRECTORY/restore.lock" ] && ! flock --nonblock --shared "$BACKUP_STATE_DIRECTORY/restore.lock" true
+  local lock=$BACKUP_STATE_DIRECTORY/restore.lock
+  [ -e "$lock" ] || return
+  setpriv --reuid=postgres --regid=postgres --init-groups timeout -k 1 5 \
+    flock --nonblock --shared --conflict-exit-code "$LOCK_HELD_STATUS" "$lock" true 2>/dev/null
+  [ $? = "$LOCK_HELD_STATUS" ]
 }
 
 # Arguments: problem, a text's key, start time, the error.

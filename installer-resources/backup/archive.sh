@@ -66,7 +66,9 @@ do_flush() {
   local piece last= before= end=$((SECONDS + 150)) said=
   need_database
   ! is_read_only || return 0
-  piece=$(next_piece) && : >"$notes/.flush" || fail_with not-here
+  need_login
+  piece=$(next_piece 2>&1) || fail "$(gist "$piece")"
+  : >"$notes/.flush" || exit
   while is_here && ((SECONDS < end)); do
     [ ! -s "$notes/archived" ] || read -r _ _ last <"$notes/archived"
     [[ $last < $piece ]] || return 0

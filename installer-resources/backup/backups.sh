@@ -26,6 +26,7 @@ do_state() {
     if is_read_only; then echo read-only; else files+=("$notes"/{list,archived,gap-*,holes,unlogged,trouble-*}); fi
     [ ! -s "$notes/made" ] || echo "made $(<"$notes/made")"
     [ ! -d "$notes/next" ] || echo "copy $notes/next"
+    [ ! -s "$notes/next/corrupt" ] || echo "corrupt-copy $(<"$notes/next/corrupt")"
     for file in "$notes"/replaced-*; do echo "replaced $file"; done
   fi
   [ ! -d "$own/copy" ] || echo "copy $own/copy"
@@ -64,55 +65,78 @@ do_due() {
   ((began < appointment)) || [ -e "$notes/trouble-backup" ] || ! is_sound ''
 }
 
-not_made() { ! is_here || trouble backup "$1"; fail "$1"; }
+# recording_failure COMMAND...: its failure stays in the state, and makes a backup due, until a backup succeeds.
+recording_failure() {
+  local error
+  { error=$("$@" 2>&1 >&3); } 3>&1 && return
+  if [[ $error == *'futago-backup: '* ]]; then error=${error##*futago-backup: }; else error=$(gist "$error"); fi
+  error=${error%%$'\n'*}
+  # A problem with the repository is already on record, and clears as soon as the repository works again.
+  if is_here && ! grep -qsF -- "$error" "$notes"/trouble-{archive,list}; then
+    trouble backup "$error"
+  fi
+  fail "$error"
+}
 
-# make DAMAGED [full]: a full one each week, else what differs from that.
-do_make() {
-  local type=${2:-diff} said gaps
-  need_database
-  need_write_access
-  alone backup
+# pgBackRest would report success, but could never read that backup's manifest again.
+refuse_multiline_names() {
+  local names
+  names=$(sql "SELECT to_json(datname) FROM pg_database WHERE strpos(datname, chr(10)) > 0") || exit
+  [ -z "$names" ] || fail_with database-name "$(comma_separated <<<"$names")"
+}
+
+# take_backup DAMAGED [full]: a full one each week, else what differs from that.
+take_backup() {
+  local type=${2:-diff} said gaps exclusions
+  need_login
+  refuse_multiline_names
   # Expiry comes first as well, because a full repository accepts nothing.
   if read_catalog; then expire_backups || :; fi
   (do_flush) || { is_parted && step_over && do_flush; } || exit
   do_list && read_list || exit
-  ((began <= $(now))) || not_made "[clock] the last backup is $label"
+  ((began <= $(now))) || fail_with clock "the last backup is $label"
   is_sound "$1" && ((full_began > $(now) - 7 * 86400 + 43200)) || type=full
   # A differential backup would build on the other cluster's full one.
   [[ ! $(catalog_field foreign '' 2 | tail -n 1) > ${label%_*} ]] || type=full
-  renice -n 10 $$ >/dev/null
+  renice -n 10 "$BASHPID" >/dev/null
   gaps=$(known_gaps) || exit
-  with_progress backup "--type=$type" ${gaps:+"--annotation=gaps=$gaps"} || not_made "$(gist "$said")"
+  exclude_unusable_files
+  with_progress backup "--type=$type" "--pg1-database=$PGDATABASE" ${gaps:+"--annotation=gaps=$gaps"} "${exclusions[@]}" ||
+    fail_backup "$said"
   do_flush && do_list && read_list && note "$notes/made" "$label" || exit
-  expire_backups || not_made "$(gist "$said")"
-  untroubled backup
+  expire_backups || fail "$(gist "$said")"
   do_list && check_archive || exit
   note_unlogged_tables
-  [ -z "$(catalog_field corrupt "$label" 2)" ] || fail_with corrupt "$label"
+  untroubled backup
+}
+
+# make DAMAGED [full]
+do_make() {
+  need_database
+  need_write_access
+  alone backup
+  recording_failure take_backup "$@"
+  read_list
+  if grep -qx "corrupt $label" "$notes/list"; then
+    # The first backup after a restore has the corruption that the owner has just accepted.
+    [ -e "$notes/corruption-accepted" ] || fail_with corrupt "$label"
+    result from-corrupt "$label"
+  fi
+  rm -f "$notes/corruption-accepted"
   result made "$label"
 }
 
 print_unlogged_tables() {
   sql "SELECT regexp_replace(format('unlogged %I.%s', current_database(), oid::regclass), '[[:cntrl:]]', '?', 'g')
-    FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r' ORDER BY relname"
+    FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r' ORDER BY relname" || :
 }
 
 # No backup has the rows of an unlogged table. The state names the first twenty.
 note_unlogged_tables() {
   local tables
-  tables=$(for_each_database print_unlogged_tables) && note "$notes/unlogged" "$(head -n 20 <<<"$tables")"
-}
-
-# Writes the row by which the other node proves the last backup, and prints it.
-do_row() {
-  local row
-  need_write_access
-  do_list && read_list || exit
-  [ -n "$label" ] || fail_with no-backup last
-  row=$(now).$RANDOM.$label
-  sql "SET session_replication_role = replica; CREATE TABLE IF NOT EXISTS public.futago_backup (mark text);
-    BEGIN; DELETE FROM public.futago_backup; INSERT INTO public.futago_backup VALUES (:'row'); COMMIT;
-    SELECT pg_create_restore_point(:'row')" -v "row=$row" >/dev/null && do_flush && echo "$row"
+  # A database that cannot be entered is backed up all the same.
+  tables=$(for_each_database datallowconn print_unlogged_tables 2>/dev/null)
+  note "$notes/unlogged" "$(head -n 20 <<<"$tables")"
 }
 
 do_check_archive() {

@@ -7,10 +7,15 @@ told() {
     sed -n 's/.* value="\([0-9][0-9A-Z._-]*\)".*/\1/p' | grep -v '^$' | sort | tail -n 1
 }
 
+# The attribute is not "row", because the drill of an earlier release would look for the marker in a table.
 mark() {
-  local row
-  row=$("$self" row) && tell row "$row"
+  local marker
+  marker=$("$self" row) || return
+  [[ $marker =~ $MARKER_PATTERN ]] || fail "the marker is not valid"
+  tell marker "$marker"
 }
+
+newest_marker() { { told marker; told row; } | sort | tail -n 1 | grep .; }
 
 # Before a drill. A backup checks the archive itself.
 root_mark() { "$self" check_archive && mark; }
@@ -20,7 +25,7 @@ root_backup() { "$self" make "$(told damaged)" "$@" && mark; }
 
 root_prove() {
   local row
-  row=$(told row) || fail_with no-backup last
+  row=$(newest_marker) || fail_with no-backup last
   "$self" drill "$row" && return
   [[ $("$self" state) != *"[damaged]"* ]] || tell damaged "${row##*.}"
   return 1
@@ -32,7 +37,7 @@ root_tick() {
   local row tried=/run/futago-backup.tried
   if ! is_here; then
     rm -f "$tried"
-    if row=$(told row) && "$self" unproven "$row"; then root_prove; fi
+    if row=$(newest_marker) && "$self" unproven "$row"; then root_prove; fi
     return
   fi
   [ ! -e "$stopped" ] || flock /run/futago-backup.lock "$self" resume || exit
@@ -59,7 +64,7 @@ root_resume() {
     await 'is running on' 600 0 || fail_with pacemaker start
 }
 
-do_checkpoint() { sql CHECKPOINT; }
+do_checkpoint() { server_sql CHECKPOINT; }
 
 # stopped [VERB WORD...]: does that while Pacemaker has PostgreSQL stopped; disk and address stay.
 root_stopped() {

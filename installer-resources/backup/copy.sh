@@ -42,17 +42,20 @@ restore_first_readable() {
     # The differential backups of a set share its full backup, so that is tried next.
     [[ $label != "$damaged_set"_* ]] || continue
     [ -z "$first_error" ] || result fallback "${first_error%%:*}" "$label"
-    restore_files "$label" "${@:2}" && return
+    if restore_files "$label" "${@:2}"; then
+      configure_temporary_server || fail_with no-start "its configuration cannot be written in $into"
+      return
+    fi
     first_error=${first_error:-"$label: $(gist "$said")"}
     damaged_set=${label%_*}
   done
-  fail_with damaged "$first_error"
+  fail_reading "$first_error"
 }
 
 # Recovers again, and stops right after the last commit instead of right before the next one.
 restore_to_last_commit() {
   local position
-  position=$(last_replayed_commit) || fail_with damaged "$label: its WAL cannot be read a second time"
+  position=$(last_replayed_commit) || fail "$label: its WAL cannot be read a second time"
   if [ -n "$position" ]; then
     restore_first_readable "$label" --type=lsn "--target=$position" --target-action=promote
     replay_wal && return
@@ -92,7 +95,7 @@ restore_to() {
   else
     restore_first_readable "$labels" --type=time "--target=$3" --target-action=promote
     replay_wal || replay_failed "$label"
-    dropped=$(half_dropped_databases) || exit
+    dropped=$(half_dropped_databases 2>/dev/null)
     [ -z "$dropped" ] || restore_to_last_commit
   fi
   [ -z "$(catalog_field corrupt "$label" 2)" ] || result from-corrupt "$label"

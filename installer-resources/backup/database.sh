@@ -2,64 +2,85 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # Restores one database from the copy into the live server. It gets its name only when it is complete.
 
+readonly ALL_RELATIONS='SELECT oid FROM pg_class WHERE oid >= 16384'
+
 rename_database() {
-  sql 'ALTER DATABASE :"old" RENAME TO :"new"' -d template1 -v "old=$1" -v "new=$2"
+  alter_database "$1" 'RENAME TO :"new"' -v "new=$2"
 }
 
 # Drops what an interrupted load has left. Needs the restore lock.
 drop_unfinished_databases() {
   local names name
-  names=$(sql "SELECT datname FROM pg_database WHERE datname ~ '^futago_half_[0-9]+_[0-9]+\$'" -d template1) || return
+  names=$(server_sql "SELECT datname FROM pg_database WHERE datname ~ '^futago_half_[0-9]+_[0-9]+\$'") || return
   for name in $names; do
-    sql "DROP DATABASE $name WITH (FORCE)" -d template1 || return
+    PGDATABASE=$(maintenance_database "$name") sql "DROP DATABASE $name WITH (FORCE)" || return
     result unfinished-dropped "$name"
   done
+  server_sql "DROP ROLE IF EXISTS $FUNCTION_RUNNER"
 }
 
 # need_roles_of DATABASE
 need_roles_of() {
   local roles missing
-  roles=$(in_copy sql "SELECT array_agg(DISTINCT refobjid::regrole::text) FROM pg_shdepend, pg_database d
+  roles=$(in_copy server_sql "SELECT array_agg(DISTINCT refobjid::regrole::text) FROM pg_shdepend, pg_database d
     WHERE datname = :'name' AND refclassid = 'pg_authid'::regclass
-      AND (dbid = d.oid OR classid = 'pg_database'::regclass AND objid = d.oid)" -d template1 -v "name=$1") || exit
-  missing=$(sql "SELECT 'role ' || name FROM unnest(:'roles'::text[]) name WHERE to_regrole(name) IS NULL" \
-    -d template1 -v "roles=${roles:-"{}"}") || fail_with not-here
+      AND (dbid = d.oid OR classid = 'pg_database'::regclass AND objid = d.oid)" -v "name=$1") || exit
+  missing=$(server_sql "SELECT 'role ' || name FROM unnest(:'roles'::text[]) name WHERE to_regrole(name) IS NULL" \
+    -v "roles=${roles:-"{}"}") || fail_with not-here
   [ -z "$missing" ] || fail_with missing "$(comma_separated <<<"$missing")"
 }
 
-# stream_database NAME [OPTION]: needs no dump file. A restored subscription would share its replication slot with the
-# original, and would keep an unfinished database from being dropped.
-stream_database() {
-  in_server_encoding in_copy pg_dump --format=custom --compress=0 --no-subscriptions "$1" |
-    pg_restore --create --exit-on-error --dbname=template1 "${@:2}"
+# dump_database OPTION...: a restored subscription would share its replication slot with the original, and would keep
+# an unfinished database from being dropped.
+dump_database() {
+  in_server_encoding in_copy pg_dump --format=custom --compress=0 --no-subscriptions "$@"
+}
+
+# load_database as-owner|unprivileged: streams $PGDATABASE from the copy, and prints its row counts. Only superusers
+# can connect to it until it is finished, so nobody else sees the changes to its functions.
+load_database() {
+  local -x PGOPTIONS="$PGOPTIONS -c session_replication_role=replica"
+  local maintenance options=(--exit-on-error ${tablespaces:+"$tablespaces"})
+  drop_unfinished_databases >/dev/null && maintenance=$(maintenance_database) &&
+    dump_database --section=pre-data --create | PGDATABASE=$maintenance pg_restore "${options[@]}" --create --dbname= &&
+    sql "$(print_first_confinement "$1")" &&
+    dump_database --section=data --section=post-data | pg_restore "${options[@]}" "--dbname=$PGDATABASE" &&
+    count_rows "$USER_TABLES" &&
+    sql "$(print_release "$1")"
 }
 
 # database SUFFIX DATABASE: if the name is in use, the restored database gets the suffix.
 do_database() {
-  local name=$2 size tablespaces unlogged source restored unfinished subscriptions
+  local name=$2 size tablespaces unlogged source restored unfinished subscriptions access
   need_copy_of "$2"
   drop_unfinished_databases || fail_with not-here
   if has_database "$name"; then
-    name=$(sql "SELECT $(suffixed ":'name'")" -d template1 -v "name=$2" -v "suffix=$1") || exit
+    name=$(server_sql "SELECT $(suffixed ":'name'")" -v "name=$2" -v "suffix=$1") || exit
     ! has_database "$name" || fail_with in-use "$name"
   fi
   need_roles_of "$2"
-  size=$(in_copy sql "SELECT pg_database_size(:'name')" -d template1 -v "name=$2") || exit
+  size=$(in_copy server_sql "SELECT pg_database_size(:'name')" -v "name=$2") || exit
   need_space_for "$size"
   tablespaces=$(tablespace_option) || exit
 
   unfinished=futago_half_$(now)_$RANDOM
+  access=$(in_copy server_sql "SELECT format('ALLOW_CONNECTIONS %s CONNECTION LIMIT %s IS_TEMPLATE %s',
+    datallowconn::text, datconnlimit, datistemplate::text) FROM pg_database WHERE datname = :'name'" -v "name=$2") || exit
   consume_copy
-  in_copy rename_database "$2" "$unfinished" || exit
+  in_copy rename_database "$2" "$unfinished" &&
+    in_copy alter_database "$unfinished" 'ALLOW_CONNECTIONS true CONNECTION LIMIT 0 IS_TEMPLATE false' || exit
   trap 'drop_unfinished_databases >/dev/null' EXIT
   export PGDATABASE=$unfinished
-  guarded_load stream_database "$unfinished" ${tablespaces:+"$tablespaces"}
+  { list_functions "$ALL_RELATIONS" && defer_materialized_views "$ALL_RELATIONS"; } 2>"$own/copy/errors" || load_failed
+  load_with_functions load_database || load_failed
+  restored=$(<"$own/copy/loaded")
   subscriptions=$(in_copy sql "SELECT subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid
     WHERE datname = current_database()") || exit
   unlogged=$(in_copy unlogged_tables "$USER_TABLES") || exit
-  source=$(in_copy count_rows "$USER_TABLES") && restored=$(count_rows "$USER_TABLES") || exit
+  source=$(in_copy count_rows "$USER_TABLES") || exit
   [ "$source" = "$restored" ] || fail_with rows-differ "$(diff <(echo "$source") <(echo "$restored") | head -n 10)"
-  rename_database "$unfinished" "$name" || exit
+  refresh_materialized_views
+  rename_database "$unfinished" "$name" && alter_database "$name" "$access" || exit
 
   result restored "$name"
   report_rows "$source" "$restored"

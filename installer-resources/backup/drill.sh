@@ -4,23 +4,14 @@
 
 readonly DRILL_INTERVAL_SECONDS=$((30 * 86400))
 
-# PostgreSQL 14 and later have pg_amcheck. Some distributions package it separately.
-check_indexes() {
-  local available errors
-  available=$(sql "SELECT count(*) FROM pg_available_extensions WHERE name = 'amcheck'" -h "$into") || exit
-  if [ "$available" = 0 ] || ! command -v pg_amcheck >/dev/null; then
-    result indexes-unchecked
-    return
-  fi
-  # Installing the extension must not fire the user's event triggers.
-  errors=$(PGOPTIONS="$PGOPTIONS -c session_replication_role=replica" \
-    pg_amcheck -h "$into" --all --install-missing --heapallindexed 2>&1) || fail_with corrupt "$(gist "$errors")"
-  result indexes-checked
+# Some distributions package the extension separately.
+has_amcheck() {
+  [ "$(PGHOST=$into server_sql "SELECT count(*) FROM pg_available_extensions WHERE name = 'amcheck'" 2>&1)" = 1 ]
 }
 
-# run_drill MARKER: the marker ends with the backup's label, and is both a row and a restore point.
+# run_drill MARKER: recovery fails unless it reaches the marker, which ends with the backup's label.
 run_drill() {
-  local label=${1##*.} found errors
+  local label=${1##*.} checks=(read_tables) corruption
   into=$own/drill
   read_catalog || fail "$catalog"
   [ -n "$(catalog_field backup "$label" 2)" ] || fail_with no-backup "$label"
@@ -31,10 +22,12 @@ run_drill() {
       fail_with damaged "$label: WAL after the backup is missing"
     replay_failed "$label"
   fi
-  found=$(sql 'TABLE public.futago_backup' -h "$into" 2>&1)
-  [ "$found" = "$1" ] || fail_with damaged "$label: the marker row is $(gist "$found") instead of $1"
-  errors=$(env -u PGCLIENTENCODING pg_dumpall -h "$into" 2>&1 >/dev/null) || fail_with corrupt "$(gist "$errors")"
-  check_indexes
+  ! has_amcheck || checks+=(run_amcheck)
+  check_copy "${checks[@]}" || exit
+  corruption=$(describe_corruption)
+  [ -z "$corruption" ] || fail_with corrupt "$corruption"
+  report_findings not-checked
+  if [ ${#checks[@]} = 1 ]; then result indexes-unchecked; else result indexes-checked; fi
   result proven "$1"
 }
 

@@ -4,7 +4,7 @@
 set -u -o pipefail
 shopt -s nullglob
 umask 077
-export LC_ALL=C PGCLIENTENCODING=UTF8 PATH={{programs}}:/usr/sbin:/usr/bin:/sbin:/bin
+export LC_ALL=C PATH={{programs}}:/usr/sbin:/usr/bin:/sbin:/bin
 self={{self}} settings={{settings}} stanza={{stanza}} resource={{resource}}
 mount={{mount}} port={{port}} at={{at}} keep_days={{keepDays}}
 data=$mount/data
@@ -33,11 +33,6 @@ gist() {
   read -r -a words <<<"${text//[[:cntrl:]]/ }"
   printf '%.1500s' "${words[*]:-no answer in time}"
 }
-
-# sql STATEMENTS [OPTION...]: texts come as variables (-v), never within the statements.
-export PGHOST=/var/run/postgresql PGPORT=$port PGDATABASE=postgres PGUSER=postgres
-export PGOPTIONS='-c default_transaction_read_only=off -c statement_timeout=0 -c client_min_messages=error -c search_path=pg_catalog'
-sql() { psql -XAtq -v ON_ERROR_STOP=1 "${@:2}" <<<"$1"; }
 
 # Backups are named by the time, which must not go back in autumn.
 backrest=(env TZ=UTC pgbackrest "--config-path=$settings" "--stanza=$stanza")

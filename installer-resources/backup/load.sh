@@ -36,7 +36,7 @@ in_server_encoding() {
 
 has_database() {
   local count
-  count=$(sql "SELECT count(*) FROM pg_database WHERE datname = :'name' AND datconnlimit <> -2" -d template1 -v "name=$1") ||
+  count=$(server_sql "SELECT count(*) FROM pg_database WHERE datname = :'name' AND datconnlimit <> -2" -v "name=$1") ||
     fail_with not-here
   [ "$count" = 1 ]
 }
@@ -46,12 +46,25 @@ need_copy_of() {
   need_database
   alone restore
   [ -e "$own/copy/ready" ] || fail_with no-copy "$own/copy"
+  need_login
   in_copy has_database "$1" || fail_with no-table "$1"
+}
+
+# allows_connections DATABASE
+allows_connections() {
+  [ "$(server_sql "SELECT datallowconn FROM pg_database WHERE datname = :'name'" -v "name=$1")" = t ]
+}
+
+# open_in_copy DATABASE: it may have been closed at the time of the backup.
+open_in_copy() {
+  in_copy allows_connections "$1" && return
+  consume_copy
+  in_copy alter_database "$1" 'ALLOW_CONNECTIONS true' || exit
 }
 
 # A load changes the copy to suit it, so the next restore makes a new one.
 consume_copy() {
-  rm "$own/copy/ready" || exit
+  rm -f "$own/copy/ready" || exit
 }
 
 # floor_bytes DIRECTORY: the free space that a load leaves to the live database, 5 % of the file system within limits.
@@ -67,14 +80,14 @@ floor_bytes() {
 # need_space_for BYTES: a load writes the data once as files and once as WAL, which is recycled at max_wal_size.
 need_space_for() {
   local wal floor free needed
-  wal=$(sql "SELECT least($1, pg_size_bytes(current_setting('max_wal_size')))" -d template1) || fail_with not-here
+  wal=$(server_sql "SELECT least($1, pg_size_bytes(current_setting('max_wal_size')))") || fail_with not-here
   floor=$(floor_bytes "$data") && free=$(free_bytes "$data") || exit
   needed=$(($1 + wal + floor))
   ((free > needed)) || fail_with live-room "$mount: $((needed >> 20)) MiB needed, $((free >> 20)) MiB free"
 }
 
 stop_load() {
-  sql "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '$LOADER_NAME'" -d template1 >/dev/null
+  server_sql "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '$LOADER_NAME'" >/dev/null
 }
 
 # watch_free_space PID: while that process runs, ends the load as soon as a file system reaches its floor.
@@ -97,16 +110,21 @@ watch_free_space() {
   done
 }
 
-# guarded_load COMMAND...: its standard output is left in the file "loaded".
+# guarded_load COMMAND...: its standard output is left in the file "loaded", and its errors in "errors".
 guarded_load() {
-  local loader errors
+  local loader
   rm -f "$own/copy/floor-reached"
   # The server would finish a running statement without its client, and without the floor.
   trap 'stop_load; exit 1' HUP INT TERM
   PGAPPNAME=$LOADER_NAME "$@" >"$own/copy/loaded" 2>"$own/copy/errors" &
   loader=$!
   watch_free_space "$loader"
-  wait "$loader" && return
+  wait "$loader"
+}
+
+# Reports why a guarded load has failed.
+load_failed() {
+  local errors
   errors=$(<"$own/copy/errors")
   [ ! -e "$own/copy/floor-reached" ] || fail_with live-room "$(<"$own/copy/floor-reached")"
   [[ $errors != *'lock timeout'* ]] || fail_with locked
@@ -135,16 +153,33 @@ report_rows() {
 # Prints pg_restore's option for a copy whose tablespaces no longer all exist.
 tablespace_option() {
   local names present
-  names=$(in_copy sql 'SELECT array_agg(spcname) FROM pg_tablespace' -d template1) || return
-  present=$(sql "SELECT array_agg(spcname) @> :'names' FROM pg_tablespace" -d template1 -v "names=$names") || return
+  names=$(in_copy server_sql 'SELECT array_agg(spcname) FROM pg_tablespace') || return
+  present=$(server_sql "SELECT array_agg(spcname) @> :'names' FROM pg_tablespace" -v "names=$names") || return
   [ "$present" = t ] || echo --no-tablespaces
 }
 
-# for_each_database COMMAND...: runs it with PGDATABASE set to each database that accepts connections.
-for_each_database() {
-  local names name
-  names=$(sql 'SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY 1' -d template1) || return
-  while IFS= read -r name; do
-    PGDATABASE=$name "$@" </dev/null || return
-  done <<<"$names"
+# Prints the statements that fill the materialized views among the relations of a query, in the order of their creation.
+# A dump of the copy then leaves them empty, so that one that cannot be refreshed does not fail the whole load.
+defer_materialized_views() {
+  in_copy sql "WITH deferred AS (UPDATE pg_class SET relispopulated = false
+      WHERE relkind = 'm' AND relispopulated AND oid IN ($1) RETURNING oid)
+    SELECT format('REFRESH MATERIALIZED VIEW %s', oid::regclass) FROM deferred ORDER BY oid" -0 >"$own/copy/refresh.sql"
+}
+
+# A view may be based on a later one, so those that fail are tried again for as long as others succeed.
+refresh_materialized_views() {
+  local statements statement failed errors index
+  mapfile -d '' -t statements <"$own/copy/refresh.sql"
+  while [ ${#statements[@]} != 0 ]; do
+    failed=() errors=()
+    for statement in "${statements[@]}"; do
+      load_with_functions run_confined "$statement" && continue
+      failed+=("$statement") errors+=("$(gist "$(<"$own/copy/errors")")")
+    done
+    [ ${#failed[@]} != ${#statements[@]} ] || break
+    statements=("${failed[@]}")
+  done
+  for index in "${!statements[@]}"; do
+    result view-not-refreshed "${statements[index]}" "${errors[index]}"
+  done
 }

@@ -4,6 +4,11 @@
 
 readonly COPY_FLOOR_BYTES=$((64 * 1024 * 1024)) RECOVERY_TIMEOUT_SECONDS=86400 FETCH_TIMEOUT_SECONDS=900
 
+# The errors of pgBackRest and PostgreSQL that show a file in the repository to be changed, cut short or lost.
+readonly DAMAGE_MESSAGES='\[(026|029|055|095)\]|(Checksum|Format|Crypto)Error|unexpected eof|unable to open missing file'\
+'|incorrect (resource manager data checksum|checksum in control file)|invalid (magic number|page in block)|has wrong size'\
+'|references to invalid pages|could not locate (required|a valid) checkpoint record|WAL ends before'
+
 free_bytes() {
   local product
   product=$(stat -f -c '%a*%S' "$1") && echo $((product))
@@ -58,30 +63,58 @@ run_server_once() {
 }
 
 # A tablespace that was created after the backup stops the replay, because its location is not in the sandbox.
-# The location is then linked into the server's own directory, and the replay continues.
-replay_wal() {
+# The location is then linked into the server's own directory.
+add_later_tablespace() {
   local location
-  echo 'local all postgres peer' >"$into/hba"
+  location=$(sed -n 's/^FATAL: .*directory "\(\/.*\)" does not exist$/\1/p' "$into/log")
+  [ -n "$location" ] && ! grep -qxF -- "$location" "$into/later-tablespaces" && echo "$location" >>"$into/later-tablespaces"
+}
+
+has_begun_recovery() {
+  grep -qE '^LOG: +(database system was|starting .*recovery)' "$into/log"
+}
+
+# A preloaded library may need files or a network that the sandbox does not have.
+drop_inherited_settings() {
+  ! has_begun_recovery && [ -s "$into/postgresql.conf" ] || return
+  result settings-not-inherited "$(server_errors)"
+  : >"$into/postgresql.conf"
+}
+
+# Starts the server again for as long as there is a remedy for its failure. The WAL may also raise a limit, such as
+# max_prepared_transactions, which takes a restart.
+replay_wal() {
+  local limits
   : >"$into/later-tablespaces"
-  until run_server_once; do
-    location=$(sed -n 's/^FATAL: .*directory "\(\/.*\)" does not exist$/\1/p' "$into/log")
-    if [ -z "$location" ] || grep -qxF -- "$location" "$into/later-tablespaces"; then
-      return 1
-    fi
-    echo "$location" >>"$into/later-tablespaces"
+  while limits=$(recorded_settings "$into/data"); ! run_server_once; do
+    add_later_tablespace || drop_inherited_settings || [ "$(recorded_settings "$into/data")" != "$limits" ] || return
   done
+}
+
+# The first errors in the server's log. A program that cannot even be loaded writes no severity.
+server_errors() {
+  gist "$(grep -E -m 3 'ERROR|FATAL|PANIC' "$into/log" || tail -n 3 "$into/log")"
+}
+
+# fail_reading ERROR: without evidence of damage, the error speaks for itself.
+fail_reading() {
+  [[ ! $1 =~ $DAMAGE_MESSAGES ]] || fail_with damaged "$1"
+  fail "$1"
 }
 
 # replay_failed LABEL
 replay_failed() {
   local errors
-  errors=$(gist "$(grep -E -m 3 'ERROR|FATAL|PANIC' "$into/log")")
+  errors=$(server_errors)
   case $(<"$into/log") in
     *'No space left'*) fail_with no-room "$into" ;;
     *'before configured recovery target was reached'*) fail_with unreached ;;
     *'could not set permissions on directory'*) fail_with sandbox "$errors" ;;
-    *) fail_with damaged "$1: $errors" ;;
+    *'ERROR: ['[0-9]* | *'ERROR: fetching'*) fail_reading "$1: $(gist "$(grep -m 1 -A 3 ERROR: "$into/log")")" ;;
   esac
+  [[ ! $errors =~ $DAMAGE_MESSAGES ]] || fail_with damaged "$1: $errors"
+  has_begun_recovery || fail_with no-start "$errors"
+  fail_with no-recovery "$errors"
 }
 
 # The commit time of the last transaction that was replayed, if there was one.
@@ -91,7 +124,7 @@ last_transaction_time() {
 
 # Recovery to a time stops at the first commit after it, but DROP DATABASE removes the files before it commits.
 half_dropped_databases() {
-  sql 'SELECT datname FROM pg_database WHERE datconnlimit = -2 OR pg_database_size(oid) = 0' -h "$into" -d template1
+  PGHOST=$into server_sql 'SELECT datname FROM pg_database WHERE datconnlimit = -2 OR pg_database_size(oid) = 0'
 }
 
 # Prints the WAL position of the last commit that the server has replayed, or nothing if there was none.

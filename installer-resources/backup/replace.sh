@@ -9,49 +9,72 @@ root_prepare() {
   with_sandbox "$notes/next" on prepare "$@"
 }
 
-# Reads every table of $PGDATABASE, so that a copy that cannot be read replaces nothing.
-report_database() {
-  local counts rows table unlogged
-  counts=$(count_rows "$USER_TABLES") && unlogged=$(unlogged_tables "$USER_TABLES") || return
-  while read -r rows table; do
-    [ -z "$table" ] || result counted "$PGDATABASE" "$table" "$rows"
-  done <<<"$counts"
-  [ -z "$unlogged" ] || result unlogged "$(comma_separated <<<"$unlogged")"
+# recover_next LABEL MOMENT: leaves a copy that is recovered, checked and shut down.
+recover_next() {
+  local spaces
+  [ ! -s "$notes/archived" ] || do_catch_up
+  restore_to "$into" "$1" "$2"
+  spaces=("$into"/data/pg_tblspc/*)
+  [ ${#spaces[@]} = 0 ] || fail_with tablespaces
+  check_copy read_tables list_unlogged_tables && pg_ctl stop -s -m fast -t 3600 -D "$into/data" || exit
 }
 
-# The new hosts might be much smaller than those that the backup's shared_buffers was chosen for.
-fit_memory() {
-  local pages memory_kib
-  pages=$(postgres -D "$1" -C shared_buffers) && read -r _ memory_kib _ </proc/meminfo || return
-  ((pages * 8 <= memory_kib / 2)) || echo "shared_buffers = '$((memory_kib / 4096))MB'" >>"$1/postgresql.auto.conf"
+# hold_if_corrupt LABEL MOMENT: a corrupt copy may be the only one, so it is kept until the owner has decided.
+# The token stands for this backup, this target and these findings.
+hold_if_corrupt() {
+  local corruption token
+  corruption=$(describe_corruption)
+  [ -n "$corruption" ] || return 0
+  token=corrupt-$({ echo "$label $2" && grep -a ^corrupt "$into/findings"; } | sha256sum | cut -c 1-8)
+  note "$into/corrupt" "$token" "$1" "${2// /T}" "$corruption" && note "$into/ready" held || exit
+  fail_with corrupt-copy "$token $corruption"
+}
+
+# accept TOKEN: the owner wants that corrupt copy. The next "prepare" for the same target continues with it.
+do_accept() {
+  alone restore
+  [ "$(cut -d ' ' -f 1 "$notes/next/corrupt" 2>/dev/null)" = "$1" ] || fail_with no-copy "$notes/next"
+  mv "$notes/next/corrupt" "$notes/next/accepted"
+}
+
+# is_accepted_copy LABEL MOMENT
+is_accepted_copy() {
+  local label moment
+  [ -s "$into/accepted" ] && [ "$(<"$into/ready")" = held ] && read -r _ label moment _ <"$into/accepted" &&
+    [ "$label $moment" = "$1 ${2// /T}" ]
 }
 
 # prepare LABEL MOMENT
 do_prepare() {
-  local next=$notes/next spaces file old new time
+  local old new time kind
   need_database
   alone restore
   [ -d "$data" ] || fail_with not-here
-  [ ! -s "$notes/archived" ] || do_catch_up
-  restore_to "$next" "$1" "$2"
-  spaces=("$next"/data/pg_tblspc/*)
-  [ ${#spaces[@]} = 0 ] || fail_with tablespaces
-  PGHOST=$next for_each_database report_database 2>"$next/errors" || fail_with corrupt "$(gist "$(<"$next/errors")")"
-  sql "SELECT 'ALTER SYSTEM RESET ' || name FROM pg_settings WHERE name ~ '^(recovery_target|restore_command)' \\gexec" -h "$next" &&
-    pg_ctl stop -s -m fast -t 3600 -D "$next/data" && old=$(identity "$data") && new=$(identity "$next/data") || exit
-  # The data go back, not the settings and who may connect. On new hosts the backup's are all that there is.
+  into=$notes/next
+  if is_accepted_copy "$@"; then
+    report_last_transaction
+    result corruption-kept "$(describe_corruption)"
+  else
+    recover_next "$@"
+    repository_fingerprint >"$into/fingerprint" || exit
+    hold_if_corrupt "$@"
+  fi
+  for kind in counted unlogged not-checked; do report_findings "$kind"; done
+  old=$(identity "$data") && new=$(identity "$into/data") && put_back_owner_settings || exit
+  # On new hosts, the backup's settings are all that there is.
   if [ "$old" = "$new" ]; then
-    for file in "$data"/*.conf "$data"/server.*; do cp -a "$file" "$next/data/" || exit; done
+    keep_live_configuration || exit
     do_catch_up
   else
-    fit_memory "$next/data" || exit
+    fit_memory || exit
   fi
+  disable_unusable_settings || exit
   if [ "$old" != "$new" ] || is_read_only; then
     time=$(last_transaction_time)
-    note "$next/origin" archived "$(date -d "${time:-@0}" +%s)" 000000000000000000000000 &&
-      note "$next/repository" "$(repository_fingerprint)" || exit
+    note "$into/origin" archived "$(date -d "${time:-@0}" +%s)" 000000000000000000000000 &&
+      cp "$into/fingerprint" "$into/repository" || exit
   fi
-  sync -f "$next" && note "$next/ready" "$@"
+  sync -f "$into" && note "$into/ready" "$@"
 }
 
 # prepared LABEL MOMENT
@@ -69,6 +92,7 @@ do_offer() {
   if [ -e "$notes/next/repository" ]; then
     cp "$notes/next/repository" "$notes/read-only" && cp "$notes/next/origin" "$notes/archived" && sync -f "$notes" || exit
   fi
+  [ ! -e "$notes/next/accepted" ] || : >"$notes/corruption-accepted" || exit
   { is_read_only || gap restored; } && rm -f "$notes/made" "$notes/taken" && remove_copy "$notes/offered" &&
     mv -T "$notes/next/data" "$notes/offered" && remove_copy "$notes/next"
 }
@@ -81,13 +105,22 @@ root_exchange() {
 }
 
 # Also after a power cut between the two moves.
-root_complete() { [ -e "$data" ] || { mv -T "$notes/offered" "$data" && sync -f "$mount"; }; }
+# The copy is inspected after the move, when postgres can no longer replace it with a link.
+root_complete() {
+  [ ! -e "$data" ] || return 0
+  mv -T "$notes/offered" "$data" || return
+  if [ -L "$data" ] || [ ! -d "$data" ]; then
+    rm -f "$data"
+    fail_with no-copy "$notes/offered"
+  fi
+  sync -f "$mount"
+}
 
 # forget DIRECTORY...: deletes what was replaced, as long as another database serves.
 do_forget() {
   local kept serving
   need_database
-  serving=$(sql 'SHOW data_directory') && [ "$serving" -ef "$data" ] || fail_with not-here
+  serving=$(server_sql 'SHOW data_directory') && [ "$serving" -ef "$data" ] || fail_with not-here
   for kept; do
     [[ $kept =~ ^"$notes"/replaced-[0-9TZ]+$ && ! $kept -ef $data && ! -e $kept/postmaster.pid ]] ||
       fail "in use, or nothing that was replaced: $kept"

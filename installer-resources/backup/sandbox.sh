@@ -6,24 +6,43 @@
 readonly SANDBOX_MOUNT_POINT=/run/futago-backup.sandbox
 readonly SANDBOX_PIDS=7 SANDBOX_REQUESTS=8
 
+# Prints the directories with the system's programs, parents first. A bind mount shows only one file system, so those
+# that are mounted below them are listed too, and so are the places that links lead to.
+system_paths() {
+  local target
+  {
+    printf '%s\n' /usr /etc /bin /sbin /lib /lib64
+    realpath "${self%/*}" "${BASH_SOURCE[0]%/*}" "$(dirname "$(realpath "$(command -v postgres)")")/.."
+    findmnt --raw --noheadings --output TARGET | grep -E '^/(usr|etc|bin|sbin|lib|lib64)/' | while read -r target; do
+      printf '%b\n' "$target"
+    done
+  } | sort -u
+}
+
 # Runs as root in new namespaces, without the rest of this program.
-# Arguments: mount point, the server's directory, this program, its parts, the command to run as postgres.
+# Arguments: mount point, the server's directory, the replicated disk, the system paths, the command to run as postgres.
 enter_sandbox() {
-  local root=$1 directory=$2 program=$3 parts=$4 path
+  local root=$1 directory=$2 disk=$3 paths=$4 path
   set -e
   umask 0
   mount -t tmpfs -o mode=1777,size=16m,nosuid futago-sandbox "$root"
   cd "$root"
-  mkdir -p dev/shm tmp host proc ".$directory"
+  mkdir -p dev/shm tmp host proc
   mount -t tmpfs -o mode=1777,nosuid futago-sandbox dev/shm
-  for path in /usr /etc /bin /sbin /lib /lib64 "${program%/*}" "$parts"; do
-    if [ -L "$path" ] && [ ! -e ".$path" ]; then
+  while IFS= read -r path; do
+    if [ "$path" = "$disk" ]; then
+      mount -t tmpfs -o mode=1777,size=1m,nosuid futago-sandbox ".$path"
+    elif [[ $path == / || $path == "$disk"/* ]]; then
+      continue
+    elif [ -L "$path" ]; then
       cp --no-dereference "$path" ".$path"
-    elif [ -d "$path" ]; then
-      mkdir -p ".$path"
-      mount --bind -o ro "$path" ".$path"
+    elif [ -e "$path" ]; then
+      [ -e ".$path" ] || mkdir -p ".$path"
+      # A file system further down, such as a user's FUSE mount, may refuse. The server reports it if it needs that one.
+      mount --bind -o ro "$path" ".$path" 2>/dev/null || [[ $path == /*/* ]]
     fi
-  done
+  done <<<"$paths"
+  mkdir -p ".$directory"
   for path in /dev/null /dev/zero /dev/urandom; do
     touch ".$path"
     mount --bind "$path" ".$path"
@@ -44,7 +63,7 @@ launch_servers() {
   local directory=$1 archive_mode=$2 answer
   while read -r _; do
     answer=$(unshare --mount --net --ipc --propagation private bash -c "$(declare -f enter_sandbox); enter_sandbox \"\$@\"" \
-      sandbox "$SANDBOX_MOUNT_POINT" "$directory" "$self" "$(dirname "${BASH_SOURCE[0]}")" \
+      sandbox "$SANDBOX_MOUNT_POINT" "$directory" "$mount" "$(system_paths)" \
       "$self" serve "$directory" "$archive_mode" 2>&1 </dev/null)
     echo "${answer//$'\n'/ }"
   done
@@ -74,11 +93,12 @@ do_serve() {
     mkdir -p "$directory/tablespaces/later-$number" "$(dirname "$location")" || exit
     ln -sT "$directory/tablespaces/later-$number" "$location" || exit
   done <"$directory/later-tablespaces"
-  for setting in "data_directory=$directory/data" "hba_file=$directory/hba" "unix_socket_directories=$directory" \
-    "port=$port" listen_addresses= external_pid_file= ssl=off "archive_mode=$2" archive_command= hot_standby=off \
-    max_logical_replication_workers=0 synchronous_standby_names= autovacuum=off default_transaction_read_only=on \
-    shared_buffers=64MB huge_pages=off max_wal_size=128MB log_destination=stderr logging_collector=off \
-    log_min_messages=warning log_timezone=UTC log_line_prefix= lc_messages=C; do
+  # Without worker processes, neither subscriptions nor the jobs of preloaded extensions run.
+  for setting in "config_file=$directory/postgresql.conf" "data_directory=$directory/data" "hba_file=$directory/hba" \
+    ident_file=/dev/null "unix_socket_directories=$directory" "port=$port" listen_addresses= "archive_mode=$2" \
+    hot_standby=off max_worker_processes=0 max_logical_replication_workers=0 autovacuum=off \
+    default_transaction_read_only=on shared_buffers=64MB huge_pages=off max_wal_size=128MB log_timezone=UTC \
+    log_line_prefix= lc_messages=C $(recorded_settings "$directory/data"); do
     options+=(-c "$setting")
   done
   setsid nice postgres -D "$directory/data" "${options[@]}" >>"$directory/log" 2>&1 </dev/null &

@@ -39,7 +39,8 @@ do_begin() {
     [ -z "$said" ] || fail_with read-only
     rm "$notes/read-only" || exit
   fi
-  said=$("${backrest[@]}" stanza-create 2>&1) || fail "$(gist "$said")"
+  need_login
+  said=$("${backrest[@]}" "--pg1-database=$PGDATABASE" stanza-create 2>&1) || fail "$(gist "$said")"
   cp --backup=numbered "$data/postgresql.auto.conf" "$notes/settings-before" &&
     sql "ALTER SYSTEM SET archive_mode = on; ALTER SYSTEM SET archive_command = :'command';
       SELECT 'ALTER SYSTEM SET archive_timeout = 300' WHERE current_setting('archive_timeout') = '0' \\gexec
@@ -54,7 +55,7 @@ do_end() {
   do_discard || exit
   is_here && pg_isready -q || return 0
   (do_flush) || :
-  sql "SELECT 'ALTER SYSTEM SET archive_command = ''/bin/true''', 'ALTER SYSTEM RESET archive_timeout'
+  server_sql "SELECT 'ALTER SYSTEM SET archive_command = ''/bin/true''', 'ALTER SYSTEM RESET archive_timeout'
       WHERE current_setting('archive_command') LIKE '%futago-backup%' \\gexec
     SELECT pg_reload_conf()" >/dev/null
 }

@@ -71,10 +71,13 @@ stage_extensions() {
     FROM pg_extension WHERE extnamespace = ANY ($(oid_array "${gone_schemas[@]}")) ORDER BY oid"
 }
 
-# Prints the statements that fill the schemas' materialized views, in the order of their creation.
-stage_materialized_views() {
-  stage "SELECT format('REFRESH MATERIALIZED VIEW %s;', oid::regclass) FROM pg_class
-    WHERE relkind = 'm' AND relispopulated AND relnamespace = ANY ($(oid_array "${gone_schemas[@]}")) ORDER BY oid"
+# Rows alone need no functions in the live database.
+stage_functions() {
+  local views
+  views="SELECT oid FROM pg_class WHERE relkind = 'm' AND relnamespace = ANY ($(oid_array "${gone_schemas[@]}"))"
+  list_functions "$(returning_tables) UNION ($(with_descendants "${beside_tables[@]}")) UNION $views" &&
+    defer_materialized_views "$views" || return
+  [ -z "$rows_only" ] || echo '[]' >"$own/copy/functions"
 }
 
 # A table that was renamed has kept the names of its indexes and sequences.
@@ -138,7 +141,7 @@ stage_selection() {
   partitions=$(stage "SELECT quote_literal(coalesce(array_agg(name::oid), '{}')) FROM ($(single_partitions)) single") &&
     stage_schemas >"$directory/schemas.sql" &&
     stage_extensions >"$directory/extensions.sql" &&
-    stage_materialized_views >"$directory/refresh.sql" &&
+    stage_functions &&
     tables_to_lock >"$directory/locks" &&
     created=$(stage_beside_tables) &&
     stage_name_conflicts &&

@@ -94,6 +94,7 @@ print_row_checks() {
     ORDER BY relname \\gexec"
 }
 
+# print_transaction as-owner|unprivileged: see functions.sh.
 # COMMIT is printed only if everything before it was. The objects are created by a role that exists only in this
 # transaction, so that nobody's default privileges are added to those that they had. Event triggers stay off.
 print_transaction() {
@@ -104,29 +105,30 @@ print_transaction() {
     print_definitions schemas &&
     echo "RESET ROLE;" &&
     cat "$own/copy/extensions.sql" &&
+    print_first_confinement "$1" &&
     echo "SET ROLE $creator;" &&
     print_definitions first --section=pre-data &&
     echo "RESET ROLE;" &&
+    print_confinement "$1" &&
     print_rows &&
     print_row_checks &&
     print_definitions first --section=post-data &&
-    cat "$own/copy/refresh.sql" &&
     print_locking &&
     print_definitions last &&
     cat "$own/copy/attach.sql" &&
+    print_release "$1" &&
     echo "DROP ROLE $creator; COMMIT; SELECT 'committed';"
 }
 
 load_selection() {
-  print_transaction | psql -XAtq -v ON_ERROR_STOP=1
+  print_transaction "$1" | psql -XAtqw -v ON_ERROR_STOP=1
 }
 
 # A key whose referenced rows were deleted since stays NOT VALID, which still checks new rows.
 validate_foreign_keys() {
   local statement
   while IFS= read -r statement; do
-    sql "SET lock_timeout = '30s'; SET session_replication_role = replica; $statement" 2>/dev/null ||
-      result key-not-valid "$statement"
+    run_confined "$statement" as-owner 2>/dev/null || result key-not-valid "$statement"
   done <"$own/copy/validate.sql"
 }
 
@@ -155,6 +157,8 @@ do_tables() {
   rows_only=${rows_only:-}
   need_copy_of "$2"
   has_database "$2" || fail_with no-database "$2"
+  allows_connections "$2" || fail_with closed "$2"
+  open_in_copy "$2"
   export PGDATABASE=$2
   for typed in "${@:3}"; do
     select_typed "$typed"
@@ -167,10 +171,11 @@ do_tables() {
 
   consume_copy
   { stage_selection && in_server_encoding dump_selection; } 2>"$own/copy/errors" || fail_with not-taken "$(gist "$(<"$own/copy/errors")")"
-  guarded_load load_selection
+  load_with_functions load_selection || load_failed
   grep -qx committed "$own/copy/loaded" || fail_with not-taken "the transaction did not commit"
   report_tables
   validate_foreign_keys
+  refresh_materialized_views
 }
 
 # rows SUFFIX DATABASE TABLE...: only the rows, also of tables that are gone. They need nothing else to exist.

@@ -32,6 +32,8 @@ public record BackupCause(String name, String details) {
           "not-taken",
           "rows-differ",
           "no-copy",
+          "closed",
+          "corrupt-copy",
           "pacemaker",
           "tablespaces",
           "program",
@@ -50,6 +52,11 @@ public record BackupCause(String name, String details) {
       read-only: ^\\[read-only]
       sandbox: ^\\[sandbox] (.*)
       corrupt: ^\\[corrupt] (.*)
+      no-start: ^\\[no-start] (.*)
+      no-recovery: ^\\[no-recovery] (.*)
+      no-login: ^\\[no-login] (.*)
+      data-file: ^\\[data-file] (.*)
+      database-name: ^\\[database-name] (.*)
       no-backup: ^\\[no-backup] (.*)
       no-room: ^(?:\\[no-room]|no room for the copy in) (.*)|cannot be read back: .*No space left
       not-here: ^\\[not-here]|^the database (?:is not on this node|does not answer)|terminated on signal|server closed the connection|terminating connection|NULL result required
@@ -112,12 +119,17 @@ public record BackupCause(String name, String details) {
 
   /// Describes the problem as a clause.
   public Message problem() {
-    return Message.of("backups.cause." + name, details);
+    return Message.of("backups.cause." + name, values());
   }
 
   /// Describes the remedy.
   public Message remedy() {
-    return Message.of("backups.cause." + name + ".cure", details);
+    return Message.of("backups.cause." + name + ".cure", values());
+  }
+
+  /// The details of a corrupt copy begin with its confirmation token.
+  private Object[] values() {
+    return name.equals("corrupt-copy") ? details.split(" ", 2) : new Object[] {details};
   }
 
   /// Describes both the problem and the remedy for a node.

@@ -55,6 +55,15 @@ public final class BackupProgram {
           "key-not-valid",
           "default-tablespace",
           "unfinished-dropped",
+          "file-skipped",
+          "library-missing",
+          "settings-not-inherited",
+          "setting-disabled",
+          "setting-added",
+          "not-checked",
+          "more-not-checked",
+          "corruption-kept",
+          "view-not-refreshed",
           "replaced");
 
   private BackupProgram() {}
@@ -97,14 +106,11 @@ public final class BackupProgram {
     String value = fields.size() > 1 ? fields.get(1) : "";
     return Optional.of(
         switch (code) {
-          case "rows" -> Message.of("backups.said.rows", value, fields.get(2), fields.get(3));
-          case "counted" -> Message.of("backups.said.counted", value, fields.get(2), fields.get(3));
-          case "fallback" -> Message.of("backups.said.fallback", value, fields.get(2));
           case "until" ->
               Message.of(
                   "backups.said.until",
                   TimestampParser.localAndUtc(Instant.parse(value), ZoneId.systemDefault()));
-          default -> Message.of("backups.said." + code, value);
+          default -> Message.of("backups.said." + code, fields.subList(1, fields.size()).toArray());
         });
   }
 }

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
 import futago.text.TimestampParser;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RestoreLabTest {
   private static final Optional<String> GIVEN =
       Optional.ofNullable(System.getProperty("futago.lab.name"));
+  private static final int PIECE_LENGTH = 30_000;
 
   private static LabCluster cluster;
   private static LabLooks looks;
@@ -122,7 +127,8 @@ class RestoreLabTest {
   void aDroppedDatabaseComesBackOnlyIfItFits() throws Exception {
     String active = looks.active();
     looks.sql("CREATE DATABASE shop");
-    inShop("CREATE TABLE orders AS SELECT n, md5(n::text) FROM generate_series(1, 300000) n");
+    sqlIn(
+        "shop", "CREATE TABLE orders AS SELECT n, md5(n::text) FROM generate_series(1, 300000) n");
     String moment = localTime();
     looks.sql("DROP DATABASE shop");
     cluster.mustOn(
@@ -135,7 +141,7 @@ class RestoreLabTest {
 
     cluster.mustOn(active, "rm /mnt/pgsql-data/filler");
     assertThat(restore(0, "--to", moment, "--database", "shop")).contains("300000 restored");
-    assertThat(inShop("SELECT count(*) FROM orders")).isEqualTo("300000");
+    assertThat(sqlIn("shop", "SELECT count(*) FROM orders")).isEqualTo("300000");
   }
 
   @Test
@@ -151,11 +157,48 @@ class RestoreLabTest {
                     + " 'TABLE other'"))
         .isEqualTo("7");
     restore(0, "--discard-copy");
-    assertThat(nas.futago(0, "drill", "restore")).contains("pg_amcheck found no corruption");
+    assertThat(nas.futago(0, "drill", "restore")).contains("amcheck found no corruption");
+  }
+
+  /// The disaster recovery that follows has the same index and the same `include_dir`.
+  @Test
+  @Order(6)
+  void pagilaWithAnExpressionIndexAndAnAbsoluteIncludeIsRestoredInEveryWay() throws Exception {
+    String active = looks.active();
+    looks.sql("CREATE DATABASE pagila");
+    load("pagila", Path.of("../shared/samples/pagila/pagila-schema.sql"));
+    load("pagila", Path.of("../shared/samples/pagila/pagila-data.sql"));
+    sqlIn(
+        "pagila",
+        """
+        CREATE EXTENSION unaccent;
+        CREATE FUNCTION f_unaccent(text) RETURNS text LANGUAGE sql IMMUTABLE AS 'SELECT public.unaccent($1)';
+        CREATE TABLE c (n text); INSERT INTO c VALUES ('a'); CREATE INDEX ON c (f_unaccent(n));
+        CREATE OR REPLACE FUNCTION f_unaccent(text) RETURNS text LANGUAGE sql IMMUTABLE AS 'SELECT unaccent($1)'\
+        """);
+    cluster.mustOn(
+        active,
+        "cd /mnt/pgsql-data/data; install -d -o postgres conf.d;"
+            + " echo \"include_dir '$PWD/conf.d'\" >>postgresql.conf");
+    nas.futago(0, "backup");
+    assertThat(nas.futago(0, "drill", "restore"))
+        .contains("Verified: ", "Not checked: pagila.public.c_f_unaccent_idx");
+    String moment = localTime();
+
+    sqlIn("pagila", "DROP TABLE c");
+    assertThat(restore(0, "--to", moment, "--database", "pagila", "--table", "c"))
+        .contains("Rows in public.c: 1 in the backup, 1 restored.");
+    looks.sql("DROP DATABASE pagila");
+    assertThat(restore(0, "--to", moment, "--database", "pagila"))
+        .contains("Rows in public.film: 1000 in the backup, 1000 restored.");
+    sqlIn("pagila", "DELETE FROM c");
+    restore(0, "--to", moment, "--everything", "--confirm", "pgha");
+    assertThat(sqlIn("pagila", "SELECT n FROM c WHERE f_unaccent(n) = 'a'")).isEqualTo("a");
+    restore(0, "--erase-replaced", "--confirm", "pgha");
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void aRehearsalOnSpareHostsOnlyReadsTheRepository() throws Exception {
     assertThat(restore(3, "--everything", "--rehearse", "--confirm", "pgha"))
         .contains("two spare hosts");
@@ -187,9 +230,30 @@ class RestoreLabTest {
         "witness", "find " + LabNas.DIRECTORY + " -printf '%p %s %T@\\n' | sort | md5sum");
   }
 
-  private static String inShop(String sql) throws Exception {
+  private static String sqlIn(String database, String sql) throws Exception {
     return cluster.on(
-        looks.active(), "cd /; runuser -u postgres -- psql -XAt shop -c " + Shell.quote(sql));
+        looks.active(),
+        "cd /; runuser -u postgres -- psql -XAt " + database + " -c " + Shell.quote(sql));
+  }
+
+  /// Sends the file in pieces, because the length of a command is limited.
+  private static void load(String database, Path file) throws Exception {
+    String active = looks.active();
+    var compressed = new ByteArrayOutputStream();
+    try (var gzip = new GZIPOutputStream(compressed)) {
+      Files.copy(file, gzip);
+    }
+    String encoded = Base64.getEncoder().encodeToString(compressed.toByteArray());
+    for (int start = 0; start < encoded.length(); start += PIECE_LENGTH) {
+      String piece = encoded.substring(start, Math.min(start + PIECE_LENGTH, encoded.length()));
+      cluster.mustOn(active, "printf %s " + piece + " >>/root/sample");
+    }
+    cluster.mustOn(
+        active,
+        "cd /; base64 -d /root/sample | gunzip | runuser -u postgres -- psql -Xq -v ON_ERROR_STOP=1"
+            + " "
+            + database
+            + " && rm /root/sample");
   }
 
   /// Returns the current time as a user in Tokyo would type it.

@@ -1,6 +1,5 @@
 package futago.cli.build;
 
-import futago.cli.ask.Confirmation;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
@@ -28,7 +27,6 @@ import picocli.CommandLine.Option;
 @Command
 public final class RestoreCommand implements Callable<Integer> {
   private static final Pattern LABEL = Pattern.compile("\\d{8}-\\d{6}F(_\\d{8}-\\d{6}[DI])?");
-  private static final String REPLACE = "replace";
 
   private final Cli cli;
 
@@ -70,6 +68,12 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--confirm", paramLabel = "CLUSTER", descriptionKey = "restore-confirm")
   private Optional<String> confirm = Optional.empty();
 
+  @Option(
+      names = "--accept-corruption",
+      paramLabel = "TOKEN",
+      descriptionKey = "restore-accept-corruption")
+  private Optional<String> corruptionToken = Optional.empty();
+
   public RestoreCommand(Cli cli) {
     this.cli = cli;
   }
@@ -82,14 +86,17 @@ public final class RestoreCommand implements Callable<Integer> {
     checkOptions(spec, targetTime);
     try (var site = new BackupSite(cli, everything ? spec : spec.withoutWitness(), options)) {
       Backups backups = site.backups();
+      var confirmation =
+          new RestoreConfirmation(
+              cli, site, spec.name(), confirm, corruptionToken, options.dryRun());
       if (discard || erase) {
-        return site.run(discard ? BackupOperation.discard() : eraseReplaced(spec, backups));
+        return site.run(discard ? BackupOperation.discard() : eraseReplaced(confirmation, backups));
       }
       if (everything) {
-        return restoreEverything(spec, site, backups, targetTime);
+        return restoreEverything(spec, site, confirmation, backups, targetTime);
       }
       if (replaceOriginal) {
-        requireName(spec, cli.text("backups.replace-original", spec.name()));
+        confirmation.requireName(cli.text("backups.replace-original", spec.name()), backups);
         return site.replaceOriginal();
       }
       RestorePoint point = announced(point(backups, targetTime));
@@ -127,6 +134,9 @@ public final class RestoreCommand implements Callable<Integer> {
     if (rehearse && (spec.hasFenceDevices() || spec.witness().isPresent())) {
       problems.add(Message.of("cli.restore.rehearse-protected"));
     }
+    if (corruptionToken.isPresent() && !everything) {
+      problems.add(Message.of("backups.corrupt-copy.needs-everything"));
+    }
     if (rowsOnly && relations().isEmpty()) {
       problems.add(Message.of("cli.restore.rows-of-what"));
     }
@@ -142,7 +152,11 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private int restoreEverything(
-      ClusterSpec spec, BackupSite site, Backups backups, Optional<ZonedDateTime> targetTime)
+      ClusterSpec spec,
+      BackupSite site,
+      RestoreConfirmation confirmation,
+      Backups backups,
+      Optional<ZonedDateTime> targetTime)
       throws Exception {
     site.allowReplacingDatabase();
     if (!backups.made().isEmpty()) {
@@ -150,39 +164,32 @@ public final class RestoreCommand implements Callable<Integer> {
         throw new CliFailure(ExitStatus.REFUSED, "cli.restore.rehearse-here", spec.name());
       }
       RestorePoint point = announced(point(backups, targetTime));
-      requireName(spec, cli.text("backups.everything", spec.name()));
-      return site.run(BackupOperation.restoreAll(spec, point, false));
+      confirmation.requireName(cli.text("backups.everything", spec.name()), backups);
+      return confirmation.restoreAskingAboutCorruption(
+          point, () -> site.run(BackupOperation.restoreAll(spec, point, false)));
     }
     RestorePoint point = announced(new RestorePoint(label, targetTime));
     String what =
         cli.text(backups.readOnly() ? "backups.everything" : "cli.restore.anew", spec.name());
-    requireName(
-        spec,
-        replaceOriginal ? what + "\n" + cli.text("backups.replace-original", spec.name()) : what);
-    int status = backups.readOnly() ? site.restoreAgain(point) : site.recover(point);
-    if (!site.isApplied(status) || !site.backups().readOnly()) {
+    confirmation.requireName(
+        replaceOriginal ? what + "\n" + cli.text("backups.replace-original", spec.name()) : what,
+        backups);
+    int status =
+        confirmation.restoreAskingAboutCorruption(
+            point, () -> backups.readOnly() ? site.restoreAgain(point) : site.recover(point));
+    if (!site.isApplied(status)) {
       return status;
     }
-    if (replaceOriginal || (!rehearse && confirmsReplacingOriginal(spec))) {
+    Backups restored = site.backups();
+    if (!restored.readOnly()) {
+      return status;
+    }
+    if (replaceOriginal || (!rehearse && confirmation.replacesOriginal(restored))) {
       return site.replaceOriginal();
     }
     cli.report(
         rehearse ? "cli.restore.rehearsed" : "cli.restore.read-only", options.file().typed());
     return status;
-  }
-
-  private boolean confirmsReplacingOriginal(ClusterSpec spec) {
-    String question =
-        cli.text("backups.replace-original", spec.name())
-            + "\n"
-            + cli.text("cli.restore.type-replace", REPLACE)
-            + ": ";
-    return confirm.isEmpty()
-        && cli.context()
-            .prompter()
-            .flatMap(prompter -> prompter.line(question))
-            .filter(answer -> answer.strip().equalsIgnoreCase(REPLACE))
-            .isPresent();
   }
 
   private RestorePoint announced(RestorePoint point) {
@@ -232,26 +239,15 @@ public final class RestoreCommand implements Callable<Integer> {
         .filter(_ -> reaches || backups.readOnly());
   }
 
-  private BackupOperation eraseReplaced(ClusterSpec spec, Backups backups) throws CliFailure {
+  private BackupOperation eraseReplaced(RestoreConfirmation confirmation, Backups backups)
+      throws CliFailure, InterruptedException {
     if (backups.replaced().isEmpty()) {
       throw new CliFailure(
           ExitStatus.REFUSED,
           backups.toldBy().isEmpty() ? "backups.untold" : "cli.restore.none-replaced");
     }
-    requireName(spec, cli.text("backups.forget", String.join(", ", backups.replaced())));
+    confirmation.requireName(
+        cli.text("backups.forget", String.join(", ", backups.replaced())), backups);
     return BackupOperation.deleteReplaced(backups.replaced());
-  }
-
-  private void requireName(ClusterSpec spec, String what) throws CliFailure {
-    cli.err(what);
-    if (options.dryRun()) {
-      return;
-    }
-    Confirmation.requireName(
-        cli,
-        spec.name(),
-        confirm,
-        cli.text("backups.type-name", spec.name()) + ": ",
-        "cli.restore.unconfirmed");
   }
 }

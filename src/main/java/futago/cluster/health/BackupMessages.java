@@ -1,6 +1,7 @@
 package futago.cluster.health;
 
 import futago.cluster.model.Backups;
+import futago.platform.CorruptCopy;
 import futago.text.Message;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,5 +102,10 @@ public final class BackupMessages {
     return age.toHours() > 0
         ? Message.of("backups.age.hours", age.toHours())
         : Message.of("backups.age.minutes", Math.max(0, age.toMinutes()));
+  }
+
+  /// Describes what is corrupt in a restored copy, and what using that copy means.
+  public static Message corruption(CorruptCopy copy) {
+    return Message.of("backups.corrupt-copy", copy.findings());
   }
 }

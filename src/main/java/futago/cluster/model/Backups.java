@@ -1,6 +1,7 @@
 package futago.cluster.model;
 
 import futago.platform.BackupProgram;
+import futago.platform.CorruptCopy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 /// @param foreign the labels of backups that another cluster has written to the repository
 /// @param corrupt the labels of backups in which pgBackRest found pages with a wrong checksum
 /// @param unlogged up to twenty unlogged tables, whose rows are in no backup
+/// @param corruptCopy the copy that a restore has kept instead of putting it into service
 public record Backups(
     String to,
     List<String> lacking,
@@ -43,7 +45,8 @@ public record Backups(
     boolean readOnly,
     List<String> foreign,
     List<String> corrupt,
-    List<String> unlogged) {
+    List<String> unlogged,
+    Optional<CorruptCopy> corruptCopy) {
   /// One backup.
   ///
   /// @param bytes the size of the database
@@ -76,6 +79,14 @@ public record Backups(
   /// The current time on the active node.
   public Optional<Instant> now() {
     return toldBy.map(clocks::get);
+  }
+
+  /// Whether the cluster still has the database, and the role toward the repository, that it had in
+  /// the state that a confirmation was based on.
+  public boolean hasSameDatabaseAs(Backups shown) {
+    return readOnly == shown.readOnly
+        && made.isEmpty() == shown.made.isEmpty()
+        && shown.replaced.containsAll(replaced);
   }
 
   /// The current failure of the given operation, if any.

@@ -4,11 +4,17 @@ import futago.cluster.model.Backups;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.platform.BackupProgram;
+import futago.platform.CorruptCopy;
 import futago.spec.ClusterSpec;
 import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -31,8 +37,15 @@ public final class BackupStatusQuery {
           ("(?s)now #|waiting \\d+( #)?|archived # \\S+|gap # #"
                + " (dropped|missed|parted|restored)|backup [0-9A-Z_-]+ # # \\d{1,18}"
                + " \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+"
-               + " .+|(replaced|copy|newest|made|foreign|corrupt) \\S+|unlogged .+|read-only|end|")
+               + " .+|(replaced|copy|newest|made|foreign|corrupt) \\S+|unlogged"
+               + " .+|read-only|end|corrupt-copy corrupt-[0-9a-f]{8} [0-9A-Za-z_-]+ \\S+ .+|")
               .replace("#", "\\d{1,11}"));
+
+  private static final DateTimeFormatter TARGET =
+      new DateTimeFormatterBuilder()
+          .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+          .appendPattern("xx")
+          .toFormatter(Locale.ROOT);
 
   private BackupStatusQuery() {}
 
@@ -113,7 +126,26 @@ public final class BackupStatusQuery {
         kind(activeLines, "read-only").findAny().isPresent(),
         kind(activeLines, "foreign").map(Line::rest).toList(),
         kind(activeLines, "corrupt").map(Line::rest).toList(),
-        kind(activeLines, "unlogged").map(Line::rest).toList());
+        kind(activeLines, "unlogged").map(Line::rest).toList(),
+        kind(activeLines, "corrupt-copy").findFirst().flatMap(BackupStatusQuery::corruptCopy));
+  }
+
+  private static Optional<CorruptCopy> corruptCopy(Line line) {
+    List<String> words = line.words();
+    try {
+      return Optional.of(
+          new CorruptCopy(
+              words.get(1),
+              unlessLast(words.get(2)),
+              unlessLast(words.get(3)).map(time -> ZonedDateTime.parse(time, TARGET)),
+              String.join(" ", words.subList(4, words.size()))));
+    } catch (DateTimeParseException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<String> unlessLast(String word) {
+    return Optional.of(word).filter(each -> !each.equals("last"));
   }
 
   private static Stream<Line> lines(String node, String output) {

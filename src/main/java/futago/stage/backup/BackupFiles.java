@@ -9,6 +9,7 @@ import futago.command.Shell;
 import futago.command.Template;
 import futago.command.WriteFile;
 import futago.platform.BackupProgram;
+import futago.platform.PostgresqlScripts;
 import futago.spec.BackupRepository;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
@@ -33,12 +34,23 @@ record BackupFiles(ClusterSpec spec) {
   /// The part that every release has installed.
   static final String ARCHIVE_PART = PARTS + "/archive.sh";
 
-  /// The files with the program's functions. They have no placeholders and work with the main file
+  private static final Map<String, Object> SUPERUSER =
+      Map.of("superuser", PostgresqlScripts.part("superuser"));
+
+  /// The files with the program's functions. They contain no settings and work with the main file
   /// of any release. Files that earlier releases lack come first, because WAL archiving continues
   /// during an update.
   private static final List<String> PART_FILES =
       Stream.of(
               "results",
+              "connection",
+              "marker",
+              "files",
+              "configuration",
+              "temporary",
+              "startup",
+              "verification",
+              "functions",
               "catalog",
               "writer",
               "holes",
@@ -81,7 +93,7 @@ record BackupFiles(ClusterSpec spec) {
 
   /// Writes only the function files, which contain no settings.
   static List<Action> parts() {
-    return PART_FILES.stream().<Action>map(path -> filled(path, Map.of())).toList();
+    return PART_FILES.stream().<Action>map(path -> filled(path, SUPERUSER)).toList();
   }
 
   private static WriteFile filled(String path, Map<String, Object> values) {
@@ -100,6 +112,7 @@ record BackupFiles(ClusterSpec spec) {
   /// @param programs PostgreSQL's binary directory
   List<WriteFile> files(String programs) {
     Map<String, Object> values = common();
+    values.putAll(SUPERUSER);
     values.putAll(
         Map.of(
             "programs",

@@ -7,6 +7,7 @@ import futago.engine.Plan;
 import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.BackupProgram;
+import futago.platform.CorruptCopy;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.stage.StepBuilder;
@@ -80,11 +81,17 @@ public record BackupOperation(String name, InstallStage stage) {
   /// Restores all databases. Requires the confirmation token from {@link
   /// BackupSteps#recoveryToken}.
   public static BackupOperation restoreAll(ClusterSpec spec, RestorePoint point, boolean readOnly) {
+    return restoreAll(spec, point, readOnly, Optional.empty());
+  }
+
+  private static BackupOperation restoreAll(
+      ClusterSpec spec, RestorePoint point, boolean readOnly, Optional<CorruptCopy> accepted) {
     var conflict =
         new StepState.Conflict(
             Message.of("backups.everything", spec.name()), BackupSteps.recoveryToken(spec));
     return of(
             "restore",
+            accept(accepted.map(CorruptCopy::token).orElse("")).plannedIf(accepted.isPresent()),
             step("restore.prepare", point.call("prepare")),
             BackupOutput.step("restore.replace")
                 .on(Target.ACT)
@@ -92,6 +99,23 @@ public record BackupOperation(String name, InstallStage stage) {
                 .runs(point.call("replace")),
             step("restore.backup", BackupProgram.call("backup")).plannedIf(!readOnly))
         .named("restore --everything");
+  }
+
+  /// Puts a corrupt copy into service, after the user has confirmed its findings. Requires the same
+  /// token as {@link #restoreAll}.
+  public static BackupOperation useCorruptCopy(
+      ClusterSpec spec, CorruptCopy copy, boolean readOnly) {
+    return restoreAll(spec, RestorePoint.of(copy), readOnly, Optional.of(copy));
+  }
+
+  /// Lets the next restore to the same target continue with a corrupt copy.
+  public static BackupOperation acceptCorruption(CorruptCopy copy) {
+    return of("restore", accept(copy.token())).named("restore --accept-corruption");
+  }
+
+  /// The node refuses the token if it now holds a different copy.
+  private static StepBuilder accept(String token) {
+    return step("restore.accept", BackupProgram.call("accept", token));
   }
 
   /// Deletes the restored copies.

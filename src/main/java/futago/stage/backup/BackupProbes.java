@@ -70,9 +70,22 @@ public final class BackupProbes {
 
   /// Returns the probe that queries the {@link Database}.
   public static Probe database(ClusterSpec spec) {
+    String script =
+        Superuser.functions()
+            + """
+            superuser_environment "$(cat "$1/PG_VERSION")"
+            psql -XAtw -p "$2" -c "$3" 2>/dev/null || psql -XAtw -p "$2" -c "$3" template1
+            """;
     Run query =
-        Superuser.psql(
-            spec, "psql", "-At", "-p", Integer.toString(spec.postgresql().port()), "-c", SETTINGS);
+        Run.as(
+            "postgres",
+            "sh",
+            "-c",
+            script,
+            "-",
+            spec.drbd().mount() + "/data",
+            Integer.toString(spec.postgresql().port()),
+            SETTINGS);
     return Probe.text(
         "archiving",
         "(?s)none|-?\\d+\\|\\d{1,18}\\|(on|off|always)\\|.*",

@@ -2,6 +2,7 @@ package futago.stage.backup;
 
 import futago.command.Run;
 import futago.platform.BackupProgram;
+import futago.platform.CorruptCopy;
 import futago.text.Message;
 import futago.text.TimestampParser;
 import java.time.ZoneId;
@@ -20,6 +21,16 @@ public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> momen
   /// Returns a target time. Without a label, the node chooses the base backup.
   public static RestorePoint at(ZonedDateTime time, Optional<String> label) {
     return new RestorePoint(label, Optional.of(time));
+  }
+
+  /// Returns the target that a corrupt copy was restored to.
+  public static RestorePoint of(CorruptCopy copy) {
+    return new RestorePoint(copy.label(), copy.target());
+  }
+
+  /// Whether the corrupt copy is the result of a restore to this target.
+  public boolean produced(CorruptCopy copy) {
+    return call("prepare").argv().equals(of(copy).call("prepare").argv());
   }
 
   /// Returns a `futago-backup` command with this target as its arguments.

@@ -9,6 +9,7 @@ import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupOperation;
 import futago.text.Message;
 import futago.ui.execution.OperationModel;
+import futago.ui.execution.OperationState;
 import futago.ui.execution.OperationWorker;
 import futago.ui.theme.Value;
 import java.time.Instant;
@@ -71,7 +72,27 @@ public final class BackupModel {
         Proposal.ready(plan, List.of())
             .overwriting(tokens)
             .concluding(() -> List.of(Message.of("ui.backup.done")));
-    operation.start(Message.of("stage." + work.stage().name() + ".title"), work.name(), proposal);
+    operation.start(titleOf(work), work.name(), proposal);
+  }
+
+  /// Returns what a confirmation dialog runs. It starts the operation only if the cluster still has
+  /// the database that it has now, while the dialog opens.
+  Runnable onConfirmation(BackupOperation work, Set<String> tokens) {
+    Backups shown = backups.get().orElseThrow();
+    return () -> {
+      if (backups.get().filter(latest -> latest.hasSameDatabaseAs(shown)).isPresent()) {
+        begin(work, tokens);
+      } else {
+        Message title = titleOf(work);
+        operation.check(
+            title,
+            _ -> new OperationState.Impossible(title, List.of(Message.of("backups.changed"))));
+      }
+    };
+  }
+
+  private static Message titleOf(BackupOperation work) {
+    return Message.of("stage." + work.stage().name() + ".title");
   }
 
   /// Stops immediately. A database swap that has started still completes on the node.

@@ -2,12 +2,17 @@ package futago.ui.backup;
 
 import futago.cluster.health.BackupMessages;
 import futago.cluster.model.Backups;
+import futago.platform.CorruptCopy;
+import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupOperation;
+import futago.stage.backup.BackupSteps;
+import futago.stage.backup.RestorePoint;
 import futago.text.Message;
 import futago.ui.ask.Dialogs;
 import futago.ui.execution.OperationPanel;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,6 +66,13 @@ public final class BackupView extends VBox {
                     "#backup-adopt",
                     "small")),
             only(
+                Widgets.button(
+                    language.bind("backups.corrupt-copy.use"),
+                    () -> useCorruptCopy(dialogs),
+                    "#backup-use-corrupt",
+                    "small"),
+                backups -> backups.corruptCopy().stream().toList()),
+            only(
                 button("step.restore.discard.title", "#backup-discard", BackupOperation.discard()),
                 Backups::copies),
             only(
@@ -105,7 +117,26 @@ public final class BackupView extends VBox {
         "step.restore.forget.title",
         language.format("backups.forget", String.join(", ", replaced)),
         model.spec().name(),
-        () -> model.begin(BackupOperation.deleteReplaced(replaced), Set.of()));
+        model.onConfirmation(BackupOperation.deleteReplaced(replaced), Set.of()));
+  }
+
+  private void useCorruptCopy(Dialogs dialogs) {
+    Backups backups = model.backups().get().orElseThrow();
+    CorruptCopy copy = backups.corruptCopy().orElseThrow();
+    ClusterSpec spec = model.spec();
+    // New hosts have no backups of their own, and must not write to the repository yet.
+    boolean readOnly = backups.made().isEmpty();
+    dialogs.confirmByName(
+        "stage.restore.title",
+        String.join(
+            "\n\n",
+            language.format(RestorePoint.of(copy).target(ZoneId.systemDefault())),
+            language.format(BackupMessages.corruption(copy)),
+            language.format("backups.everything", spec.name())),
+        spec.name(),
+        model.onConfirmation(
+            BackupOperation.useCorruptCopy(spec, copy, readOnly),
+            Set.of(BackupSteps.recoveryToken(spec))));
   }
 
   private void replaceOriginal(Dialogs dialogs) {
@@ -113,7 +144,7 @@ public final class BackupView extends VBox {
         "step.restore.adopt.title",
         language.format("backups.replace-original", model.spec().name()),
         model.spec().name(),
-        () -> model.begin(BackupOperation.replaceOriginal(), Set.of()));
+        model.onConfirmation(BackupOperation.replaceOriginal(), Set.of()));
   }
 
   private Button ifReadOnly(boolean readOnly, Button button) {
@@ -126,7 +157,7 @@ public final class BackupView extends VBox {
     return Widgets.button(language.bind(text), () -> model.begin(work, Set.of()), id, "small");
   }
 
-  private Button only(Button button, Function<Backups, List<String>> some) {
+  private Button only(Button button, Function<Backups, List<?>> some) {
     return Widgets.showWhen(
         button, model.backups().map(known -> !known.map(some).orElse(List.of()).isEmpty()));
   }

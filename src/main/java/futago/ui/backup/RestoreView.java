@@ -154,7 +154,7 @@ final class RestoreView extends VBox {
         target(point) + what + commands(work),
         "ui.backup.begin",
         false,
-        () -> model.begin(work, Set.of()));
+        model.onConfirmation(work, Set.of()));
   }
 
   private void restoreAll(RestorePoint point) {
@@ -164,7 +164,7 @@ final class RestoreView extends VBox {
         "stage.restore.title",
         target(point) + language.format("backups.everything", spec.name()) + commands(work),
         spec.name(),
-        () -> model.begin(work, Set.of(BackupSteps.recoveryToken(spec))));
+        model.onConfirmation(work, Set.of(BackupSteps.recoveryToken(spec))));
   }
 
   private String commands(BackupOperation work) {

@@ -159,7 +159,7 @@ class BackupProgramTest {
         .doesNotContain("result: short");
     String piece = here.must("ls nas/archive/pgha/*/*/*.zst | tail -n 1");
     here.must("chmod 0 " + piece);
-    assertThat(here.cause("copy last last")).isEqualTo("damaged");
+    assertThat(here.cause("copy last last")).isEqualTo("denied");
     assertThat(here.must("rm " + piece + "; futago-backup copy last last"))
         .contains("result: short");
   }

@@ -147,6 +147,18 @@ final class LocalDatabase {
     return must("futago-backup copy last %s; futago-backup %s".formatted(moment, words));
   }
 
+  /// Replaces all databases as `futago restore --everything` does, and returns the results.
+  ///
+  /// @param point the backup's label and the recovery target
+  String restoreEverything(String point) throws Exception {
+    return must(
+        """
+        futago-backup prepare %1$s; $as pg_ctl stop
+        futago-backup exchange %1$s; $as pg_ctl start -l socket/log
+        """
+            .formatted(point));
+  }
+
   /// Empties PostgreSQL's cache, so that queries see what is in the files.
   void restart() throws Exception {
     must("$as pg_ctl restart -m fast -l socket/log");

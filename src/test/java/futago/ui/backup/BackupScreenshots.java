@@ -35,6 +35,11 @@ class BackupScreenshots {
             () -> care(""),
             "backups-read-only",
             () -> care("read-only"),
+            "backups-corrupt-copy",
+            () ->
+                care(
+                    "copy /mnt/pgsql-data/futago-backup/next\n"
+                        + "corrupt-copy corrupt-0a1b2c3d last last app.public.t: invalid page"),
             "backups-full",
             () ->
                 care(

@@ -33,6 +33,8 @@ import javafx.scene.layout.StackPane;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// Tests which commands the backup card runs on the nodes, and which confirmations it requires.
@@ -92,6 +94,48 @@ class BackupViewTest {
     press("#dialog-yes");
     assertThat(alice.commands().toString())
         .contains("prepare 20261221-020012F", "replace 20261221-020012F");
+  }
+
+  @Test
+  void aCorruptCopyIsUsedOnlyAfterTheClustersNameWasTyped() throws Exception {
+    assertThat(root.lookup("#backup-use-corrupt").isVisible()).isFalse();
+    String copy =
+        "corrupt-copy corrupt-0a1b2c3d last 2026-12-21T21:00:00.5+0900 app.t: invalid page";
+    on(() -> model.update(BackupExample.state(copy), BackupExample.NOW));
+
+    press("#backup-use-corrupt");
+    assertThat(said(".dialog-text")).contains("app.t: invalid page");
+    assertThat(alice.commands()).isEmpty();
+    type("#dialog-typed", model.spec().name());
+    press("#dialog-yes");
+
+    assertThat(alice.commands().toString())
+        .containsSubsequence(
+            "accept corrupt-0a1b2c3d",
+            "prepare last",
+            "2026-12-21 21:00:00.5+0900",
+            "replace last");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"#backup-forget", "#restore-everything", "#restore-take"})
+  void aConfirmationDoesNotSurviveAnotherRestore(String button) throws Exception {
+    String kept = "replaced /disk/replaced-1\nreplaced /disk/replaced-2";
+    on(() -> model.update(BackupExample.state(kept), BackupExample.NOW));
+    type("#restore-moment", "2026-12-21 12:00Z");
+    press(button);
+
+    on(
+        () ->
+            model.update(
+                BackupExample.state(kept + "\nreplaced /disk/replaced-3"), BackupExample.NOW));
+    if (root.lookup("#dialog-typed") != null) {
+      type("#dialog-typed", model.spec().name());
+    }
+    press("#dialog-yes");
+
+    assertThat(alice.commands()).isEmpty();
+    assertThat(model.operation().state().get().toString()).contains("backups.changed");
   }
 
   @Test
