@@ -86,8 +86,9 @@ need_space_for() {
   ((free > needed)) || fail_with live-room "$mount: $((needed >> 20)) MiB needed, $((free >> 20)) MiB free"
 }
 
+# Every moment counts, so the database for this session is chosen before the load starts.
 stop_load() {
-  server_sql "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '$LOADER_NAME'" >/dev/null
+  PGDATABASE=$watcher_database sql "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '$LOADER_NAME'" >/dev/null
 }
 
 # watch_free_space PID: while that process runs, ends the load as soon as a file system reaches its floor.
@@ -112,7 +113,8 @@ watch_free_space() {
 
 # guarded_load COMMAND...: its standard output is left in the file "loaded", and its errors in "errors".
 guarded_load() {
-  local loader
+  local loader watcher_database
+  watcher_database=$(maintenance_database 2>"$own/copy/errors") || return
   rm -f "$own/copy/floor-reached"
   # The server would finish a running statement without its client, and without the floor.
   trap 'stop_load; exit 1' HUP INT TERM

@@ -66,18 +66,20 @@ is_usable() {
     hba_file | ident_file | ssl_*_file | ssl_crl_dir) [ -z "$3" ] || [ -r "$(located "$3")" ] ;;
     log_directory | stats_temp_directory) can_log_to "$(located "$3")" ;;
     data_directory) [ "$(live_path "$3" /)" = "$data" ] ;;
-    *) is_accepted "$4" ;;
+    # If even an empty line is rejected, the test itself does not work.
+    *) is_accepted "$4" || ! is_accepted '' ;;
   esac
 }
 
-# disable_line FILE NUMBER LINE [REPLACEMENT]: files outside the data directory are the node's, and are not changed.
+# disable_line FILE NUMBER NAME [REPLACEMENT]: files outside the data directory are the node's, and are not changed.
+# The value is not reported, because it could be a secret.
 disable_line() {
   local path lines
   [[ $1 == "$data"/* ]] || return 0
   path=$(located "$1")
   mapfile -t lines <"$path"
-  lines[$2 - 1]="${4:+$4 }# Disabled by futago restore: $3"
-  rm "$path" && printf '%s\n' "${lines[@]}" >"$path" && result setting-disabled "$3" "$1"
+  lines[$2 - 1]="${4:+$4 }# Disabled by futago restore: ${lines[$2 - 1]}"
+  rm "$path" && printf '%s\n' "${lines[@]}" >"$path" && result setting-disabled "$3" "$1:$2"
 }
 
 disable_unusable_setting() {
@@ -85,11 +87,11 @@ disable_unusable_setting() {
     *_preload_libraries) filter_list "$4" has_library ;;
     unix_socket_directories) filter_list "$4" is_writable_directory ;;
     *)
-      is_usable "$1" "$3" "$4" "$5" || disable_line "$1" "$2" "$5"
+      is_usable "$1" "$3" "$4" "$5" || disable_line "$1" "$2" "$3"
       return
       ;;
   esac
-  [ -z "$lost_items" ] || disable_line "$1" "$2" "$5" "${kept_items:+$(setting_line "$3" "$kept_items")}"
+  [ -z "$lost_items" ] || disable_line "$1" "$2" "$3" "${kept_items:+$(setting_line "$3" "$kept_items")}"
 }
 
 # override_setting LINE

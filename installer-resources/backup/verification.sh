@@ -50,7 +50,7 @@ run_amcheck() {
         JOIN pg_extension e ON e.oid = refobjid AND extname = 'amcheck'
     WHERE relpersistence <> 't' AND (
       proname = 'verify_heapam' AND amname = 'heap' AND relkind IN ('r', 'm', 't')
-      OR proname = 'bt_index_check' AND pronargs > 1 AND amname = 'btree' AND relkind = 'i' AND indisvalid AND indisready)"
+      OR proname = 'bt_index_check' AND pronargs = 2 AND amname = 'btree' AND relkind = 'i' AND indisvalid AND indisready)"
 }
 
 # Turns the output of the checks in $PGDATABASE into findings.
