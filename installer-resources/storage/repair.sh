@@ -37,7 +37,8 @@ start_resync() {
 do_resync() {
   local confirmed=${1:-} said marked deadline=$((SECONDS + RECONNECT_SECONDS))
   is_mounted || fail not-active
-  is_at_rest && marked=$(out_of_sync_kib) || fail not-at-rest
+  is_at_rest || fail not-at-rest
+  marked=$(out_of_sync_kib) || fail not-at-rest
   [ -z "$confirmed" ] || ((marked <= confirmed)) || fail more-differences "$marked"
   said=$(start_resync 2>&1) || fail not-resynced "$said"
   until is_at_rest && [ "$(out_of_sync_kib)" = 0 ]; do

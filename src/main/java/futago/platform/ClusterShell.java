@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /// Platform trait: the commands that control Pacemaker. The names follow Pacemaker's manual pages.
 public interface ClusterShell {
-  /// The exit status of [#moveAndWait] if the target failed to start the group, and the group runs on
-  /// its original node again.
+  /// The exit status of [#moveAndWait] if the target failed to start the group, and the group runs
+  /// on its original node again.
   int MOVE_RETURNED = 3;
 
   /// The exit status of [#moveAndWait] if the group did not start on its original node either.

@@ -18,8 +18,10 @@ record GroupMove(ManualCommands commands, String onFailure) {
         Template.render(
             "scripts/move-group.sh",
             Map.of(
-                "move", commands.move("\"$group\"", "\"$node\"") + onFailure,
-                "undo", commands.undoMove("\"$group\"")));
+                "move",
+                commands.move("\"$group\"", "\"$node\"") + onFailure,
+                "undo",
+                commands.undoMove("\"$group\"")));
     String typed =
         candidates.size() == 1
             ? commands.move(group, candidates.getFirst())

@@ -17,13 +17,15 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
   public static final String PARTS_DIRECTORY = "/usr/local/lib/futago-storage";
   public static final String MAIN = "futago-storage.sh";
 
-  /// Precedes the real `drbdmeta` in the search path, so that the program runs whenever DRBD starts,
-  /// whether at boot, through Pacemaker or by hand.
+  /// Precedes the real `drbdmeta` in the search path, so that the program runs whenever DRBD
+  /// starts, whether at boot, through Pacemaker or by hand.
   public static final String DRBDMETA_WRAPPER = "/usr/local/sbin/drbdmeta";
 
   /// The files that the main script loads.
   public static final List<String> PARTS =
-      Stream.of("settings common reserve room usage state verify checksums repair metadata".split(" "))
+      Stream.of(
+              "settings common reserve room usage state verify checksums repair metadata"
+                  .split(" "))
           .map(part -> part + ".sh")
           .toList();
 

@@ -1,11 +1,10 @@
 package futago.update;
 
-import futago.operation.Proposal;
-import futago.cluster.action.MoveOutput;
-import futago.cluster.action.DiskDifferences;
 import futago.cluster.action.ActionCommands;
 import futago.cluster.action.ActionGuards;
 import futago.cluster.action.ActionRequest;
+import futago.cluster.action.DiskDifferences;
+import futago.cluster.action.MoveOutput;
 import futago.cluster.model.Finding;
 import futago.cluster.model.Service;
 import futago.command.OnlyIf;
@@ -15,6 +14,7 @@ import futago.command.WaitFor;
 import futago.engine.Guard;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
+import futago.operation.Proposal;
 import futago.platform.ClusterShell;
 import futago.spec.NodeSpec;
 import futago.stage.StepBuilder;
@@ -150,9 +150,12 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences 
             .always()
             .guardedBy(
                 ActionGuards.allowing(
-                    cluster, new ActionRequest.Switchover(Optional.of(to.name())), differences, SETTLE))
+                    cluster,
+                    new ActionRequest.Switchover(Optional.of(to.name())),
+                    differences,
+                    SETTLE))
             .runs(commands.checkpoint(), commands.move(Service.OURS, to.name()))
-.readBy(new MoveOutput(to.name())));
+            .readBy(new MoveOutput(to.name())));
   }
 
   private Guard guard(Function<UpdateGuards, Optional<Finding>> problem) {

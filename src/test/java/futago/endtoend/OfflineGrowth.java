@@ -66,7 +66,8 @@ record OfflineGrowth(LabCluster cluster) {
         () -> cluster.on("alice", "crm_mon -1").contains("Online: [ alice bob ]"));
     cluster.mustOn(
         "alice",
-        "crm resource meta ms_drbd delete target-role; crm resource meta group_pgsql delete target-role");
+        "crm resource meta ms_drbd delete target-role; crm resource meta group_pgsql delete"
+            + " target-role");
     awaitHealthyStatus();
 
     assertThat(cluster.succeeds("verify-disks").output()).contains("The two disks are identical.");

@@ -72,8 +72,7 @@ class GrownDiskTest {
   @ParameterizedTest
   @ValueSource(strings = {"v08", "v09"})
   void everyBlockIsMarkedAfterTheDiskHasGrown(String format) throws Exception {
-    assertThat(run(format, "grow; start; report"))
-        .contains(ALL_BLOCKS, "data unchanged");
+    assertThat(run(format, "grow; start; report")).contains(ALL_BLOCKS, "data unchanged");
   }
 
   @ParameterizedTest

@@ -48,7 +48,8 @@ class UpdatePlannerTest {
         new PendingUpdates(
             List.of(NodeUpdates.parse("alice", alice, true), NodeUpdates.parse("bob", bob, true)));
     return new UpdatePlanner(
-            new UpdateSteps(cluster, UpdateScript.of(Example.SPEC, status), DiskDifferences.of(status)),
+            new UpdateSteps(
+                cluster, UpdateScript.of(Example.SPEC, status), DiskDifferences.of(status)),
             status,
             pending,
             List.of())

@@ -124,7 +124,10 @@ public final class ActionSubcommands {
       Cli cli, ArgSpec argument, Function<Optional<String>, ActionRequest> request) {
     var differences = new DifferencesOption();
     return command(
-            cli, Optional.of(argument), request, yes -> Consent.overriding(yes, differences.typed()))
+            cli,
+            Optional.of(argument),
+            request,
+            yes -> Consent.overriding(yes, differences.typed()))
         .addMixin("differences", CommandSpec.forAnnotatedObject(differences));
   }
 

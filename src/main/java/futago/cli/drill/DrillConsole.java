@@ -1,12 +1,12 @@
 package futago.cli.drill;
 
-import futago.cluster.action.DiskDifferences;
-import futago.cli.operation.Consent;
 import futago.cli.ask.Confirmation;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.cli.operation.Consent;
+import futago.cluster.action.DiskDifferences;
 import futago.cluster.drill.Drill;
 import futago.cluster.drill.DrillEnvironment;
 import futago.cluster.drill.DrillEvent;

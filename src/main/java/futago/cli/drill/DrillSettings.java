@@ -1,8 +1,8 @@
 package futago.cli.drill;
 
-import java.util.Optional;
 import futago.cluster.drill.DrillOptions;
 import java.time.Duration;
+import java.util.Optional;
 
 /// The options of `futago drill`.
 ///
@@ -13,7 +13,12 @@ import java.time.Duration;
 /// @param timeout the timeout for the cluster to recover
 /// @param json whether to print the results as JSON
 record DrillSettings(
-    boolean yes, boolean acceptRisk, Optional<String> acceptedDifferences, boolean stay, Duration timeout, boolean json) {
+    boolean yes,
+    boolean acceptRisk,
+    Optional<String> acceptedDifferences,
+    boolean stay,
+    Duration timeout,
+    boolean json) {
   DrillOptions options() {
     DrillOptions options = DrillOptions.DEFAULT.withTimeout(timeout);
     return stay ? options.staying() : options;

@@ -1,11 +1,11 @@
 package futago.cli.operation;
 
-import futago.text.AsciiNormalizer;
 import futago.cli.ask.Confirmation;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.operation.Proposal;
+import futago.text.AsciiNormalizer;
 import java.util.Optional;
 
 /// Obtains the user's confirmation of an operation that has been announced.
@@ -58,8 +58,8 @@ public interface Consent {
   }
 
   /// Requires the text of a confirmation, and prompts for it unless an option has given it.
-  static void requireTyped(
-      Cli cli, Proposal.TypedConfirmation confirmation, Optional<String> typed) throws CliFailure {
+  static void requireTyped(Cli cli, Proposal.TypedConfirmation confirmation, Optional<String> typed)
+      throws CliFailure {
     String question = cli.texts().format(confirmation.question()) + " ";
     Optional<String> answer =
         typed.or(() -> cli.context().prompter().flatMap(prompter -> prompter.line(question)));

@@ -48,7 +48,9 @@ public final class UpdateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     try (var runner = new OperationRunner(cli, options.file().read(cli), options)) {
-      return check ? list(runner.cluster()) : runner.run(new RollingUpdate(), Consent.overriding(yes, differences.typed()));
+      return check
+          ? list(runner.cluster())
+          : runner.run(new RollingUpdate(), Consent.overriding(yes, differences.typed()));
     }
   }
 

@@ -29,6 +29,7 @@ public final class ActionGuards {
       ClusterContext cluster, ActionRequest request, DiskDifferences accepted, Duration patience) {
     return cluster.refusingGuard(
         patience,
-        status -> refusal(cluster.spec(), request, status).or(() -> accepted.refusalIfExceeded(status)));
+        status ->
+            refusal(cluster.spec(), request, status).or(() -> accepted.refusalIfExceeded(status)));
   }
 }

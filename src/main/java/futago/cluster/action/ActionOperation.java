@@ -52,7 +52,8 @@ public record ActionOperation(ActionRequest request) implements Operation {
     return switch (Planner.plan(cluster.spec(), request, status)) {
       case ActionPlan.Refused refused -> new Proposal.Refused(refused.why(), refused.retryable());
       case ActionPlan.NothingToDo nothing -> new Proposal.NothingToDo(nothing.message());
-      case ActionPlan.Ready ready -> ready.differences().refusing(proposal(cluster, ready, status.groupOn()));
+      case ActionPlan.Ready ready ->
+          ready.differences().refusing(proposal(cluster, ready, status.groupOn()));
     };
   }
 
@@ -73,8 +74,7 @@ public record ActionOperation(ActionRequest request) implements Operation {
               .always()
               .runs(work.commands())
               .readBy(makesRoom ? freeSpace : readerOf(work, action));
-      steps.add(
-steps.isEmpty() ? step.guardedBy(stillAsConfirmed) : step);
+      steps.add(steps.isEmpty() ? step.guardedBy(stillAsConfirmed) : step);
     }
     List<NodeSpec> nodes =
         action.work().stream().map(work -> cluster.node(work.node())).distinct().toList();

@@ -28,7 +28,11 @@ public sealed interface ActionPlan {
   /// @param groupWillBeOn the node that will be active afterward; empty if it cannot be predicted
   /// @param differences the differences between the disks that the user must accept first
   record Ready(
-      ActionRequest request, Message expectation, List<Work> work, Optional<String> groupWillBeOn, DiskDifferences differences)
+      ActionRequest request,
+      Message expectation,
+      List<Work> work,
+      Optional<String> groupWillBeOn,
+      DiskDifferences differences)
       implements ActionPlan {
     public Ready {
       work = List.copyOf(work);
@@ -36,7 +40,10 @@ public sealed interface ActionPlan {
 
     /// Creates an action that differences between the disks do not affect.
     public Ready(
-        ActionRequest request, Message expectation, List<Work> work, Optional<String> groupWillBeOn) {
+        ActionRequest request,
+        Message expectation,
+        List<Work> work,
+        Optional<String> groupWillBeOn) {
       this(request, expectation, work, groupWillBeOn, DiskDifferences.NONE);
     }
   }

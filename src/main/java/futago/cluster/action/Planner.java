@@ -112,7 +112,11 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
       work.addAll(move(view, node.name(), peer));
     }
     work.addAll(
-        work("standby", view, commands.shell().standby(node.name()), commands.shell().waitUntilIdle()));
+        work(
+            "standby",
+            view,
+            commands.shell().standby(node.name()),
+            commands.shell().waitUntilIdle()));
     return new Ready(
         request,
         moves

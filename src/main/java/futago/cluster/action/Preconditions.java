@@ -1,6 +1,5 @@
 package futago.cluster.action;
 
-import futago.cluster.model.FailedAction;
 import futago.cluster.health.PromotionFindings;
 import futago.cluster.health.StaleDataFindings;
 import futago.cluster.health.StorageFindings;
@@ -9,6 +8,7 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.DrbdFenceConstraint;
+import futago.cluster.model.FailedAction;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeReport;

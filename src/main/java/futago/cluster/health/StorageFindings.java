@@ -1,6 +1,5 @@
 package futago.cluster.health;
 
-import java.util.Set;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DataDisk;
 import futago.cluster.model.DrbdConnection;
@@ -11,6 +10,7 @@ import futago.cluster.model.StaleData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Findings about the data disk: full, failed, or different on the two nodes.
 public final class StorageFindings {
@@ -85,8 +85,9 @@ public final class StorageFindings {
     return findings;
   }
 
-  /// DRBD counts blocks as out of sync between two connected, up-to-date disks as soon as a verification
-  /// has found differences. The recorded result still counts when DRBD has forgotten them.
+  /// DRBD counts blocks as out of sync between two connected, up-to-date disks as soon as a
+  /// verification has found differences. The recorded result still counts when DRBD has forgotten
+  /// them.
   public static long differingKib(ClusterStatus status) {
     return status.nodes().stream()
         .flatMap(report -> report.drbd().stream())

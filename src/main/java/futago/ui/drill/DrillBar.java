@@ -40,7 +40,9 @@ final class DrillBar extends VBox {
         .accessibleTextProperty()
         .bind(
             language.bindText(
-                () -> language.format("ui.drill.type", model.token()), model.chosen(), model.state()));
+                () -> language.format("ui.drill.type", model.token()),
+                model.chosen(),
+                model.state()));
     token.textProperty().addListener((_, _, typed) -> yes.setDisable(!model.isConfirmation(typed)));
     token.setOnAction(_ -> model.confirm(token.getText()));
     Widgets.styled(this, "#drill-bar").setMinHeight(USE_PREF_SIZE);

@@ -1,7 +1,5 @@
 package futago.ui.drill;
 
-import futago.text.AsciiNormalizer;
-import java.util.ArrayList;
 import futago.cluster.drill.Drill;
 import futago.cluster.drill.DrillEnvironment;
 import futago.cluster.drill.DrillLog;
@@ -14,7 +12,9 @@ import futago.cluster.drill.PowerControl;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.spec.ClusterSpec;
+import futago.text.AsciiNormalizer;
 import futago.ui.theme.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -184,7 +184,8 @@ public final class DrillModel {
     if (chosen.get().endangersData()) {
       words.add(chosen.get().id());
     }
-    if (state.get() instanceof State.Confirming(DrillPlan.Ready shown) && shown.differences().exist()) {
+    if (state.get() instanceof State.Confirming(DrillPlan.Ready shown)
+        && shown.differences().exist()) {
       words.add(shown.differences().confirmation().expected());
     }
     return String.join(" ", words);
@@ -199,7 +200,9 @@ public final class DrillModel {
   ///
   /// @param typed the confirmation token
   void confirm(String typed) {
-    if (!(state.get() instanceof State.Confirming(DrillPlan.Ready shown)) || !isPossible() || !isConfirmation(typed)) {
+    if (!(state.get() instanceof State.Confirming(DrillPlan.Ready shown))
+        || !isPossible()
+        || !isConfirmation(typed)) {
       return;
     }
     Drill drill = chosen.get();

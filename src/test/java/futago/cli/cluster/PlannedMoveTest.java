@@ -74,7 +74,8 @@ class PlannedMoveTest {
       })
   void knownDifferencesAreRefusedWithTheRemedy(String commandLine) throws IOException {
     disksDifferBy(9644);
-    assertRefused(run(commandLine), "verify-disks cluster.json --repair", "--accept-differences 9644");
+    assertRefused(
+        run(commandLine), "verify-disks cluster.json --repair", "--accept-differences 9644");
   }
 
   @Test
@@ -114,14 +115,14 @@ class PlannedMoveTest {
   void theOverrideDoesNotCoverDifferencesThatAreFoundDuringThePrompt() throws IOException {
     disksDifferBy(8);
     cli.typing("8").duringPrompt = () -> disksDifferBy(9644);
-    assertRefused(run("switchover"), "has changed");
+    assertRefused(run("switchover"), "The cluster changed");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"switchover", "standby bob", "drill switchover"})
   void differencesThatAreFoundDuringThePromptStopTheCommand(String command) throws IOException {
     cli.typing("yes").duringPrompt = () -> disksDifferBy(9644);
-    assertRefused(run(command), "has changed");
+    assertRefused(run(command), "The cluster changed");
   }
 
   @ParameterizedTest

@@ -2,16 +2,16 @@ package futago.ui.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.reading.Situation;
-import futago.cluster.model.ClusterStatus;
 import futago.cluster.drill.Drill;
 import futago.cluster.drill.DrillEnvironment;
 import futago.cluster.drill.DrillLog;
 import futago.cluster.drill.DrillOptions;
 import futago.cluster.drill.DrillPlan;
 import futago.cluster.drill.DrillResult;
+import futago.cluster.model.ClusterStatus;
 import futago.cluster.probe.FakeDatabase;
 import futago.cluster.reading.CapturedCluster;
+import futago.cluster.reading.Situation;
 import futago.text.Message;
 import futago.ui.HeldWindow;
 import futago.ui.drill.DrillModel.State;
