@@ -1,11 +1,12 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC1083
 # Written by Futago. Protects the data when the backing disk has grown while DRBD was down.
-# DRBD keeps its metadata at the end of the disk, and "drbdmeta check-resize" moves it to the new end. That command
+# DRBD keeps its metadata at the end of the disk, and drbdmeta moves it to the new end when DRBD starts. The move
 # shifts the bitmap of the blocks that the peer lacks (drbd-utils 9.34 and earlier). DRBD would then copy the wrong
 # blocks and report both disks as UpToDate. Therefore, every block is marked after a move.
 
-MINOR=${DEVICE#/dev/drbd}
+MINOR={{minor}}
 # Exists from before the move until all blocks are marked, so that a power loss in between cannot skip the marking.
+# It contains "unmarked" if no block was marked before the move.
 MOVE_MARKER=/var/lib/drbd/futago-minor-$MINOR.moving
 
 # Succeeds if DRBD's superblock is at the end of the disk. Returns 1 if it is not, and 2 if the disk cannot be read.
@@ -16,6 +17,13 @@ metadata_is_at_end() {
       od --address-radix=n --format=x1 --skip-bytes=60 --read-bytes=4) || return 2
   # The last digit tells the format, and whether DRBD was stopped cleanly.
   [[ $magic == ' 83 74 02 6'[bcd] ]]
+}
+
+# Reads the metadata at its old location, and moves nothing.
+begin_move() {
+  local format=$1 disk=$2 counts
+  counts=$(drbdmeta --force "$MINOR" "$format" "$disk" internal dump-md 2>/dev/null | grep '^# bits-set ' | sort -u)
+  if [ "$counts" = '# bits-set 0;' ]; then echo unmarked; fi >"$MOVE_MARKER" && sync --file-system "$MOVE_MARKER"
 }
 
 # Sets every bit of the bitmap, which lies between the data and the activity log in both metadata formats.
@@ -31,8 +39,10 @@ mark_all_blocks() {
 
 # DRBD copies the marked blocks only if one node is ahead, or has crashed as the Primary. If both nodes stopped with
 # the same data, the marks would stay and be reported as differences. The flag does not override a peer that is ahead.
+# It is not set on disks that were already known to differ, because this one might be the damaged copy.
 mark_as_crashed_primary() {
   local format=$1 disk=$2
+  [ "$(<"$MOVE_MARKER")" = unmarked ] || return 0
   case $format in
   v08) drbdmeta --force "$MINOR" v08 "$disk" internal set-gi ::::::::::1 ;;
   v09) drbdmeta --force "$MINOR" v09 "$disk" internal --node-id=0 set-gi :::::::1 ;;
@@ -61,9 +71,7 @@ do_drbdmeta() {
   local ours=" ($MINOR|$DEVICE) (v0[89]) (.+) (flex-)?internal " format disk status=0
   [[ " $* " =~ $ours ]] || exec drbdmeta "$@"
   format=${BASH_REMATCH[2]} disk=${BASH_REMATCH[3]}
-  if [[ " $* " == *' check-resize '* ]] && ! metadata_is_at_end "$disk"; then
-    : >"$MOVE_MARKER" && sync --file-system "$MOVE_MARKER" || return
-  fi
+  [ -e "$MOVE_MARKER" ] || metadata_is_at_end "$disk" || begin_move "$format" "$disk" || return
   drbdmeta "$@" || status=$?
   if ! finish_move "$format" "$disk"; then
     echo "futago-storage: $disk has grown, but its blocks could not be marked for a full resynchronization." \

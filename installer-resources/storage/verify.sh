@@ -5,6 +5,8 @@
 # On the data disk, so the result survives a reboot and follows the database to the peer.
 RESULT_FILE=futago-verification
 VERIFY_INTERVAL_SECONDS=$((30 * 86400))
+# The size of this node's backing disk when it was last verified from here, or first seen.
+VERIFIED_SIZE_FILE=/var/lib/drbd/futago-minor-$MINOR.verified-size
 
 # Prints "verified TIME KIB", then "range SECTOR SECTORS" for each area that differed.
 last_verification() {
@@ -55,6 +57,15 @@ record_result() (
     mv "$RESULT_FILE.new" "$RESULT_FILE"
 )
 
+disk_size() {
+  local disk
+  disk=$(drbdadm sh-ll-dev "$RESOURCE") && blockdev --getsize64 "$disk"
+}
+
+record_disk_size() {
+  disk_size >"$VERIFIED_SIZE_FILE"
+}
+
 # If known differences have vanished, DRBD has copied one side over the other, and it might have been the damaged one.
 # The earlier result then stays on record, and with it the alert.
 require_undamaged_copy() {
@@ -87,20 +98,22 @@ do_verify() {
     emit verified "$(date +%s)" "$kib"
     ((kib == 0)) || { journalctl --sync && differing_ranges "$began"; } || emit ranges-unknown
   )
-  record_result "$result" || fail not-recorded
+  { record_result "$result" && record_disk_size; } || fail not-recorded
   printf '%s\n' "$result"
 }
 
-# A result does not count if it is older than the drbdmeta wrapper: without the wrapper, a disk that grew might have
-# been resynchronized wrongly.
+# A disk that grew might have been resynchronized wrongly if the drbdmeta wrapper was not installed yet, or was not in
+# the search path. So a result does not count if it is older than the wrapper, or if the disk has grown since.
 is_verification_due() {
   local age=$(($(date +%s) - $(last_verification_time)))
-  ((age >= VERIFY_INTERVAL_SECONDS || age < 0)) || [ /usr/local/sbin/drbdmeta -nt "$MOUNT/$RESULT_FILE" ]
+  ((age >= VERIFY_INTERVAL_SECONDS || age < 0)) || [ /usr/local/sbin/drbdmeta -nt "$MOUNT/$RESULT_FILE" ] ||
+    [ "$(disk_size)" != "$(<"$VERIFIED_SIZE_FILE")" ]
 }
 
 # Called by "futago apply" and every night, so a verification that was missed or interrupted runs the next night.
 # A cluster that is still being built has no database to verify.
 do_verify_if_due() {
+  [ -s "$VERIFIED_SIZE_FILE" ] || record_disk_size
   is_mounted && [ -e "$MOUNT/data/PG_VERSION" ] && is_at_rest && is_verification_due || return 0
   do_verify
 }

@@ -17,8 +17,9 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
   public static final String PARTS_DIRECTORY = "/usr/local/lib/futago-storage";
   public static final String MAIN = "futago-storage.sh";
 
-  /// Precedes the real `drbdmeta` in the search path, so that the program runs whenever DRBD
-  /// starts, whether at boot, through Pacemaker or by hand.
+  /// Precedes the real `drbdmeta` in the search path, so that the program runs when Pacemaker
+  /// or `drbdadm` starts DRBD. If the wrapper is bypassed, the next night's verification finds the
+  /// differences.
   public static final String DRBDMETA_WRAPPER = "/usr/local/sbin/drbdmeta";
 
   /// The files that the main script loads.
@@ -40,6 +41,7 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
         Map.of(
             "resource", Shell.quote(spec.drbd().resource()),
             "device", Shell.quote(spec.drbd().device()),
+            "minor", spec.drbd().minor(),
             "mount", Shell.quote(spec.drbd().mount()),
             "programs", Shell.quote(platform.postgresqlPrograms(spec.postgresql().version())),
             "port", spec.postgresql().port(),

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The `drbdmeta` wrapper with the real `drbdmeta`, on a loop device in a private mount namespace.
 @Tag("disks")
 class GrownDiskTest {
-  /// The data ends at 255 MiB, which is 65,280 blocks of 4 KiB.
-  private static final String ALL_BLOCKS = "marked 65280";
+  /// The data ends at 255 MiB, which takes 8 KiB of bitmap.
+  private static final String ALL_BLOCKS = "marked 65536";
 
   private static final String SETUP =
       """
@@ -79,6 +79,24 @@ class GrownDiskTest {
   @ValueSource(strings = {"v08", "v09"})
   void anOrdinaryStartMarksNothing(String format) throws Exception {
     assertThat(run(format, "start; report")).isEqualTo("marked 0\ndata unchanged\n");
+  }
+
+  /// `drbdadm up` and `drbdadm attach` run `apply-al` without `check-resize`.
+  @ParameterizedTest
+  @ValueSource(strings = {"v08", "v09"})
+  void applyingTheActivityLogAlsoMovesTheMetadata(String format) throws Exception {
+    assertThat(run(format, "grow; meta apply-al >>log; report")).contains(ALL_BLOCKS);
+  }
+
+  @Test
+  void aDiskThatWasKnownToDifferDoesNotBecomeTheSourceOfAResync() throws Exception {
+    String flag = "meta show-gi | grep -o 'flags: .*'";
+    assertThat(run("v08", "grow; start; " + flag)).contains("flags: crashed");
+
+    String markSomeBlocks =
+        "sed -i 's/1020 times 0x00/1020 times 0x01/' dump; meta restore-md dump >>log;";
+    assertThat(run("v08", markSomeBlocks + "grow; start; report; " + flag))
+        .contains(ALL_BLOCKS, "flags: Secondary");
   }
 
   @Test
