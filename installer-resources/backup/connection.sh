@@ -12,6 +12,15 @@ sql() {
   psql -XAtqw -v ON_ERROR_STOP=1 "${@:2}" <<<"$1"
 }
 
+# with_owner_styles COMMAND...: the owner's functions may convert text to dates and intervals. In indexes and generated
+# columns, they must get the same results as they do for the owner.
+with_owner_styles() {
+  local -x PGOPTIONS=$PGOPTIONS
+  superuser_inherit DateStyle
+  superuser_inherit IntervalStyle
+  "$@"
+}
+
 # maintenance_database [EXCLUDED]: prints a database for statements about the whole server. The owner may have dropped
 # "postgres". A template is the last choice, because a session in it blocks CREATE DATABASE.
 maintenance_database() {

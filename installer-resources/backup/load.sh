@@ -118,7 +118,7 @@ guarded_load() {
   rm -f "$own/copy/floor-reached"
   # The server would finish a running statement without its client, and without the floor.
   trap 'stop_load; exit 1' HUP INT TERM
-  PGAPPNAME=$LOADER_NAME "$@" >"$own/copy/loaded" 2>"$own/copy/errors" &
+  PGAPPNAME=$LOADER_NAME with_owner_styles "$@" >"$own/copy/loaded" 2>"$own/copy/errors" &
   loader=$!
   watch_free_space "$loader"
   wait "$loader"

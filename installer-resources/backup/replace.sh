@@ -19,7 +19,7 @@ recover_next() {
   check_copy read_tables list_unlogged_tables && pg_ctl stop -s -m fast -t 3600 -D "$into/data" || exit
 }
 
-# hold_if_corrupt LABEL MOMENT: a corrupt copy may be the only one, so it is kept until the owner has decided.
+# hold_if_corrupt LABEL MOMENT ACCEPTED_TOKEN: a corrupt copy may be the only one, so it is kept until the owner has decided.
 # The token stands for this backup, this target and these findings.
 hold_if_corrupt() {
   local corruption token
@@ -27,7 +27,8 @@ hold_if_corrupt() {
   [ -n "$corruption" ] || return 0
   token=corrupt-$({ echo "$label $2" && grep -a ^corrupt "$into/findings"; } | sha256sum | cut -c 1-8)
   note "$into/corrupt" "$token" "$1" "${2// /T}" "$corruption" && note "$into/ready" held || exit
-  fail_with corrupt-copy "$token $corruption"
+  [ "$token" = "$3" ] || fail_with corrupt-copy "$token $corruption"
+  mv "$into/corrupt" "$into/accepted" || exit
 }
 
 # accept TOKEN: the owner wants that corrupt copy. The next "prepare" for the same target continues with it.
@@ -37,28 +38,36 @@ do_accept() {
   mv "$notes/next/corrupt" "$notes/next/accepted"
 }
 
-# is_accepted_copy LABEL MOMENT
-is_accepted_copy() {
-  local label moment
-  [ -s "$into/accepted" ] && [ "$(<"$into/ready")" = held ] && read -r _ label moment _ <"$into/accepted" &&
-    [ "$label $moment" = "$1 ${2// /T}" ]
+# accepted_token LABEL MOMENT: prints nothing unless the owner has accepted the copy that is held for that target.
+accepted_token() {
+  local token label moment
+  [ -s "$into/accepted" ] && [ "$(<"$into/ready")" = held ] && read -r token label moment _ <"$into/accepted" &&
+    [ "$label $moment" = "$1 ${2// /T}" ] && echo "$token"
+}
+
+# is_copy_current MOMENT: a copy of the latest state is out of date as soon as the repository has received more.
+is_copy_current() {
+  [ "$1" = last ] || return 0
+  [ ! -s "$notes/archived" ] || do_catch_up
+  read_catalog && [ "$(<"$into/fingerprint")" = "$(repository_fingerprint)" ]
 }
 
 # prepare LABEL MOMENT
 do_prepare() {
-  local old new time kind
+  local old new time kind accepted
   need_database
   alone restore
   [ -d "$data" ] || fail_with not-here
   into=$notes/next
-  if is_accepted_copy "$@"; then
+  accepted=$(accepted_token "$@")
+  if [ -n "$accepted" ] && is_copy_current "$2"; then
     report_last_transaction
-    result corruption-kept "$(describe_corruption)"
   else
     recover_next "$@"
     repository_fingerprint >"$into/fingerprint" || exit
-    hold_if_corrupt "$@"
+    hold_if_corrupt "$1" "$2" "$accepted"
   fi
+  [ ! -e "$into/accepted" ] || result corruption-kept "$(describe_corruption)"
   for kind in counted unlogged not-checked; do report_findings "$kind"; done
   old=$(identity "$data") && new=$(identity "$into/data") && put_back_owner_settings || exit
   # On new hosts, the backup's settings are all that there is.

@@ -6,9 +6,11 @@
 
 readonly MAXIMUM_REPORTED_OBJECTS=20
 # PostgreSQL reports some corruption without the SQLSTATE XX001 or XX002, and a failed login comes without any.
+# The text of a sound value can exceed the limit for an allocation, 1 GB, but only a negative length is reported as 10 GB
+# or more.
 readonly CORRUPTION_MESSAGES='invalid page in block|(missing|unexpected) chunk (number|size)|data is corrupt'\
 '|could not (open file|read blocks? .* in file) "(base|global|pg_tblspc)/|could not access status of transaction'\
-'|MultiXactId [0-9]+ (has not been created yet|does no longer exist)|invalid memory alloc request size'
+'|MultiXactId [0-9]+ (has not been created yet|does no longer exist)|invalid memory alloc request size [0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]'
 
 # SQL for the label of a row of pg_class.
 readonly OBJECT_LABEL="regexp_replace(c.oid::regclass::text, '[[:cntrl:]]', '?', 'g')"
@@ -70,7 +72,7 @@ classify_checks() {
 check_database() {
   local check
   for check; do
-    "$check" 2>"$into/errors" || printf 'database\t\t\t\t%s\n' "$(gist "$(tail -n 5 "$into/errors")")"
+    with_owner_styles "$check" 2>"$into/errors" || printf 'database\t\t\t\t%s\n' "$(gist "$(tail -n 5 "$into/errors")")"
   done | classify_checks
 }
 

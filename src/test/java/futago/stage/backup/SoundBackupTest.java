@@ -143,12 +143,7 @@ class SoundBackupTest {
 
   @Test
   void aDamagedPageIsReportedAndTheOwnerCanStillUseTheCopy() throws Exception {
-    sql("CREATE TABLE t AS SELECT generate_series(1, 5000) n; CREATE TABLE u AS SELECT 7 AS n");
-    here.must(
-        """
-        file=$PGDATA/$(psql -XAtc "SELECT pg_relation_filepath('t')"); $as pg_ctl stop
-        printf 0123456789abcdef | dd bs=1 seek=12000 conv=notrunc of=$file; $as pg_ctl start -l socket/log
-        """);
+    damageATable();
     assertThat(here.cause("make ''")).isEqualTo("corrupt");
     assertThat(here.cause(DRILL)).isEqualTo("corrupt");
     String point = "last " + here.moment();
@@ -165,6 +160,60 @@ class SoundBackupTest {
     assertThat(sql("TABLE u")).isEqualTo("7");
     assertThat(here.must("futago-backup make ''")).contains("from-corrupt", "result: made");
     assertThat(here.cause("make '' full")).isEqualTo("corrupt");
+  }
+
+  @Test
+  void anAcceptedCopyOfTheLatestStateIncludesWhatWasWrittenSince() throws Exception {
+    damageATable();
+    assertThat(here.cause("make ''")).isEqualTo("corrupt");
+    assertThat(here.cause("prepare last last")).isEqualTo("corrupt-copy");
+    sql("INSERT INTO u VALUES (8)");
+
+    here.must("futago-backup accept " + here.state().corruptCopy().orElseThrow().token());
+    assertThat(here.restoreEverything("last last")).contains("corruption-kept");
+    assertThat(sql("SELECT sum(n) FROM u")).isEqualTo("15");
+  }
+
+  @Test
+  void datesInIndexesAndGeneratedColumnsFollowTheOwnersStyle() throws Exception {
+    here.must("createdb europe");
+    sql("ALTER DATABASE europe SET datestyle = 'SQL, DMY'");
+    here.sql(
+        "europe",
+        """
+        CREATE FUNCTION day(text) RETURNS date IMMUTABLE LANGUAGE sql AS 'SELECT $1::date';
+        CREATE TABLE t (written text, entered date, parsed date GENERATED ALWAYS AS (day(written)) STORED);
+        CREATE INDEX ON t (day(written)); INSERT INTO t VALUES ('01/02/2020', '2021-03-04')\
+        """);
+    String original = dump("europe");
+    here.must("futago-backup make ''");
+    assertThat(here.must("futago-backup " + DRILL)).contains("result: proven");
+    String moment = here.moment();
+
+    here.restore(moment, "database _x europe");
+    here.restore(moment, "tables _x europe t");
+    String dates = "SELECT entered = '2021-03-04' AND parsed = '2020-02-01' FROM ";
+    assertThat(here.sql("europe_x", dates + "t")).isEqualTo("t");
+    assertThat(here.sql("europe", dates + "t_x")).isEqualTo("t");
+    assertThat(dump("europe_x")).isEqualTo(original);
+  }
+
+  /// The text form of 540 MiB of `bytea` exceeds PostgreSQL's limit for an allocation.
+  @Test
+  void aValueThatIsTooLargeForCopyIsNotCorruption() throws Exception {
+    sql("CREATE TABLE scans AS SELECT repeat('x', 540 << 20)::bytea AS image");
+    here.must("futago-backup make ''");
+    assertThat(here.must("futago-backup " + DRILL))
+        .contains("result: proven", "not-checked\tpostgres.public.scans\tinvalid memory alloc");
+  }
+
+  private void damageATable() throws Exception {
+    sql("CREATE TABLE t AS SELECT generate_series(1, 5000) n; CREATE TABLE u AS SELECT 7 AS n");
+    here.must(
+        """
+        file=$PGDATA/$(psql -XAtc "SELECT pg_relation_filepath('t')"); $as pg_ctl stop
+        printf 0123456789abcdef | dd bs=1 seek=12000 conv=notrunc of=$file; $as pg_ctl start -l socket/log
+        """);
   }
 
   private String sql(String sql) throws Exception {
