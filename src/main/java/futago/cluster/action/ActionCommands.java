@@ -31,6 +31,8 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
   /// Timeout for a switchover, which took 35 s on emulated machines.
   private static final int MOVE_SECONDS = 300;
 
+  private static final int PSQL_CONNECTION_FAILED = 2;
+
   /// A DRBD handshake takes a second, but two peers that are both waiting retry only every 10 s.
   private static final Duration CONNECT = Duration.ofMinutes(1);
 
@@ -61,7 +63,7 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
   }
 
   /// Runs a checkpoint while clients are still connected, which shortens the shutdown checkpoint
-  /// and therefore the downtime.
+  /// and therefore the downtime. The move also works without it, so a refused login is no failure.
   public Run checkpoint() {
     return Superuser.psql(
         spec,
@@ -71,7 +73,7 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
         "-d",
         "postgres",
         "-c",
-        "CHECKPOINT");
+        "CHECKPOINT").alsoSucceedingWith(PSQL_CONNECTION_FAILED);
   }
 
   /// Dumps the databases of a disconnected Secondary into [#SPLIT_BRAIN_DUMPS].
