@@ -17,8 +17,8 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
   public static final String PARTS_DIRECTORY = "/usr/local/lib/futago-storage";
   public static final String MAIN = "futago-storage.sh";
 
-  /// Precedes the real `drbdmeta` in the search path, so that the program runs when Pacemaker
-  /// or `drbdadm` starts DRBD. If the wrapper is bypassed, the next night's verification finds the
+  /// Precedes the real `drbdmeta` in the search path, so that the program runs when Pacemaker or
+  /// `drbdadm` starts DRBD. If the wrapper is bypassed, the next night's verification finds the
   /// differences.
   public static final String DRBDMETA_WRAPPER = "/usr/local/sbin/drbdmeta";
 

@@ -66,14 +66,15 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
   /// and therefore the downtime. The move also works without it, so a refused login is no failure.
   public Run checkpoint() {
     return Superuser.psql(
-        spec,
-        platform.postgresqlPrograms(spec.postgresql().version()) + "/psql",
-        "-p",
-        Integer.toString(spec.postgresql().port()),
-        "-d",
-        "postgres",
-        "-c",
-        "CHECKPOINT").alsoSucceedingWith(PSQL_CONNECTION_FAILED);
+            spec,
+            platform.postgresqlPrograms(spec.postgresql().version()) + "/psql",
+            "-p",
+            Integer.toString(spec.postgresql().port()),
+            "-d",
+            "postgres",
+            "-c",
+            "CHECKPOINT")
+        .alsoSucceedingWith(PSQL_CONNECTION_FAILED);
   }
 
   /// Dumps the databases of a disconnected Secondary into [#SPLIT_BRAIN_DUMPS].
