@@ -3,6 +3,8 @@ package futago.endtoend;
 import static futago.endtoend.LabCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
@@ -84,7 +86,11 @@ class StorageLabTest {
     assertThat(status()).contains("differences between the two disks");
     assertThat(futago("standby", TwoHosts.peerOf(damaged), "--yes").status()).isEqualTo(3);
 
-    succeeds("switchover", "--yes");
+    LabCluster.Result unconfirmed = futago("switchover", "--yes");
+    assertThat(unconfirmed.status()).as(unconfirmed.output()).isEqualTo(3);
+    Matcher amount = Pattern.compile("--accept-differences (\\d+)").matcher(unconfirmed.output());
+    assertThat(amount.find()).as(unconfirmed.output()).isTrue();
+    succeeds("switchover", "--yes", "--accept-differences", amount.group(1));
     LabCluster.Result repaired = repair(damaged);
     assertThat(repaired.status()).as(repaired.output()).isZero();
     assertThat(repaired.output()).contains("Saved the blocks of " + damaged);

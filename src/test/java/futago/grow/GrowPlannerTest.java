@@ -62,7 +62,7 @@ class GrowPlannerTest {
     assertThat(
             text(propose("healthy", disk("alice", 101 * GIB, DRBD), disk("bob", 200 * GIB, DRBD))))
         .contains(
-            "grow.drbd, grow.file-system, grow.postgresql, grow.resync",
+            "grow.drbd, grow.metadata, grow.file-system, grow.postgresql, grow.resync",
             "to about 101",
             "bob cannot take over",
             "about 43 minutes");
@@ -98,7 +98,7 @@ class GrowPlannerTest {
                     "drbd-syncing",
                     disk("alice", 2 * GIB, GIB + DRBD),
                     disk("bob", 2 * GIB, GIB + DRBD))))
-        .startsWith("[grow.file-system,");
+        .startsWith("[grow.metadata, grow.file-system,");
   }
 
   @Test

@@ -19,7 +19,7 @@ record ConfirmedAction(ClusterSpec spec, ActionPlan.Ready confirmed) {
       case ActionPlan.Ready fresh when isEquivalent(fresh) -> Optional.empty();
       case ActionPlan.Ready _, ActionPlan.NothingToDo _ ->
           isDisruptive()
-              ? Optional.of(Proposal.refused("cluster.refused.changed"))
+              ? Optional.of(Proposal.refused("operation.changed"))
               : Optional.empty();
     };
   }

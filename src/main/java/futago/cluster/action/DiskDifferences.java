@@ -43,8 +43,13 @@ public record DiskDifferences(long kib) {
   }
 
   /// Returns what the user must type to accept the differences.
+  public String token() {
+    return Long.toString(kib);
+  }
+
+  /// Returns the prompt for the token.
   public Proposal.TypedConfirmation confirmation() {
-    return new Proposal.TypedConfirmation(Long.toString(kib), Message.of("storage.accept", kib));
+    return new Proposal.TypedConfirmation(token(), Message.of("storage.accept", kib));
   }
 
   /// Adds the warning and the typed confirmation to a proposal, if the disks differ.

@@ -110,7 +110,7 @@ public final class DrillRunner {
       case DrillPlan.Refused refused -> throw new DrillRefusedException(refused.why().getFirst());
       case DrillPlan.Ready fresh when confirmed.covers(fresh) -> fresh;
       case DrillPlan.Ready _ ->
-          throw new DrillRefusedException(Finding.of("cluster.refused.changed"));
+          throw new DrillRefusedException(Finding.of("operation.changed"));
     };
   }
 

@@ -137,7 +137,7 @@ public final class DrillModel {
     if (state.get() instanceof State.Confirming(DrillPlan.Ready shown)
         && plan.get().orElse(null) instanceof DrillPlan.Ready fresh
         && !shown.covers(fresh)) {
-      state.set(new State.Refused(List.of(Finding.of("cluster.refused.changed"))));
+      state.set(new State.Refused(List.of(Finding.of("operation.changed"))));
     }
   }
 
@@ -186,7 +186,7 @@ public final class DrillModel {
     }
     if (state.get() instanceof State.Confirming(DrillPlan.Ready shown)
         && shown.differences().exist()) {
-      words.add(shown.differences().confirmation().expected());
+      words.add(shown.differences().token());
     }
     return String.join(" ", words);
   }

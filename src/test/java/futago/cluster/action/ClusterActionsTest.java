@@ -60,9 +60,10 @@ class ClusterActionsTest {
   @Test
   void switchover() throws Exception {
     var ready = ready(new ActionRequest.Switchover(Optional.empty()));
-    alice.shows(STACK, "moved-constraints-left");
-    bob.shows(STACK, "moved-constraints-left");
-    alice.takes("crm_resource --move", () -> pass(Duration.ofSeconds(33)));
+    alice.takes("crm_resource --move", () -> {
+      pass(Duration.ofSeconds(33));
+      bothShow("moved-constraints-left");
+    });
 
     Done done = (Done) actions.execute(ready, EventListener.NONE);
 
@@ -87,11 +88,13 @@ class ClusterActionsTest {
   @Test
   void aNodeThatIsLostMeanwhile() throws Exception {
     var ready = ready(new ActionRequest.Standby("alice"));
-    alice.whenRun(
+    alice.does(
+        "CHECKPOINT",
         _ -> {
+          alice.dies();
+          bob.shows(STACK, "offline-bob");
           throw CapturedNode.unreachable("alice");
         });
-    bob.shows(STACK, "offline-bob");
 
     Failed failed = (Failed) actions.execute(ready, EventListener.NONE);
 
@@ -102,8 +105,7 @@ class ClusterActionsTest {
   @Test
   void standby() throws Exception {
     var ready = ready(new ActionRequest.Standby("bob"));
-    alice.shows(STACK, "standby-bob");
-    bob.shows(STACK, "standby-bob");
+    alice.takes("--name standby", () -> bothShow("standby-bob"));
 
     assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Done.class);
     assertThat(alice.ran()).anyMatch(line -> line.endsWith("--name standby --update on"));
@@ -193,7 +195,7 @@ class ClusterActionsTest {
 
     Failed failed = (Failed) actions.execute(ready, EventListener.NONE);
 
-    assertThat(failed.why().what().key()).isEqualTo("cluster.refused.changed");
+    assertThat(failed.why().what().key()).isEqualTo("operation.changed");
     assertThat(alice.ran()).noneMatch(line -> line.contains("discard-my-data"));
   }
 
@@ -213,10 +215,14 @@ class ClusterActionsTest {
   void anActionRunsEvenIfNoJournalCanBeWritten(@TempDir Path directory) throws Exception {
     Path notADirectory = Files.createFile(directory.resolve("state"));
     var ready = ready(new ActionRequest.Standby("bob"));
-    alice.shows(STACK, "standby-bob");
-    bob.shows(STACK, "standby-bob");
+    alice.takes("--name standby", () -> bothShow("standby-bob"));
     assertThat(journalingIn(notADirectory).execute(ready, EventListener.NONE))
         .isInstanceOf(Done.class);
+  }
+
+  private void bothShow(String state) {
+    alice.shows(STACK, state);
+    bob.shows(STACK, state);
   }
 
   /// Makes each status query take 2 s, and withholds bob's promotion score for the given time.

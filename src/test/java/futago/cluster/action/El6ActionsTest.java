@@ -2,6 +2,7 @@ package futago.cluster.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.operation.OperationResult;
 import futago.cluster.reading.CapturedNode;
 import futago.cluster.reading.Captures10;
 import futago.cluster.reading.ClusterNodes;
@@ -68,7 +69,7 @@ class El6ActionsTest {
     assertThat(commands(ready).getLast())
         .contains("crm resource migrate \"$group\" \"$node\" force", "crm resource unmigrate")
         .endsWith("group_pgsql 300 bob filesystem ipaddr pgsql");
-    show(ON_BOB);
+    alice.takes("crm resource migrate", () -> show(ON_BOB));
     assertThat(actions.execute(ready, EventListener.NONE))
         .isInstanceOfSatisfying(
             Done.class, done -> assertThat(done.after().groupOn()).contains("bob"));
@@ -79,12 +80,18 @@ class El6ActionsTest {
     var ready = ready(new ActionRequest.Standby("alice"));
 
     assertThat(commands(ready))
-        .containsExactly("crm node standby alice", "platform.wait.cluster-idle");
+        .hasSize(4)
+        .endsWith("crm node standby alice", "platform.wait.cluster-idle");
     assertThat(ready.groupWillBeOn()).contains("bob");
-    show(Captures10.screen("standby-and-online", "00:15:13"));
-    assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Failed.class);
-    show(Captures10.screen("standby-and-online", "00:15:24"));
-    assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Done.class);
+    assertThat(executeEndingAt(ready, "00:15:13")).isInstanceOf(Failed.class);
+    assertThat(executeEndingAt(ready, "00:15:24")).isInstanceOf(Done.class);
+  }
+
+  private OperationResult executeEndingAt(ActionPlan.Ready standby, String time) throws Exception {
+    show(ON_ALICE);
+    String screen = Captures10.screen("standby-and-online", time);
+    alice.takes("crm node standby", () -> show(screen));
+    return actions.execute(standby, EventListener.NONE);
   }
 
   @Test

@@ -13,7 +13,7 @@ record Systemctl(ServiceTable table, Request request) {
 
   static void install(Machine machine, ServiceTable table) {
     Request.install(
-        machine, "systemctl", "qn quiet=q now=n", request -> new Systemctl(table, request).run());
+        machine, "systemctl", "qnb quiet=q now=n no-block=b", request -> new Systemctl(table, request).run());
   }
 
   private int run() throws InterruptedException {
@@ -30,7 +30,8 @@ record Systemctl(ServiceTable table, Request request) {
       }
     }
     return switch (verb) {
-      case "start", "stop", "restart" -> each(verb, names);
+      // With --no-block, the job is only queued, and no caller depends on its result.
+      case "start", "stop", "restart" -> request.has('b') ? 0 : each(verb, names);
       case "enable", "disable" -> install(verb, names);
       case "is-active" -> active(names);
       case "is-enabled" -> enabled(names);
