@@ -61,6 +61,25 @@ class WhatRunsTest {
     assertThat(mayHaveChanged()).isTrue();
   }
 
+  @Test
+  void aFileThatAnEarlierReleaseLackedDoesNotMakeTheDigestUnreadable() throws Exception {
+    Path present = Files.writeString(directory.resolve("present"), "text");
+    Path added = directory.resolve("added");
+    String read =
+        new ServiceConfigDigest("service", List.of(present.toString(), added.toString())).read();
+    Path digest = directory.resolve("digest");
+    SHELL.run(Run.script("cat \"$1\" \"$1\" | sha256sum >\"$2\"", present.toString(), digest.toString()));
+    Run probe =
+        Run.script(CommonProbes.matchesRecordedDigest("started", read, digest.toString()).script());
+
+    assertThat(SHELL.run(probe).status()).as("missing").isEqualTo(1);
+    Files.copy(present, added);
+    assertThat(SHELL.run(probe).status()).as("installed").isZero();
+    Files.delete(added);
+    Files.createDirectory(added);
+    assertThat(SHELL.run(probe).status()).as("unreadable").isEqualTo(2);
+  }
+
   private boolean mayHaveChanged() {
     String question =
         new ServiceConfigDigest("service", List.of(configuration.toString(), key.toString()))
