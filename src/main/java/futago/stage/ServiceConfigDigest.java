@@ -23,7 +23,11 @@ public record ServiceConfigDigest(String service, List<String> files, String rea
   /// Tracks a service that must be restarted after any change to its files. A file can be missing,
   /// because an earlier release did not install it.
   public ServiceConfigDigest(String service, List<String> files) {
-    this(service, files, "for file in %s; do [ ! -e $file ] || cat $file || exit; done".formatted(String.join(" ", files)));
+    this(
+        service,
+        files,
+        "for file in %s; do [ ! -e $file ] || cat $file || exit; done"
+            .formatted(String.join(" ", files)));
   }
 
   /// Tracks rsyslog, which reads the rules for the cluster log.

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// the CLI in the Tokyo time zone.
 ///
 /// `-Dfutago.lab.name=NAME` uses a running lab and leaves it up. `-Dfutago.lab.builtBy=PATH` builds
-/// the cluster and takes the first backup with that `futago` release.
+/// the cluster and takes the first backup with that `futago` release, and then upgrades it with
+/// `apply`.
 @Tag("backups")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
@@ -67,6 +68,7 @@ class RestoreLabTest {
               LabNas.environment(LabNas.KEY),
               LabCluster.words("apply", nas.spec(LabNas.DIRECTORY)));
       assertThat(built.status()).as(built.output()).isZero();
+      nas.futago(0, "apply");
       return;
     }
     assertThat(nas.futago(LabNas.KEY, "/srv/nas/typo", 3, "check"))

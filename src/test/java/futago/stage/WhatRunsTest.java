@@ -68,7 +68,8 @@ class WhatRunsTest {
     String read =
         new ServiceConfigDigest("service", List.of(present.toString(), added.toString())).read();
     Path digest = directory.resolve("digest");
-    SHELL.run(Run.script("cat \"$1\" \"$1\" | sha256sum >\"$2\"", present.toString(), digest.toString()));
+    SHELL.run(
+        Run.script("cat \"$1\" \"$1\" | sha256sum >\"$2\"", present.toString(), digest.toString()));
     Run probe =
         Run.script(CommonProbes.matchesRecordedDigest("started", read, digest.toString()).script());
 

@@ -18,9 +18,7 @@ record ConfirmedAction(ClusterSpec spec, ActionPlan.Ready confirmed) {
           Optional.of(new Proposal.Refused(refused.why(), refused.retryable()));
       case ActionPlan.Ready fresh when isEquivalent(fresh) -> Optional.empty();
       case ActionPlan.Ready _, ActionPlan.NothingToDo _ ->
-          isDisruptive()
-              ? Optional.of(Proposal.refused("operation.changed"))
-              : Optional.empty();
+          isDisruptive() ? Optional.of(Proposal.refused("operation.changed")) : Optional.empty();
     };
   }
 

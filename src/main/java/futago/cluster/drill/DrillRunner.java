@@ -109,8 +109,7 @@ public final class DrillRunner {
     return switch (plan(confirmed.drill())) {
       case DrillPlan.Refused refused -> throw new DrillRefusedException(refused.why().getFirst());
       case DrillPlan.Ready fresh when confirmed.covers(fresh) -> fresh;
-      case DrillPlan.Ready _ ->
-          throw new DrillRefusedException(Finding.of("operation.changed"));
+      case DrillPlan.Ready _ -> throw new DrillRefusedException(Finding.of("operation.changed"));
     };
   }
 

@@ -60,10 +60,12 @@ class ClusterActionsTest {
   @Test
   void switchover() throws Exception {
     var ready = ready(new ActionRequest.Switchover(Optional.empty()));
-    alice.takes("crm_resource --move", () -> {
-      pass(Duration.ofSeconds(33));
-      bothShow("moved-constraints-left");
-    });
+    alice.takes(
+        "crm_resource --move",
+        () -> {
+          pass(Duration.ofSeconds(33));
+          bothShow("moved-constraints-left");
+        });
 
     Done done = (Done) actions.execute(ready, EventListener.NONE);
 

@@ -2,7 +2,6 @@ package futago.cluster.action;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.operation.OperationResult;
 import futago.cluster.reading.CapturedNode;
 import futago.cluster.reading.Captures10;
 import futago.cluster.reading.ClusterNodes;
@@ -12,6 +11,7 @@ import futago.command.Action;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.engine.EventListener;
+import futago.operation.OperationResult;
 import futago.operation.OperationResult.Done;
 import futago.operation.OperationResult.Failed;
 import futago.remote.CommandResult;

@@ -77,6 +77,12 @@ public final class CapturedCluster {
     return this;
   }
 
+  /// Puts differences between the disks on record.
+  public CapturedCluster hasDifferences(int kib) {
+    alice.says("data-disk", "space 4096 262144 200000\nverified\t1790000000\t" + kib);
+    return this;
+  }
+
   /// Makes the node unreachable.
   public CapturedCluster dies(String node) {
     node(node)

@@ -124,6 +124,18 @@ class ActionModelTest {
   }
 
   @Test
+  void differencesThatAreFoundDuringThePromptNeedATypedConfirmation() {
+    model.update(CapturedCluster.status("healthy"));
+    actions.choose(offer("switchover"));
+    model.update(cluster.hasDifferences(9644).status());
+
+    actions.confirm();
+
+    assertThat(actions.proposal(stand(ActionState.Confirming.class).plan()).confirmation())
+        .hasValueSatisfying(typed -> assertThat(typed.expected()).isEqualTo("9644"));
+  }
+
+  @Test
   void aFailureIsToldWithItsReason() {
     model.update(CapturedCluster.status("healthy"));
     cluster.fails("alice", "crm_attribute", "no such thing").fails("bob", "crm_attribute", "no");

@@ -169,6 +169,12 @@ class ClusterScreenshots {
           scene.then("healthy");
           scene.choose("switchover");
         });
+    view(
+        "switchover-differences",
+        scene -> {
+          scene.model.update(scene.cluster.hasDifferences(9644).status());
+          scene.choose("switchover");
+        });
     view("switchover-running", ClusterScreenshots::running);
     view("disk-full", ClusterScreenshots::diskFull);
     view(

@@ -11,7 +11,6 @@ import futago.cluster.drill.DrillResult;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.probe.FakeDatabase;
 import futago.cluster.reading.CapturedCluster;
-import futago.cluster.reading.Situation;
 import futago.text.Message;
 import futago.ui.HeldWindow;
 import futago.ui.drill.DrillModel.State;
@@ -80,8 +79,7 @@ class DrillModelTest {
   }
 
   private static ClusterStatus differingBy(int kib) {
-    String disk = "alice: data-disk = space 4096 262144 200000\nverified\t1790000000\t" + kib;
-    return new Situation("pacemaker-2.1.5", "healthy", List.of(disk)).status();
+    return new CapturedCluster("healthy").hasDifferences(kib).status();
   }
 
   @Test

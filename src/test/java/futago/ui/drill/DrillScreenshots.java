@@ -74,6 +74,13 @@ class DrillScreenshots {
           model.choose(Drill.CLUSTER_LINK);
           model.requestConfirmation();
         });
+    view(
+        "differences",
+        "healthy",
+        model -> {
+          model.update(new CapturedCluster("healthy").hasDifferences(9644).status());
+          model.requestConfirmation();
+        });
     view("impossible", "offline-bob", model -> model.choose(Drill.POWER_OFF));
     Picturing.of(views);
   }

@@ -13,7 +13,10 @@ record Systemctl(ServiceTable table, Request request) {
 
   static void install(Machine machine, ServiceTable table) {
     Request.install(
-        machine, "systemctl", "qnb quiet=q now=n no-block=b", request -> new Systemctl(table, request).run());
+        machine,
+        "systemctl",
+        "qnb quiet=q now=n no-block=b",
+        request -> new Systemctl(table, request).run());
   }
 
   private int run() throws InterruptedException {
