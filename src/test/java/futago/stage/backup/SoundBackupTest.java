@@ -1,9 +1,11 @@
 package futago.stage.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import futago.command.Shell;
 import futago.platform.CorruptCopy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,12 +33,14 @@ class SoundBackupTest {
 
   @Test
   void pagilaPassesTheDrillAndEveryKindOfRestore() throws Exception {
+    Path pagila = Path.of("../shared/samples/pagila");
+    assumeTrue(Files.isDirectory(pagila), "the sample databases are not next to this checkout");
     here.must(
         """
         createdb pagila; cat %s/pagila-schema.sql %<s/pagila-data.sql | psql -Xq -v ON_ERROR_STOP=1 pagila
         install -d -o postgres $PGDATA/conf.d; echo "include_dir '$PGDATA/conf.d'" >>$PGDATA/postgresql.conf
         """
-            .formatted(Shell.quote(Path.of("../shared/samples/pagila").toRealPath().toString())));
+            .formatted(Shell.quote(pagila.toRealPath().toString())));
     here.sql(
         "pagila",
         """
