@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 /// @param name the last part of the cause's message key
 /// @param details the details, or the full error text
 public record BackupCause(String name, String details) {
+  private static final String CORRUPT_COPY = "corrupt-copy";
+
   private static final int MAX_LENGTH = 600;
   private static final Pattern CODE = Pattern.compile("(?s)\\[([a-z-]+)] ?(.*)");
 
@@ -33,7 +35,7 @@ public record BackupCause(String name, String details) {
           "rows-differ",
           "no-copy",
           "closed",
-          "corrupt-copy",
+          CORRUPT_COPY,
           "pacemaker",
           "tablespaces",
           "program",
@@ -119,17 +121,20 @@ public record BackupCause(String name, String details) {
 
   /// Describes the problem as a clause.
   public Message problem() {
-    return Message.of("backups.cause." + name, values());
+    return name.equals(CORRUPT_COPY)
+        ? Message.of("backups.cause.corrupt-copy", details.substring(token().length()).strip())
+        : Message.of("backups.cause." + name, details);
   }
 
   /// Describes the remedy.
   public Message remedy() {
-    return Message.of("backups.cause." + name + ".cure", values());
+    return Message.of(
+        "backups.cause." + name + ".cure", name.equals(CORRUPT_COPY) ? token() : details);
   }
 
   /// The details of a corrupt copy begin with its confirmation token.
-  private Object[] values() {
-    return name.equals("corrupt-copy") ? details.split(" ", 2) : new Object[] {details};
+  private String token() {
+    return details.split(" ", 2)[0];
   }
 
   /// Describes both the problem and the remedy for a node.

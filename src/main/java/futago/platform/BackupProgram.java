@@ -104,13 +104,20 @@ public final class BackupProgram {
       return Optional.empty();
     }
     String value = fields.size() > 1 ? fields.get(1) : "";
+    String detail = fields.size() > 2 ? fields.get(2) : "";
     return Optional.of(
         switch (code) {
+          case "fallback" -> Message.of("backups.said.fallback", value, detail);
+          case "rows" -> Message.of("backups.said.rows", value, detail, fields.get(3));
+          case "counted" -> Message.of("backups.said.counted", value, detail, fields.get(3));
+          case "not-checked" -> Message.of("backups.said.not-checked", value, detail);
+          case "setting-disabled" -> Message.of("backups.said.setting-disabled", value, detail);
+          case "view-not-refreshed" -> Message.of("backups.said.view-not-refreshed", value, detail);
           case "until" ->
               Message.of(
                   "backups.said.until",
                   TimestampParser.localAndUtc(Instant.parse(value), ZoneId.systemDefault()));
-          default -> Message.of("backups.said." + code, fields.subList(1, fields.size()).toArray());
+          default -> Message.of("backups.said." + code, value);
         });
   }
 }
