@@ -3,6 +3,7 @@ package futago.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Template;
+import futago.platform.Superuser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,8 @@ class DyingServerTest {
               Map.of("program", PROGRAMS + "pg_ctl", "fullDiskKiB", 0)));
       Files.writeString(
           directory.resolve("postgres-processes.sh"),
-          Template.render("debian-corosync/postgres-processes.sh", Map.of()));
+          Template.render(
+              "debian-corosync/postgres-processes.sh", Map.of("superuser", Superuser.functions())));
       sh(
           directory,
           "chmod 755 . starter; mkdir -p /run/postgresql; chown postgres /run/postgresql");
