@@ -31,7 +31,8 @@ maintenance_database() {
       ORDER BY datname <> 'postgres' OR current_database() <> 'postgres', datistemplate, datname = 'postgres', oid
       LIMIT 1" -d "$database" -v "excluded=${1:-}" 2>&1); then
       printf '%s\n' "$answer"
-      return
+      # In a trap, a bare "return" would return the status from before the trap.
+      return 0
     fi
     first_error=${first_error:-$answer}
   done

@@ -91,8 +91,9 @@ class RestoreSafetyTest {
     here.override("need_space_for() { :; }");
     assertThat(here.cause("database _x shop")).isEqualTo("live-room");
 
-    assertThat(sql("SELECT datname FROM pg_database WHERE oid >= 16384")).isEqualTo("shop");
-    assertThat(here.must("cat socket/log")).doesNotContain("No space left", "PANIC");
+    String log = here.must("cat socket/log");
+    assertThat(sql("SELECT datname FROM pg_database WHERE oid >= 16384")).as(log).isEqualTo("shop");
+    assertThat(log).doesNotContain("No space left", "PANIC");
   }
 
   @Test
