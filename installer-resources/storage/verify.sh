@@ -98,7 +98,9 @@ do_verify() {
     emit verified "$(date +%s)" "$kib"
     ((kib == 0)) || { journalctl --sync && differing_ranges "$began"; } || emit ranges-unknown
   )
-  { record_result "$result" && record_disk_size; } || fail not-recorded
+  record_result "$result" || fail not-recorded
+  # On a full root disk this fails, which only repeats the verification the next night.
+  record_disk_size
   printf '%s\n' "$result"
 }
 

@@ -79,6 +79,8 @@ record StorageSteps(PlanInput input) {
                 .formatted(UNITS),
             units().toList()));
     files().reversed().forEach(file -> actions.add(FileScripts.restore(file.path())));
+    String minor = Integer.toString(input.spec().drbd().minor());
+    actions.add(Run.asRoot("rm", "-f", "/var/lib/drbd/futago-minor-" + minor + ".verified-size"));
     // An interrupted run might have left a temporary file.
     actions.add(
         Run.script(
