@@ -35,7 +35,7 @@ final class DiagramView extends Region {
   private final DoubleProperty moveProgress = new SimpleDoubleProperty(this, "way", 1);
   private Optional<Timeline> moving = Optional.empty();
   private Optional<Region> currentSlot = Optional.empty();
-  private Optional<Bounds> from = Optional.empty();
+  private Optional<Region> previousSlot = Optional.empty();
 
   /// @param reducedMotion whether animations are disabled
   DiagramView(Language language, BooleanSupplier reducedMotion) {
@@ -91,7 +91,7 @@ final class DiagramView extends Region {
       moveProgress.set(1);
       return;
     }
-    from = Optional.of(address.getBoundsInParent());
+    previousSlot = currentSlot;
     moveProgress.set(0);
     var timeline =
         new Timeline(new KeyFrame(MOVE, new KeyValue(moveProgress, 1, Interpolator.EASE_BOTH)));
@@ -117,15 +117,20 @@ final class DiagramView extends Region {
     currentSlot.ifPresent(this::place);
   }
 
+  /// The block has its final size throughout the move, so that its caption always fits.
   private void place(Region slot) {
-    Bounds to = sceneToLocal(slot.localToScene(slot.getLayoutBounds()));
+    Bounds to = boundsOf(slot);
+    Bounds from = boundsOf(previousSlot.orElse(slot));
     double done = moveProgress.get();
-    Bounds start = from.orElse(to);
     address.resizeRelocate(
-        between(start.getMinX(), to.getMinX(), done),
-        between(start.getMinY(), to.getMinY(), done),
-        between(start.getWidth(), to.getWidth(), done),
-        between(start.getHeight(), to.getHeight(), done));
+        between(from.getCenterX(), to.getCenterX(), done) - to.getWidth() / 2,
+        between(from.getMinY(), to.getMinY(), done),
+        to.getWidth(),
+        to.getHeight());
+  }
+
+  private Bounds boundsOf(Region slot) {
+    return sceneToLocal(slot.localToScene(slot.getLayoutBounds()));
   }
 
   private static double between(double start, double end, double done) {

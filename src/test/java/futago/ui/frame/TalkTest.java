@@ -44,12 +44,6 @@ class TalkTest extends WindowFixture {
 
   /// Checks the slide on both projectors in both languages.
   private void inspect(PictureSeries pictures) {
-    // The virtual IP is narrower, and its caption truncated, until its animation has ended.
-    window.await(
-        () ->
-            !window.has("#virtual-ip")
-                || CutOff.in(window.frame().node()).stream()
-                    .noneMatch(text -> text.startsWith("ipaddr")));
     for (Locale language : Language.ALL) {
       window.speak(language);
       window.on(
