@@ -8,7 +8,6 @@ import futago.cluster.health.StaleDataFindings;
 import futago.cluster.health.SurvivorNotServing;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeCondition;
-import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.command.Action;
@@ -41,7 +40,7 @@ record ServeOldDataPlanner(
       throw new ActionRefusedException(
           "cluster.refused.not-online", node, state.condition().label());
     }
-    if (status.report(other).filter(NodeReport::answered).isPresent()
+    if (status.report(other).filter(report -> report.answered() || report.isSlow()).isPresent()
         && !SurvivorNotServing.hasNoCopy(status, other)) {
       throw new ActionRefusedException(
           "cluster.refused.other-answers",
@@ -68,7 +67,8 @@ record ServeOldDataPlanner(
     SingleNodeCommands singleNode = commands.singleNode();
     var work = new ArrayList<Action>();
     // Never confirm a peer as powered off if it is reachable and merely has no usable copy.
-    boolean unreachable = status.report(other).filter(NodeReport::answered).isEmpty();
+    boolean unreachable =
+        status.report(other).filter(report -> report.answered() || report.isSlow()).isEmpty();
     if (unreachable && view.primitives(ResourceNames.fenceDevice(other)).findAny().isPresent()) {
       work.add(singleNode.confirmOff(other));
     }

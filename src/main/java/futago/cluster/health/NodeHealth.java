@@ -18,6 +18,7 @@ import java.util.Optional;
 /// @param name the node's name
 /// @param condition its state in Pacemaker; unknown without a current view from Pacemaker
 /// @param answers whether it answered the poll
+/// @param slow whether it is reachable, but too busy to answer in time
 /// @param dc whether it is the designated controller (DC)
 /// @param serves whether it runs the database
 /// @param hasAddress whether it has the virtual IP
@@ -30,6 +31,7 @@ public record NodeHealth(
     String name,
     NodeCondition condition,
     boolean answers,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean slow,
     boolean dc,
     boolean serves,
     boolean hasAddress,
@@ -58,6 +60,7 @@ public record NodeHealth(
         report.node(),
         state.map(NodeState::condition).orElse(NodeCondition.UNKNOWN),
         report.answered(),
+        report.isSlow(),
         state.map(NodeState::dc).orElse(false),
         status.groupOn().equals(here),
         status.virtualIpOn().equals(here),
@@ -97,6 +100,9 @@ public record NodeHealth(
   }
 
   private Message silence() {
+    if (slow) {
+      return Message.of("cluster.node.slow");
+    }
     return before
         .map(each -> Message.of("cluster.node.silent-for", each.age()))
         .orElseGet(() -> Message.of("cluster.node.silent"));
@@ -117,6 +123,9 @@ public record NodeHealth(
 
   /// The severity for display.
   public Tone tone() {
+    if (slow && condition.tone() != Tone.BAD) {
+      return Tone.WARN;
+    }
     return answers ? condition.tone() : Tone.BAD;
   }
 

@@ -126,6 +126,12 @@ record TransientState(ClusterStatus status, PollMemory past) {
   }
 
   private Headline noNodeAnswers(List<Finding> findings) {
+    Optional<Finding> slow =
+        status.nodes().stream().filter(NodeReport::isSlow).findFirst().flatMap(NodeReport::trouble);
+    if (slow.isPresent()) {
+      List<Finding> rest = findings.stream().filter(each -> !each.equals(slow.get())).toList();
+      return new Headline(slow.get(), Tone.WARN, rest);
+    }
     List<String> nodes = status.nodes().stream().map(NodeReport::node).toList();
     List<String> up =
         status.nodes().stream().filter(report -> !report.gone()).map(NodeReport::node).toList();

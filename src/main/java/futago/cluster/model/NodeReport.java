@@ -49,6 +49,17 @@ public record NodeReport(
     return drbd.filter(device -> device.role() == DrbdRole.PRIMARY).isPresent();
   }
 
+  /// Whether the node has begun to answer, but has not finished in time.
+  @JsonIgnore
+  public boolean isSlow() {
+    return trouble.equals(slow(node).trouble());
+  }
+
+  /// The report for a node that is still sending its answer.
+  public static NodeReport slow(String node) {
+    return unread(node, false, false, Finding.of("cluster.slow", node));
+  }
+
   /// The report for a node that could not be queried.
   public static NodeReport unreachable(String node, boolean gone, Finding trouble) {
     return unread(node, false, gone, trouble);

@@ -18,9 +18,10 @@ import java.util.concurrent.TimeoutException;
 
 /// Polls the cluster status, and stays responsive while a node fails. Not thread-safe.
 ///
-/// A query is not canceled until the watch is closed. A late node is reported as not responding,
-/// its peer's answer is returned immediately, and the late answer is used when it arrives. A dead
-/// node therefore causes no delay, and a returning node has time to complete the SSH login.
+/// A query is not canceled until the watch is closed. A late node is reported as slow if its answer
+/// is still arriving, and otherwise as not responding. Its peer's answer is returned immediately,
+/// and the late answer is used when it arrives. A dead node therefore causes no delay, and a
+/// returning node has time to complete the SSH login.
 ///
 /// While nothing changes, the nodes are polled alternately. That halves the load on them, and
 /// either node reports a change in the cluster.
@@ -156,6 +157,7 @@ public final class ClusterWatch implements AutoCloseable {
     private Thread thread = Thread.ofVirtual().unstarted(() -> {});
     private boolean pending;
     private boolean late;
+    private volatile long askedAt;
     private volatile Duration lastTook = Duration.ZERO;
 
     Watched(String node) {
@@ -194,6 +196,7 @@ public final class ClusterWatch implements AutoCloseable {
         return;
       }
       pending = true;
+      askedAt = System.nanoTime();
       var answer = new CompletableFuture<NodeAnswer>();
       asked = answer;
       thread = Thread.ofVirtual().name("watch of " + node).start(() -> fetch(answer));
@@ -217,7 +220,10 @@ public final class ClusterWatch implements AutoCloseable {
                   false;
             };
         var error = new Finding(e.userMessage(), e.remedy());
-        answer.complete(NodeAnswer.none(NodeReport.unreachable(node, gone, error)));
+        boolean slow = e.kind() == RemoteException.Kind.DEADLINE_PASSED && isStillPrinting();
+        answer.complete(
+            NodeAnswer.none(
+                slow ? NodeReport.slow(node) : NodeReport.unreachable(node, gone, error)));
       } catch (InterruptedException e) {
         answer.cancel(false);
       } catch (RuntimeException | Error e) {
@@ -235,10 +241,19 @@ public final class ClusterWatch implements AutoCloseable {
       } catch (TimeoutException e) {
         late = true;
         return NodeAnswer.none(
-            NodeReport.unreachable(node, true, Finding.of("cluster.no-answer", node)));
+            isStillPrinting()
+                ? NodeReport.slow(node)
+                : NodeReport.unreachable(node, true, Finding.of("cluster.no-answer", node)));
       } catch (ExecutionException e) {
         throw new IllegalStateException(e.getCause());
       }
+    }
+
+    /// Whether a part of the answer to the latest query has arrived within the grace period. A node
+    /// that died in the middle of its answer has been silent for longer.
+    private boolean isStillPrinting() {
+      return poll.hasPrintedSince(askedAt)
+          && poll.hasPrintedSince(System.nanoTime() - effectiveGracePeriod().toNanos());
     }
 
     void cancel() {

@@ -3,6 +3,7 @@ package futago.cluster.reading;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.ProbeScript;
+import futago.remote.OutputListener;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Polls one node's state. Not thread-safe.
 ///
@@ -34,6 +36,9 @@ final class NodePoll {
   private Optional<StatusQueries.Capabilities> capabilities = Optional.empty();
   private DetailCache cache = new DetailCache(Instant.MIN, "", Map.of());
   private boolean nothingNew;
+
+  /// The `System.nanoTime()` of the last line that the node printed.
+  private volatile OptionalLong lastOutput = OptionalLong.empty();
 
   /// The cached details.
   ///
@@ -83,6 +88,12 @@ final class NodePoll {
     return answer;
   }
 
+  /// Whether the node has printed part of an answer since this `System.nanoTime()`. Any thread may
+  /// call this.
+  boolean hasPrintedSince(long nanoTime) {
+    return lastOutput.stream().anyMatch(printed -> printed - nanoTime >= 0);
+  }
+
   /// Whether the last answer equaled the previous one, ignoring times and counters.
   boolean wasUnchanged() {
     return nothingNew;
@@ -123,10 +134,11 @@ final class NodePoll {
     cache = new DetailCache(clock.instant(), queries.fingerprint(outputs, known), details);
   }
 
-  private static Optional<Map<String, Facts.Answer>> runProbes(
+  private Optional<Map<String, Facts.Answer>> runProbes(
       List<Probe> probes, RemoteNode remote, Duration deadline)
       throws RemoteException, InterruptedException {
     ProbeScript script = ProbeScript.of(probes);
-    return script.answers(remote.run(script.lean().within(deadline)).output());
+    OutputListener progress = (_, _) -> lastOutput = OptionalLong.of(System.nanoTime());
+    return script.answers(remote.run(script.lean().within(deadline), progress).output());
   }
 }

@@ -45,7 +45,7 @@ final class NodeCardView extends VBox {
     NodeHealth node = card.health();
     setId("node-" + node.name());
     Widgets.toggleStyle(this, "serves", node.serves());
-    Widgets.toggleStyle(this, "silent", !node.answers());
+    Widgets.toggleStyle(this, "silent", !node.answers() && !node.slow());
     // The status of an unresponsive node includes a duration, which does not fit next to the name.
     getChildren().setAll(head(node), node.answers() ? address(card) : condition(node));
     if (!node.answers() && (node.hasAddress() || !card.blocks().isEmpty())) {

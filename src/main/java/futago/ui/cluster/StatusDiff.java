@@ -66,9 +66,12 @@ final class StatusDiff {
   private void answers() {
     for (int i = 0; i < now.nodes().size(); i++) {
       NodeReport report = now.nodes().get(i);
-      if (report.answered() != before.nodes().get(i).answered()) {
+      NodeReport earlier = before.nodes().get(i);
+      if (report.answered() != earlier.answered() || report.isSlow() != earlier.isSlow()) {
         if (report.answered()) {
           add(Tone.GOOD, "ui.cluster.event.answers", report.node());
+        } else if (report.isSlow()) {
+          add(Tone.WARN, "ui.cluster.event.slow", report.node());
         } else {
           add(Tone.BAD, "ui.cluster.event.silent", report.node());
         }

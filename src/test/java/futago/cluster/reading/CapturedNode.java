@@ -78,6 +78,20 @@ public final class CapturedNode extends PassingNode {
     return this;
   }
 
+  /// Prints this many lines of an answer, one every 50 ms, and then hangs.
+  CapturedNode printsAndHangs(int lines) {
+    script.whenAsked(
+        (_, output) -> {
+          for (int line = 0; line < lines; line++) {
+            output.line(OutputListener.Stream.OUT, "part of the answer");
+            Thread.sleep(50);
+          }
+          new CountDownLatch(1).await();
+          throw unreachable(name());
+        });
+    return this;
+  }
+
   /// Makes the node unreachable.
   public CapturedNode dies() {
     return whenAsked(

@@ -2,14 +2,21 @@ package futago.cluster.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.health.StatusText;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.PacemakerService;
+import futago.text.Texts;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,6 +74,44 @@ class ClusterWatchTest {
     alice.shows(Captures.DEBIAN_12, "healthy");
 
     assertThat(watch.read().nodes().getFirst().answered()).isTrue();
+  }
+
+  @Test
+  void aNodeThatIsStillAnsweringIsSlow() throws Exception {
+    alice.printsAndHangs(Integer.MAX_VALUE);
+
+    ClusterStatus status = hurried.read();
+
+    assertThat(status.report("alice").orElseThrow().gone()).isFalse();
+    assertThat(text(status))
+        .contains("alice is responding slowly")
+        .doesNotContain("not responding");
+  }
+
+  @Test
+  void twoSlowNodesAreNotReportedAsLockedOrOff() {
+    List<NodeAnswer> answers =
+        Stream.of("alice", "bob").map(NodeReport::slow).map(NodeAnswer::none).toList();
+
+    assertThat(text(StatusAssembly.of(Example.SPEC, Example.NOW, answers)).lines().findFirst())
+        .hasValueSatisfying(headline -> assertThat(headline).contains("responding slowly"));
+  }
+
+  @Test
+  void aNodeThatDiesInTheMiddleOfItsAnswerIsNotSlow() throws Exception {
+    alice.printsAndHangs(1);
+    Instant deadline = Instant.now().plusSeconds(30);
+
+    while (hurried.read().report("alice").orElseThrow().isSlow()) {
+      assertThat(Instant.now()).isBefore(deadline);
+    }
+
+    assertThat(text(hurried.read())).contains("alice is not responding");
+  }
+
+  private static String text(ClusterStatus status) {
+    return String.join(
+        "\n", new StatusText(Texts.in(Locale.ENGLISH)::format, ZoneOffset.UTC).lines(status));
   }
 
   /// A consistently slow node must not be reported as unreachable.
