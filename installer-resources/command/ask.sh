@@ -11,7 +11,7 @@ futago_ask() {
         echo "$?" >&4
       } | {
         head -c "$futago_longest"
-        cat >/dev/null
+        ! read -r _ || cat >/dev/null
       } >&3
     } 4>&1
   )

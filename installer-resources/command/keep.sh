@@ -1,6 +1,6 @@
 # Finds the file that a path means, through symbolic links, and makes its directory.
 futago_target() (
-  directory=$(dirname -- "$1")
+  directory=${1%/*}/
   if [ ! -d "$directory" ]; then
     umask 022
     mkdir -p -- "$directory" || exit
@@ -23,7 +23,7 @@ futago_is_secret() {
 # what is there, if it must not be read by that name.
 futago_keep() (
   umask 077
-  mkdir -p -- "$1" || exit
+  [ -d "$1" ] || mkdir -p -- "$1" || exit
   kept=$1/original$2
   if [ -e "$kept" ] || [ -e "$1/absent$2" ]; then
     if [ ! -e "$2" ] || futago_is_secret "$2"; then
@@ -34,9 +34,9 @@ futago_keep() (
       kept=$kept+
     done
   elif [ ! -e "$2" ]; then
-    mkdir -p -- "$(dirname -- "$1/absent$2")" && : >"$1/absent$2"
+    { [ -d "$1/absent${2%/*}" ] || mkdir -p -- "$1/absent${2%/*}"; } && : >"$1/absent$2"
     exit
   fi
   # A copy that broke off must not pass for the original.
-  mkdir -p -- "$(dirname -- "$kept")" && cp -p -- "${3:-$2}" "$kept.part" && mv -f -- "$kept.part" "$kept"
+  mkdir -p -- "${kept%/*}" && cp -p -- "${3:-$2}" "$kept.part" && mv -f -- "$kept.part" "$kept"
 )

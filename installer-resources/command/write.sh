@@ -5,11 +5,11 @@ futago_write() (
   umask 077
   target=$(futago_target "$2") || exit
   temporary=
-  trap 'rm -f -- "$temporary"' EXIT
+  trap '[ ! -e "$temporary" ] || rm -f -- "$temporary"' EXIT
   trap 'exit 1' HUP INT TERM PIPE
   # What a run left that was killed, or a host that went down: nobody else is at work here.
-  rm -f -- "$(dirname -- "$target")"/.futago.??????
-  temporary=$(mktemp -- "$(dirname -- "$target")/.futago.XXXXXX") && cat >"$temporary" || exit
+  rm -f -- "${target%/*}"/.futago.??????
+  temporary=$(mktemp -- "${target%/*}/.futago.XXXXXX") && cat >"$temporary" || exit
   # A connection that broke off ends the input early.
   if ! [ "$(wc -c <"$temporary")" -eq "$5" ]; then
     echo "$2: the content arrived incomplete" >&2

@@ -2,6 +2,7 @@ package futago.engine;
 
 import futago.command.Action;
 import futago.command.EditFile;
+import futago.command.FileBatch;
 import futago.command.FileScripts;
 import futago.command.OnlyIf;
 import futago.command.Reboot;
@@ -63,15 +64,61 @@ final class NodeExecutor {
 
   void perform(List<Action> actions)
       throws StepFailedException, StoppedException, InterruptedException {
-    for (Action action : actions) {
-      try {
-        perform(action);
-      } catch (StepFailedException e) {
-        // The failure of a conditional action has been explained already.
-        boolean own = e.failure().action().equals(Optional.of(reporter.masker().shown(action)));
-        throw own ? new StepFailedException(reader.explain(e.failure(), action)) : e;
+    int next = 0;
+    while (next < actions.size()) {
+      if (stop.getAsBoolean()) {
+        throw new StoppedException();
+      }
+      FileBatch batch = FileBatch.atStartOf(actions.subList(next, actions.size()));
+      if (batch.hasSeveralFiles()) {
+        write(batch);
+        next += batch.files().size();
+      } else {
+        performAndExplain(actions.get(next++));
       }
     }
+  }
+
+  private void performAndExplain(Action action)
+      throws StepFailedException, StoppedException, InterruptedException {
+    try {
+      perform(action);
+    } catch (StepFailedException e) {
+      // The failure of a conditional action has been explained already.
+      boolean own = e.failure().action().equals(Optional.of(reporter.masker().shown(action)));
+      throw own ? new StepFailedException(reader.explain(e.failure(), action)) : e;
+    }
+  }
+
+  /// Sends the files together, but reports each as an action of its own.
+  private void write(FileBatch batch) throws StepFailedException, InterruptedException {
+    List<WriteFile> batched = batch.files();
+    Instant start = started(batched.getFirst());
+    CommandResult result = run(batch.command(), batched.getFirst(), OutputListener.NONE);
+    List<String> outcomes = result.output().lines().toList();
+    for (int i = 0; i < batched.size(); i++) {
+      WriteFile file = batched.get(i);
+      if (i > 0) {
+        start = started(file);
+      }
+      boolean isLastHandled = i >= Math.min(outcomes.size(), batched.size() - 1);
+      if (!result.succeeded() && isLastHandled) {
+        finished(index, start, result.status(), true);
+        var ownResult = new CommandResult(result.status(), "", result.error());
+        throw new StepFailedException(
+            reader.explain(failures.command(step, node, file, ownResult).failure(), file));
+      }
+      finished(index, start, 0, i >= outcomes.size() || !outcomes.get(i).equals("unchanged"));
+    }
+  }
+
+  /// Numbers the action and reports its start.
+  private Instant started(Action action) {
+    int number = ++index;
+    Instant start = reporter.now();
+    reporter.emit(
+        at -> new RunEvent.ActionStarted(at, step, node, number, reporter.masker().shown(action)));
+    return start;
   }
 
   /// Waits for the step's postconditions.
@@ -86,13 +133,8 @@ final class NodeExecutor {
 
   private void perform(Action action)
       throws StepFailedException, StoppedException, InterruptedException {
-    if (stop.getAsBoolean()) {
-      throw new StoppedException();
-    }
-    int number = ++index;
-    Instant start = reporter.now();
-    reporter.emit(
-        at -> new RunEvent.ActionStarted(at, step, node, number, reporter.masker().shown(action)));
+    Instant start = started(action);
+    int number = index;
     switch (action) {
       case Run run -> {
         CommandResult result = runWithRetries(files.resolveInput(run), action);

@@ -60,7 +60,6 @@ final class DebianDisks implements Disks {
             UNIT,
             Template.render(
                 "debian-corosync/futago-loop.service", Map.of("image", image, "loop", loop))),
-        Run.asRoot("systemctl", "daemon-reload"),
         Run.asRoot("systemctl", "enable", "futago-loop.service"),
         Run.asRoot("systemctl", "start", "futago-loop.service"));
   }

@@ -18,6 +18,7 @@ record Systemd(String settings) implements Services {
     return systemctl("restart", services);
   }
 
+  /// Also makes systemd read changed unit files, even if the services are enabled already.
   @Override
   public Run enable(String... services) {
     return systemctl("enable", services);

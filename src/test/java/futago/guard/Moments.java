@@ -2,6 +2,7 @@ package futago.guard;
 
 import futago.command.Action;
 import futago.command.EditFile;
+import futago.command.FileBatch;
 import futago.command.FileScripts;
 import futago.command.OnlyIf;
 import futago.command.Reboot;
@@ -28,9 +29,11 @@ final class Moments {
     this.node = node.name();
     for (Step step : plan.steps()) {
       if (plan.nodesOf(step).contains(node)) {
-        Stream<Action> all =
-            Stream.concat(step.actions(node).stream(), step.verification(node).stream());
-        List<Run> runs = all.flatMap(Moments::runs).toList();
+        List<Run> runs =
+            Stream.concat(
+                    runs(step.actions(node)),
+                    step.verification(node).stream().flatMap(Moments::runs))
+                .toList();
         for (int i = 0; i < runs.size(); i++) {
           commands.add(
               new Command(
@@ -43,6 +46,17 @@ final class Moments {
     }
   }
 
+  private static Stream<Run> runs(List<Action> actions) {
+    if (actions.isEmpty()) {
+      return Stream.empty();
+    }
+    FileBatch batch = FileBatch.atStartOf(actions);
+    int count = Math.max(1, batch.files().size());
+    Stream<Run> first =
+        batch.hasSeveralFiles() ? Stream.of(batch.command()) : runs(actions.getFirst());
+    return Stream.concat(first, runs(actions.subList(count, actions.size())));
+  }
+
   private static Stream<Run> runs(Action action) {
     return switch (action) {
       case Run run -> Stream.of(run);
@@ -50,8 +64,7 @@ final class Moments {
       case EditFile file -> Stream.of(FileScripts.edit(file));
       case Reboot reboot -> Stream.of(reboot.command());
       case WaitFor wait -> Stream.of(wait.probe());
-      case OnlyIf only ->
-          Stream.concat(Stream.of(only.test()), only.then().stream().flatMap(Moments::runs));
+      case OnlyIf only -> Stream.concat(Stream.of(only.test()), runs(only.then()));
     };
   }
 

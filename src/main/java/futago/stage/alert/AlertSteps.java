@@ -139,7 +139,6 @@ public record AlertSteps(PlanInput input) {
         .doneWhen(context -> context.yes(RUNS) && STARTED.isCurrent(context.facts()))
         .orMissing("alerts.missing.service")
         .runs(
-            Run.asRoot("systemctl", "daemon-reload"),
             input.platform().services().enable(AlertFiles.SERVICE),
             input.platform().services().restart(AlertFiles.SERVICE),
             STARTED.recordDigest());

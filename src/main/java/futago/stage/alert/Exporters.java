@@ -135,7 +135,6 @@ public record Exporters(PlanInput input) {
                     + " dbname=postgres port="
                     + port()
                     + "\" /usr/bin/prometheus-postgres-exporter $ARGS\n"),
-            Run.asRoot("systemctl", "daemon-reload"),
             input.platform().services().enable(SERVICES.toArray(String[]::new)),
             input.platform().services().restart(SERVICES.toArray(String[]::new)),
             STARTED.recordDigest());

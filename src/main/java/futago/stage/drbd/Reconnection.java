@@ -54,7 +54,6 @@ final class Reconnection {
             WriteFile.text(
                 UNIT,
                 input.sharedConfiguration("futago-reconnect.service", Map.of("script", SCRIPT))),
-            Run.asRoot("systemctl", "daemon-reload"),
             input.platform().services().enable(SERVICE),
             input.platform().services().restart(SERVICE));
   }

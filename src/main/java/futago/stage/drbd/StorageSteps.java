@@ -33,7 +33,6 @@ record StorageSteps(PlanInput input) {
     var actions = new ArrayList<Action>();
     actions.add(Run.asRoot("mkdir", "-p", "-m", "0755", StorageProgram.PARTS_DIRECTORY));
     actions.addAll(files());
-    actions.add(Run.asRoot("systemctl", "daemon-reload"));
     actions.add(input.platform().services().enable(timers));
     actions.add(input.platform().services().restart(timers));
     // The service verifies the disks only if that is due, as it is after the wrapper was added.

@@ -28,7 +28,6 @@ record NodeService(PlanInput input, String name, String directory, List<String> 
         .doneWhen(context -> context.yes(runs) && started().isCurrent(context.facts()))
         .orMissing("stage.missing.guard", name)
         .runs(
-            Run.asRoot("systemctl", "daemon-reload"),
             input.platform().services().enable(name),
             input.platform().services().restart(name),
             started().recordDigest());
