@@ -109,7 +109,8 @@ report_access() {
   local failing=$NODE answering=$PEER detail=$peer_detail
   [[ $own_check != 'ok '* ]] || failing=$PEER answering=$NODE
   [[ -z $own_check || ${ACCESS_BY_RESULT[${own_check%% *}]:-} != "$access" ]] || detail=$check_detail
-  local finding=(database:access "$URGENT" "$(failure_start)")
+  local finding=(database:access "$URGENT" 0)
+  [ "$access" = writable ] || finding[2]=$(failure_start)
   case $access in
     down) report_since "${finding[@]}" "health.down" "$VIRTUAL_IP" ;;
     partial) report_since "${finding[@]}" "health.partial" "$VIRTUAL_IP" "$answering" "$failing" ;;
@@ -125,8 +126,9 @@ report_access() {
 # An outage can begin and end between two rounds, or while the peer was to report it.
 report_missed_outage() {
   local handled seconds=$((outage[1] - outage[0]))
+  ((seconds >= LONG_OUTAGE_SECONDS)) || return 1
   handled=$(read_number outage-handled) || handled=0
-  ((outage[1] > handled && seconds >= LONG_OUTAGE_SECONDS)) || return 1
+  ((outage[1] > handled)) || return 1
   report_since database:access "$URGENT" $((now - uptime + outage[0])) "alerts.was-down" "$seconds"
 }
 
@@ -153,7 +155,7 @@ database_findings() {
 
 # This node's futago-health, and the warnings that it has found.
 health_findings() {
-  local fields severity subject files=("$HEALTH_DIRECTORY"/*.warnings)
+  local file
   case $own_check in
     '')
       report "monitoring:health-$NODE" "$TODAY" "health.stopped" "$NODE"
@@ -164,6 +166,14 @@ health_findings() {
   esac
   report_ok "disk:read-only-$NODE" "disk:inodes-$NODE"
   ! is_active "$own_check" || report_ok capacity:connections capacity:wraparound capacity:slot cluster:configuration
+  for file in "$HEALTH_DIRECTORY"/*.warnings; do
+    [ ! -s "$file" ] || report_warnings <"$file"
+  done
+}
+
+# Reads futago-health's warnings from standard input.
+report_warnings() {
+  local fields severity subject
   while IFS=$TAB read -r -a fields; do
     severity=$TODAY
     [ "${fields[2]}" != now ] || severity=$URGENT
@@ -176,7 +186,7 @@ health_findings() {
       read-only) report "disk:$subject-$NODE" "$severity" "health.warning.read-only" "${fields[@]:3}" ;;
       inodes) report "disk:$subject-$NODE" "$severity" "health.warning.inodes" "${fields[@]:3}" ;;
     esac
-  done < <(cat /dev/null "${files[@]}")
+  done
 }
 
 writes_are_confirmed() {

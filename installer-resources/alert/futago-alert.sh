@@ -29,6 +29,7 @@ readonly PARTS='{{directory}}'
 . "$PARTS/message.sh"
 . "$PARTS/peer.sh"
 . "$PARTS/round.sh"
+. "$PARTS/schedule.sh"
 . "$PARTS/formats.sh"
 . "$PARTS/transport.sh"
 . "$PARTS/outbox.sh"
@@ -36,24 +37,25 @@ readonly PARTS='{{directory}}'
 . "$PARTS/migration.sh"
 
 readonly ROUND_SECONDS=10
-# How many rounds pass between two runs of a check.
-readonly REPOSITORY_ROUNDS=3 OTHERS_ROUNDS=6 SYSTEM_ROUNDS=360
+readonly WATCHDOG_ROUNDS=6
 
 # Checks and deliveries might hang, so they run in the background.
 watch() {
-  local round queue
+  local round queue check timer
+  # Nothing is ever written to this pipe. Waiting on it needs no program.
+  exec {timer}<> <(:)
   for ((round = 0; ; round++)); do
-    (run_round)
+    notice_events "$round"
+    ! round_is_due "$round" || (run_round)
     for queue in "${QUEUES[@]}"; do
-      send_queue "$queue" &
+      if queue_has_work "$queue"; then send_queue "$queue" & fi
     done
-    run_check cluster &
-    run_check data &
-    ((round % REPOSITORY_ROUNDS != 0)) || run_check repository &
-    ((round % OTHERS_ROUNDS != 0)) || run_check others &
-    ((round % SYSTEM_ROUNDS != SYSTEM_ROUNDS / 2)) || run_check system &
-    [ -z "${NOTIFY_SOCKET:-}" ] || ((round % OTHERS_ROUNDS != 0)) || systemd-notify WATCHDOG=1
-    sleep "$ROUND_SECONDS"
+    select_due_checks "$round"
+    for check in "${due_checks[@]}"; do
+      run_check "$check" &
+    done
+    [ -z "${NOTIFY_SOCKET:-}" ] || ((round % WATCHDOG_ROUNDS != 0)) || systemd-notify WATCHDOG=1
+    read -r -t "$ROUND_SECONDS" -u "$timer" _
   done
 }
 

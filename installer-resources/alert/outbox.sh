@@ -147,14 +147,19 @@ test_idle_queue() {
   fi
 }
 
-send_queue() {
+queue_has_work() {
   local queue=$1 waiting
   select_queue "$queue"
-  [ "$kind" != watch ] || return 0
+  [ "$kind" != watch ] || return 1
   read_clock
   load_queue "$queue"
   waiting=("outbox/$queue".*)
-  ((now >= next_attempt)) || [[ $kind == alive || ($queue_state != fails && ${#waiting[@]} != 0) ]] || return 0
+  ((now >= next_attempt)) || [[ $kind == alive || ($queue_state != fails && ${#waiting[@]} != 0) ]]
+}
+
+send_queue() {
+  local queue=$1 waiting
+  queue_has_work "$queue" || return 0
   {
     flock --nonblock 8 || return 0
     load_queue "$queue"

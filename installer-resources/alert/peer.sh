@@ -14,13 +14,16 @@ query_attribute() {
   timeout -s KILL "$ATTRIBUTE_SECONDS" attrd_updater --query --all --name "$1" 2>/dev/null
 }
 
-# Arguments: node, the answer of query_attribute.
-value_of() {
-  [[ ! $2 =~ "host=\"$1\" value=\""([0-9A-Za-z+/=]+)\" ]] || echo "${BASH_REMATCH[1]}"
+# Arguments: node, the answer of query_attribute. Sets value.
+read_value_of() {
+  value=
+  [[ ! $2 =~ "host=\"$1\" value=\""([0-9A-Za-z+/=]+)\" ]] || value=${BASH_REMATCH[1]}
 }
 
 read_attribute_of() {
-  value_of "$1" "$(query_attribute "$2")"
+  local value
+  read_value_of "$1" "$(query_attribute "$2")"
+  echo "$value"
 }
 
 withdraw_from_peer() {
@@ -28,12 +31,23 @@ withdraw_from_peer() {
   return 0
 }
 
+# Argument: the peer's value. The file "peer-text" holds it, and then its text.
+decode_peer() {
+  local decoded=
+  [ ! -e peer-text ] || read -r decoded <peer-text
+  [ "$1" != "$decoded" ] || [ ! -e peer-text ] || return 0
+  write_file peer-text "$1"$'\n'"$(base64 -d <<<"$1" 2>/dev/null | gzip -dc 2>/dev/null)"
+}
+
 # Sets peer_delivery, which is empty if the peer is not heard, peer_check, peer_detail, peer_findings, peer_records.
 read_peer() {
-  local answer type rest
+  local answer value type rest
   peer_delivery='' peer_check='' peer_detail='' peer_findings='' peer_records=()
   answer=$(query_attribute "$SHARED_ATTRIBUTE")
-  published=$(value_of "$NODE" "$answer")
+  read_value_of "$NODE" "$answer"
+  published=$value
+  read_value_of "$PEER" "$answer"
+  decode_peer "$value"
   while IFS=$TAB read -r type rest; do
     case $type in
       delivery) peer_delivery=$rest ;;
@@ -43,21 +57,26 @@ read_peer() {
       finding) peer_findings+=$rest$'\n' ;;
       record) peer_records+=("$rest") ;;
     esac
-  done < <(value_of "$PEER" "$answer" | base64 -d 2>/dev/null | gzip -dc 2>/dev/null)
+  done <peer-text
 }
 
-# Argument: this node's own findings.
+# Argument: this node's own findings. The file "own-text" holds the value that was last encoded, and then its text.
 publish_to_peer() {
-  local value finding
-  value=$(
-    {
-      printf '%s\t%s\n' delivery "$(delivery_state)" check "$own_check" detail "$check_detail"
-      while IFS= read -r finding; do
-        printf 'finding\t%s\n' "$finding"
-      done <<<"$1"
-      print_reported_problems
-    } | gzip -n | base64 -w 0
+  local text value finding encoded=
+  text=$(
+    printf 'delivery\t' && delivery_state
+    printf '%s\t%s\n' check "$own_check" detail "$check_detail"
+    while IFS= read -r finding; do
+      printf 'finding\t%s\n' "$finding"
+    done <<<"$1"
+    print_reported_problems
   )
+  [ ! -e own-text ] || IFS= read -r -d '' encoded <own-text
+  value=${encoded%%$'\n'*}
+  if [ "$encoded" != "$value"$'\n'"$text"$'\n' ]; then
+    value=$(gzip -n <<<"$text" | base64 -w 0)
+    write_file own-text "$value"$'\n'"$text"
+  fi
   [ "$value" = "$published" ] || write_attribute "$SHARED_ATTRIBUTE" "$value"
 }
 

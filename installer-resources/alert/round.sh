@@ -91,7 +91,7 @@ run_round() {
     track_problems
   else
     load_findings <<<"$(database_findings)"$'\n'"$cluster"$'\n'"$own"$'\n'"$peer_findings"
-    load_findings <<<"$(earlier_service_finding)"
+    [ -z "${ledger[cluster:earlier]:-}" ] || load_findings <<<"$(earlier_service_finding)"
     track_problems
     report_what_is_due
   fi

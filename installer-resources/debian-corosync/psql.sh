@@ -2,7 +2,8 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # The psql that Pacemaker's PostgreSQL agent runs as its monitor. It fails if the server has died, rejects the query or
 # is hung. It does not fail for a server that is busy, out of connections or in crash recovery: a restart would only
-# make that worse. A recurring monitor stays for 10 s more, so that Pacemaker learns of a crash immediately.
+# make that worse. A recurring monitor stays for about 25 s and repeats its query every 5 s. Pacemaker then learns
+# of a crash immediately, and the agent, which starts dozens of processes, runs rarely.
 # shellcheck source=installer-resources/debian-corosync/postgres-processes.sh
 . "${0%/*}/postgres-processes.sh"
 
@@ -11,10 +12,12 @@ readonly PSQL='{{program}}'
 readonly CHECK_SECONDS=15
 # A server that is active but answers no query for this many seconds has failed nevertheless.
 readonly BUSY_LIMIT=300
+# With one last check, this is still well within the monitor's timeout.
+readonly STAY_SECONDS=22
 readonly RECOVERY_LIMIT=3600
 # Holds the postmaster's process ID and the uptime at which it stopped answering.
 readonly UNANSWERED_MARK=$RUN_DIRECTORY/futago-unanswered
-# Exists between two runs of the recurring monitor.
+# Between two runs of the recurring monitor, holds the uptime at which the first one ended.
 readonly STEADY_MARK=$RUN_DIRECTORY/futago-steady
 readonly CONNECTION_FAILED=2
 
@@ -128,20 +131,42 @@ check_server() {
 
 # Fails as soon as the postmaster dies within the next 5 s. After a clean stop, postmaster.pid is gone.
 watch_postmaster() {
-  if timeout 5 tail --pid="$postmaster" -s 0.1 -f /dev/null; then
+  local tenth
+  for ((tenth = 0; tenth < 50; tenth++)); do
+    read -r -t 0.1 -u "$timer" _
+    postmaster_is_alive && continue
     [ "$(head -n 1 postmaster.pid 2>/dev/null)" != "$postmaster" ] || fail "PostgreSQL has died"
     exit 0
-  fi
+  done
 }
 
+mark_end_of_run() {
+  read_uptime
+  echo "$now" >"$STEADY_MARK"
+}
+
+# After a longer pause, Pacemaker has started a new recurring monitor, as it does after maintenance mode.
+follows_previous_run() {
+  local ended
+  { read -r ended <"$STEADY_MARK"; } 2>/dev/null && [[ $ended =~ ^[1-9][0-9]*$ ]] && ((STARTED - ended <= 5))
+}
+
+read_uptime
+readonly STARTED=$now
 check_server "$@"
 if [ -e "$HUNG_MARK" ] || [ -e "$UNANSWERED_MARK" ]; then
   rm -f "$HUNG_MARK" "$UNANSWERED_MARK"
 fi
 # Pacemaker waits for the result of a single check, and for the first result of a recurring monitor.
 [ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] || exec rm -f "$STEADY_MARK"
-rm "$STEADY_MARK" 2>/dev/null || exec touch "$STEADY_MARK"
-watch_postmaster
-check_server "$@"
-watch_postmaster
+if ! follows_previous_run; then
+  mark_end_of_run
+  exit 0
+fi
 : >"$STEADY_MARK"
+# Nothing is ever written to this pipe. Waiting on it needs no program.
+exec {timer}<> <(:)
+while watch_postmaster; read_uptime && ((now - STARTED < STAY_SECONDS)); do
+  check_server "$@"
+done
+mark_end_of_run

@@ -20,6 +20,9 @@
 readonly ROUND_SECONDS=2
 # Pacemaker is queried in every fifth round.
 readonly SLOW_ROUNDS=5
+# What changes rarely is refreshed once a minute.
+readonly RARE_ROUNDS=30
+readonly WATCHDOG_SECONDS=20
 readonly RUN_DIRECTORY=/run/futago-guard
 export LC_ALL=C TMPDIR=$RUN_DIRECTORY
 
@@ -29,17 +32,19 @@ else
   readonly NODE=$SECOND_NODE PEER=$FIRST_NODE
 fi
 
-# For "futago status".
+# For "futago status". futago-alert looks at the cluster as soon as DRBD's state changes.
 write_status() {
   local uptime
   IFS=. read -r uptime _ </proc/uptime
   printf '%s\n' "uptime $uptime" "network $network" "interface $interface" "targets ${targets[*]}" \
-    >"$RUN_DIRECTORY/status.new" && mv "$RUN_DIRECTORY/status.new" "$RUN_DIRECTORY/status"
+    "drbd $role $disk $connection $peer_role $peer_disk" >"$RUN_DIRECTORY/status.new" && mv "$RUN_DIRECTORY/status.new" "$RUN_DIRECTORY/status"
 }
 
 trap lift_ban EXIT
 trap 'exit 0' TERM INT
 last_state=
+published_state=
+next_watchdog=0
 for ((round = 0; ; round++)); do
   if fault_is_unconfirmed; then
     pause 0.5
@@ -47,14 +52,19 @@ for ((round = 0; ; round++)); do
     pause "$ROUND_SECONDS"
   fi
   check_system_disk || continue
-  read_drbd_state
-  ((round % SLOW_ROUNDS != 0)) || find_ping_targets
+  refresh_drbd_state
+  if ((round % RARE_ROUNDS == 0)) || { ((round % SLOW_ROUNDS == 0)) && [ "$network" != reachable ]; }; then
+    find_ping_targets
+  fi
   check_network
   check_disk_responds
   decide_placement
   if ((round % SLOW_ROUNDS == 0)) || [ "$network $connection" != "$last_state" ]; then
+    if ((round % RARE_ROUNDS == 0)) || [ "$network $connection" != "$published_state" ]; then
+      published_state=
+      ! publish_network || published_state="$network $connection"
+    fi
     last_state="$network $connection"
-    publish_network
     write_status
     end_futile_promotion
     # One query is enough for a healthy cluster.
@@ -65,6 +75,9 @@ for ((round = 0; ; round++)); do
     else
       forget_failures
     fi
-    [ -z "${NOTIFY_SOCKET:-}" ] || systemd-notify WATCHDOG=1
+    if [ -n "${NOTIFY_SOCKET:-}" ] && IFS=. read -r uptime _ </proc/uptime && ((uptime >= next_watchdog)); then
+      next_watchdog=$((uptime + WATCHDOG_SECONDS))
+      systemd-notify WATCHDOG=1
+    fi
   fi
 done

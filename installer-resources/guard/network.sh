@@ -12,6 +12,8 @@ gateways=()
 targets=()
 last_answered=
 was_reachable=false
+ping_replies=
+ping_pid=
 
 # A network manager removes addresses and routes while the link is down, so the last known ones are kept.
 find_ping_targets() {
@@ -36,18 +38,33 @@ answers_ping() {
   timeout 2 ping -n -q -c 2 -i 0.3 -w 1 -I "$interface" "$1" 2>/dev/null | grep -q ' [1-9][0-9]* received'
 }
 
-# One ping per round is enough while the target that answered last still does.
+# With -O, ping also prints a line for each request that has not been answered.
+keep_pinging() {
+  exec {ping_replies}< <(exec ping -n -O -i 0.7 -I "$interface" "$1" 2>/dev/null)
+  ping_pid=$!
+}
+
+stop_pinging() {
+  [ -n "$ping_replies" ] || return 0
+  # A ping that has ended might have passed its process ID on.
+  ! drain "$ping_replies" || kill "$ping_pid"
+  exec {ping_replies}<&-
+  ping_replies=
+}
+
+# One ping keeps running for as long as its target answers, so that a round starts no process.
 any_target_answers() {
   local target
-  if [ -n "$last_answered" ] && timeout 2 ping -n -q -c 1 -W 1 -I "$interface" "$last_answered" >/dev/null 2>&1; then
-    return 0
+  if [ -n "$ping_replies" ] && [[ " ${targets[*]} " == *" $last_answered "* ]] && drain "$ping_replies"; then
+    [[ $last_line != *' bytes from '*' time='* ]] || return 0
   fi
+  stop_pinging
   read -r last_answered < <(
     for target in "${targets[@]}"; do
       { answers_ping "$target" && echo "$target"; } &
     done
     wait
-  )
+  ) && keep_pinging "$last_answered"
 }
 
 check_network() {

@@ -14,6 +14,17 @@ pause() {
   read -r -t "$1" -u "$timer" _
 }
 
+# Argument: a file descriptor. Takes the lines that have arrived on it, and leaves the last one in last_line. Fails if
+# the writer has ended.
+drain() {
+  local line
+  last_line=
+  while read -r -t 0 -u "$1"; do
+    read -r -t 1 -u "$1" line || return 1
+    last_line=$line
+  done
+}
+
 # Reboots immediately. An orderly shutdown would wait for the very thing that is stuck, and the peer has every
 # committed transaction.
 reboot_for_failover() {

@@ -2,12 +2,15 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # The state of DRBD, of the disk below it and of the system disk.
 
-# About 45 s: longer than the 30 s after which Linux retries a SCSI or NVMe command.
-readonly HUNG_DISK_ROUNDS=22
+# About 40 s: longer than the 30 s after which Linux retries a SCSI or NVMe command.
+readonly HUNG_DISK_ROUNDS=20
 # About 20 s.
 readonly FAILED_SYSTEM_DISK_ROUNDS=10
+readonly HEALTH_STATUS=/run/futago-health/status
 
 role=Unknown
+drbd_events=
+was_full=false
 unreadable_rounds=0
 backing_device=
 disk_reader=
@@ -28,6 +31,21 @@ read_drbd_state() {
   [[ ! $state =~ 'exists peer-device '[^\;]*' peer-disk:'([A-Za-z]+) ]] || peer_disk=${BASH_REMATCH[1]}
 }
 
+# Queries DRBD only after it has reported a change, because a query starts three processes.
+refresh_drbd_state() {
+  if [ -n "$drbd_events" ] && drain "$drbd_events"; then
+    [ -n "$last_line" ] || [ "$connection" = Unknown ] || ((round % RARE_ROUNDS == 0)) || return 0
+  elif ((round % SLOW_ROUNDS == 0)); then
+    listen_to_drbd
+  fi
+  read_drbd_state
+}
+
+listen_to_drbd() {
+  [ -z "$drbd_events" ] || exec {drbd_events}<&-
+  exec {drbd_events}< <(exec drbdsetup events2 "$DRBD_RESOURCE" 2>/dev/null)
+}
+
 peer_has_all_data() {
   [ "$connection $peer_disk" = 'Connected UpToDate' ]
 }
@@ -37,17 +55,26 @@ peer_has_lost_disk() {
 }
 
 data_is_mounted() {
-  local device directory
-  while read -r device directory _; do
-    [ "$device $directory" != "$DRBD_DEVICE $MOUNT" ] || return 0
-  done </proc/mounts
-  return 1
+  local mounts
+  read -r -d '' mounts </proc/mounts
+  [[ $'\n'$mounts == *$'\n'"$DRBD_DEVICE $MOUNT "* ]]
 }
 
+clients_are_served() {
+  local status
+  { read -r status <"$HEALTH_STATUS"; } 2>/dev/null && [[ $status == *'state ok '* ]]
+}
+
+# A full disk is urgent only once PostgreSQL has crashed, which the client check notices within a second.
 data_disk_is_full() {
   local blocks size
-  data_is_mounted && read -r blocks size < <(stat -f -c '%a %S' "$MOUNT") &&
-    ((blocks * size / 1024 < FULL_DISK_KIB))
+  if ((round % SLOW_ROUNDS == 0)) || $was_full || ! clients_are_served; then
+    was_full=false
+    if data_is_mounted && read -r blocks size < <(exec stat -f -c '%a %S' "$MOUNT"); then
+      ((blocks * size / 1024 >= FULL_DISK_KIB)) || was_full=true
+    fi
+  fi
+  $was_full
 }
 
 # Reads one block past the page cache, in the background: a read from a hung disk cannot be interrupted.
@@ -63,8 +90,8 @@ check_disk_responds() {
   if [ "$role $disk" != 'Primary UpToDate' ]; then
     stalled_rounds=0 backing_device=
   elif [ -z "$disk_reader" ] || [ ! -e "/proc/$disk_reader" ]; then
-    stalled_rounds=0
-    start_disk_read
+    stalled_rounds=0 disk_reader=
+    ((round % SLOW_ROUNDS != 0)) || start_disk_read
   elif { read -r reads _ _ _ writes _ <"/sys/class/block/${backing_device##*/}/stat"; } 2>/dev/null; then
     [ "$reads $writes" = "$completed_io" ] || stalled_rounds=0
     completed_io="$reads $writes"

@@ -95,14 +95,15 @@ check_commit() {
 # A synchronous write through DRBD shows a hanging or read-only disk even while the database is idle. The directory
 # is entered first, so that an unmount cannot redirect the write to the system disk.
 write_to_data_disk() {
-  local bytes inodes
-  cd "$MOUNT" && [ "$(stat -c %d .)" != "$(stat -c %d ..)" ] || return 0
-  read -r inodes bytes < <(stat -f -c '%d %a * %S' .) || return 0
+  local own_id inodes bytes parent_id
+  cd "$MOUNT" || return 0
+  { read -r own_id inodes bytes && read -r parent_id _; } < <(exec stat -f -c '%i %d %a * %S' . ..) || return 0
+  [ "$own_id" != "$parent_id" ] || return 0
   # A commit and this write reuse their blocks, but no table could grow.
   if ((bytes < LEAST_FREE_BYTES || inodes == 0)); then
     echo 'No space left on device'
   else
-    dd if=/dev/zero of=.futago-health bs=512 count=1 conv=notrunc oflag=dsync status=none 2>&1
+    exec dd if=/dev/zero of=.futago-health bs=512 count=1 conv=notrunc oflag=dsync status=none 2>&1
   fi
 }
 

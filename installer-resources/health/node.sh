@@ -20,23 +20,19 @@ read_uptime() {
 }
 
 data_is_mounted() {
-  local device directory
-  while read -r device directory _; do
-    [ "$device $directory" != "$DRBD_DEVICE $MOUNT" ] || return 0
-  done </proc/mounts
-  return 1
+  local mounts
+  read -r -d '' mounts </proc/mounts
+  [[ $'\n'$mounts == *$'\n'"$DRBD_DEVICE $MOUNT "* ]]
 }
 
 read_network() {
-  local key value
-  network=ok
-  [ -e "$GUARD_STATUS" ] || return 0
-  while read -r key value; do
-    case "$key $value" in
-      'network no-carrier') network=lost ;;
-      'network silent') network=silent ;;
-    esac
-  done <"$GUARD_STATUS"
+  local status=
+  [ ! -e "$GUARD_STATUS" ] || read -r -d '' status <"$GUARD_STATUS"
+  case $status in
+    *'network no-carrier'*) network=lost ;;
+    *'network silent'*) network=silent ;;
+    *) network=ok ;;
+  esac
 }
 
 observe_node() {

@@ -46,6 +46,7 @@ public record AlertFiles(ClusterSpec spec) {
                   "message",
                   "peer",
                   "round",
+                  "schedule",
                   "formats",
                   "transport",
                   "outbox",
