@@ -22,10 +22,23 @@ serves_alone() { grep -q ro:Primary/Unknown /proc/drbd; }
 serves_alone && hurry= || hurry="timeout 0.5"
 until=$(($(date +%s) + 30))
 while [ "$(date +%s)" -lt "$until" ] && $hurry ping -c 1 -i 0.2 -w 1 "$address" >/dev/null 2>&1 && ! one_cluster; do sleep 1; done
+{{#witnessAndFencing}}
+# The node with the witness's vote cannot be fenced or replaced by the other one, which has no quorum. It gives the
+# fence device 10 s instead of 90 s. Pacemaker learns of the membership and of the vote together, so the order matters.
+other_has_left() { [ "$(echo $(timeout 5 crm_node -p))" = "$(uname -n)" ]; }
+fencing_timeout=90
+if serves_alone; then
+  until=$(($(date +%s) + 30))
+  until other_has_left || timeout 1 crmadmin -S "$other" 2>&1 | grep -q ok || [ "$(date +%s)" -ge "$until" ]; do sleep 0.2; done
+  if other_has_left && [ "$(crm_node -q)" = 1 ] && corosync-quorumtool -s | grep -q '^ *0  *1  *Qdevice'; then
+    fencing_timeout=10
+  fi
+fi
+{{/witnessAndFencing}}
 # Where two parts of a cluster have met, Pacemaker may have lost who is fit to be promoted.
 attrd_updater --refresh
 # Forbids Pacemaker to promote the other node: 3, 4, 5 and 7 say that it will not serve.
-{{fencePeer}}
+{{fencePeer}}{{#witnessAndFencing}} --timeout=$fencing_timeout{{/witnessAndFencing}}
 status=$?
 other_serves() { cibadmin --query --scope constraints | grep drbd-fence-by-handler | grep -q "value=\"$other\""; }
 without_quorum() { [ $status != 4 ] && [ "$(crm_node -q)" = 0 ]; }

@@ -10,11 +10,13 @@ final class FailoverMapper {
   private static final String PING_TARGETS = "failover.pingTargets";
   private static final int MAX_PING_TARGETS = 10;
   private static final IntRange RECOVERY_SECONDS = new IntRange(1, 600, "spec.failover.seconds");
+  private static final IntRange FENCING_DELAY_SECONDS = new IntRange(0, 60, "spec.failover.delay");
 
   private FailoverMapper() {}
 
   static FailoverSpec read(FieldReader spec) {
-    FieldReader fields = spec.optionalSection("failover", "pingTargets recoverySeconds");
+    FieldReader fields =
+        spec.optionalSection("failover", "pingTargets recoverySeconds fencingDelaySeconds");
     List<String> targets =
         fields.has("pingTargets")
             ? fields.textList("pingTargets", NetworkRules.ADDRESS).stream()
@@ -26,12 +28,29 @@ final class FailoverMapper {
       fields.reject(
           "pingTargets", Message.of("spec.failover.too-many", targets.size(), MAX_PING_TARGETS));
     }
-    return new FailoverSpec(targets, fields.number("recoverySeconds", RECOVERY_SECONDS));
+    return new FailoverSpec(
+        targets,
+        fields.number("recoverySeconds", RECOVERY_SECONDS),
+        fields.number("fencingDelaySeconds", FENCING_DELAY_SECONDS));
+  }
+
+  static void check(ClusterSpec spec, Problems problems) {
+    checkPingTargets(spec, problems);
+    checkFencingDelay(spec, problems);
+  }
+
+  /// Without a delay and a witness, the two nodes can power each other off.
+  private static void checkFencingDelay(ClusterSpec spec, Problems problems) {
+    if (spec.hasFenceDevices()
+        && spec.witness().isEmpty()
+        && spec.failover().effectiveFencingDelay(false) == 0) {
+      problems.add("failover.fencingDelaySeconds", Message.of("spec.failover.fence-race"));
+    }
   }
 
   /// Rejects the cluster's own addresses as ping targets. A node always reaches itself, so they
   /// prove nothing about the network.
-  static void check(ClusterSpec spec, Problems problems) {
+  private static void checkPingTargets(ClusterSpec spec, Problems problems) {
     List<String> own =
         Stream.concat(
                 Stream.of(spec.virtualIp().address()),
@@ -52,5 +71,6 @@ final class FailoverMapper {
       failover.pingTargets().forEach(json.putArray("pingTargets")::add);
     }
     failover.recoverySeconds().ifPresent(seconds -> json.put("recoverySeconds", seconds));
+    failover.fencingDelaySeconds().ifPresent(seconds -> json.put("fencingDelaySeconds", seconds));
   }
 }

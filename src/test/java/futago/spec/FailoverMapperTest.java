@@ -10,14 +10,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class FailoverMapperTest {
   private static final FailoverSpec EXPECTED =
-      new FailoverSpec(List.of("192.168.137.1", "192.168.137.5"), Optional.of(5));
+      new FailoverSpec(List.of("192.168.137.1", "192.168.137.5"), Optional.of(5), Optional.of(8));
 
   private static ClusterSpec withTargets(String targets) throws Exception {
     return AlertExample.spec(
-        "\"failover\": {\"pingTargets\": " + targets + ", \"recoverySeconds\": 5}");
+        "\"failover\": {\"pingTargets\": "
+            + targets
+            + ", \"recoverySeconds\": 5, \"fencingDelaySeconds\": 8}");
   }
 
   @ParameterizedTest
@@ -47,7 +52,8 @@ class FailoverMapperTest {
   void reportsAllProblemsTogether() {
     String section =
         """
-        "failover": {"pingTargets": ["192.168.137.201", "1.1.1.1'; reboot"], "recoverySeconds": 0}\
+        "failover": {"pingTargets": ["192.168.137.201", "1.1.1.1'; reboot"], "recoverySeconds": 0,
+                     "fencingDelaySeconds": 61}\
         """;
 
     InvalidSpecException refused =
@@ -56,6 +62,43 @@ class FailoverMapperTest {
     assertThat(refused.problems())
         .map(Problem::path)
         .containsExactlyInAnyOrder(
-            "failover.pingTargets", "failover.pingTargets[1]", "failover.recoverySeconds");
+            "failover.pingTargets",
+            "failover.pingTargets[1]",
+            "failover.recoverySeconds",
+            "failover.fencingDelaySeconds");
+  }
+
+  private static ClusterSpec fenced(Optional<Integer> delay, boolean withWitness) throws Exception {
+    var json =
+        (ObjectNode)
+            JsonMapper.shared().readTree(SpecWriter.write(withTargets("\"192.168.137.1\"")));
+    json.remove(List.of("pacemaker", "failover"));
+    int lastOctet = 11;
+    for (JsonNode node : json.withArray("nodes")) {
+      node.withObject("/fencing").put("agent", "fence_ipmilan");
+      node.withObject("/fencing/options")
+          .put("ip", "192.168.137." + lastOctet++)
+          .put("username", "futago");
+    }
+    delay.ifPresent(seconds -> json.withObject("/failover").put("fencingDelaySeconds", seconds));
+    if (withWitness) {
+      json.withObject("/witness").put("address", "192.168.137.9");
+    }
+    return SpecReader.parse(json.toString());
+  }
+
+  @Test
+  void onlyAWitnessMakesTheFencingDelayUnnecessary() throws Exception {
+    assertThat(fenced(Optional.empty(), false).failover().effectiveFencingDelay(false))
+        .isEqualTo(5);
+    assertThat(fenced(Optional.empty(), true).failover().effectiveFencingDelay(true)).isZero();
+    assertThat(fenced(Optional.of(0), true).failover().effectiveFencingDelay(true)).isZero();
+    assertThat(fenced(Optional.of(9), true).failover().effectiveFencingDelay(true)).isEqualTo(9);
+
+    InvalidSpecException refused =
+        catchThrowableOfType(InvalidSpecException.class, () -> fenced(Optional.of(0), false));
+    assertThat(refused.problems())
+        .map(Problem::path)
+        .containsExactly("failover.fencingDelaySeconds");
   }
 }

@@ -2,16 +2,22 @@ package futago.cluster.health;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DataDisk;
+import futago.cluster.model.PacemakerView;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.Optional;
 
-/// How long a failover would take now: a fixed time, plus crash recovery.
+/// How long a failover would take now: a fixed time, fencing, and crash recovery.
 ///
 /// @param walBytes WAL since the last checkpoint's redo point, which crash recovery replays
-public record FailoverEstimate(long walBytes) {
+/// @param fencing the fencing delay plus the fence device's time; zero without fencing
+public record FailoverEstimate(long walBytes, Duration fencing) {
   /// Detecting the failure and starting the resources on the peer.
   private static final Duration DETECTION_AND_TAKEOVER = Duration.ofSeconds(5);
+
+  /// An assumption. An IPMI agent waits 2 s after powering a node off, and again after powering it
+  /// on.
+  private static final Duration FENCE_DEVICE = Duration.ofSeconds(5);
 
   private static final long REPLAY_BYTES_PER_SECOND = 128_000_000;
 
@@ -23,17 +29,31 @@ public record FailoverEstimate(long walBytes) {
         .filter(_ -> status.currentView().filter(view -> !view.maintenanceMode()).isPresent())
         .filter(_ -> GuardFindings.ofLostClients(status).isEmpty())
         .flatMap(DataDisk::walSinceCheckpointBytes)
-        .map(FailoverEstimate::new);
+        .map(walBytes -> new FailoverEstimate(walBytes, fencing(status)));
+  }
+
+  private static Duration fencing(ClusterStatus status) {
+    return status
+        .currentView()
+        .flatMap(PacemakerView::fencingDelay)
+        .map(FENCE_DEVICE::plus)
+        .orElse(Duration.ZERO);
   }
 
   /// The estimate, rounded to whole seconds.
   public long seconds() {
-    return DETECTION_AND_TAKEOVER.toSeconds()
+    return DETECTION_AND_TAKEOVER.plus(fencing).toSeconds()
         + Math.round((double) walBytes / REPLAY_BYTES_PER_SECOND);
   }
 
   /// The estimate in a sentence.
   public Message describe() {
-    return Message.of("storage.failover-estimate", seconds(), StorageMessages.size(walBytes));
+    return fencing.isZero()
+        ? Message.of("storage.failover-estimate", seconds(), StorageMessages.size(walBytes))
+        : Message.of(
+            "storage.failover-estimate-fenced",
+            seconds(),
+            StorageMessages.size(walBytes),
+            fencing.toSeconds());
   }
 }

@@ -1,6 +1,8 @@
 package futago.cluster.model;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ import java.util.stream.Stream;
 /// @param promotionScores the DRBD promotion score of each node; a node without a score cannot be
 ///   promoted. An empty map means that the scores are unknown
 /// @param fencing the fencing history, latest first
+/// @param fencingDelay how long the standby waits before it fences the active node; empty if
+///   fencing is disabled
 /// @param text the human-readable output of `crm_mon -1 -r`
 public record PacemakerView(
     String seenFrom,
@@ -40,6 +44,7 @@ public record PacemakerView(
     Optional<DrbdFenceConstraint> fence,
     Map<String, Integer> promotionScores,
     List<FencingEvent> fencing,
+    @JsonIgnore Optional<Duration> fencingDelay,
     String text) {
   public PacemakerView {
     nodes = List.copyOf(nodes);
@@ -84,6 +89,7 @@ public record PacemakerView(
         fencing,
         promotionScores,
         this.fencing,
+        fencingDelay,
         text);
   }
 

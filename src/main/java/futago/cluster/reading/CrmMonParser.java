@@ -5,6 +5,7 @@ import futago.cluster.model.FailedAction;
 import futago.cluster.model.FencingEvent;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -78,12 +79,24 @@ final class CrmMonParser {
         Optional.empty(),
         PromotionScores.of(result, resources),
         fencing(result.child("fence_history")),
+        fencingDelay(summary),
         text);
   }
 
   private static boolean inMaintenance(Xml summary) throws UnreadableException {
     Optional<Xml> options = summary.child("cluster_options");
     return options.isPresent() && options.get().optionalFlag("maintenance-mode");
+  }
+
+  /// Older versions of Pacemaker do not print the delay.
+  private static Optional<Duration> fencingDelay(Xml summary) throws UnreadableException {
+    Optional<Xml> options = summary.child("cluster_options");
+    if (options.isEmpty() || !options.get().optionalFlag("stonith-enabled")) {
+      return Optional.empty();
+    }
+    String attribute = "priority-fencing-delay-ms";
+    boolean printed = options.get().optional(attribute).isPresent();
+    return Optional.of(Duration.ofMillis(printed ? options.get().number(attribute) : 0));
   }
 
   /// Skips Pacemaker Remote nodes, because each is also listed as a resource.

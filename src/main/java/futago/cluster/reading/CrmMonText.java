@@ -116,6 +116,7 @@ final class CrmMonText {
         Optional.empty(),
         scores,
         List.of(),
+        Optional.empty(),
         TextAttributes.without(shown).strip());
   }
 

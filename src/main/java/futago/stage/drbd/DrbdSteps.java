@@ -83,6 +83,8 @@ public final class DrbdSteps {
                 "oneAddress", input.spec().nodes().getFirst().address(),
                 "twoAddress", input.spec().nodes().getLast().address(),
                 "nine", drbd.series() == DrbdSeries.NINE,
+                "witnessAndFencing",
+                    input.spec().witness().isPresent() && input.spec().hasFenceDevices(),
                 "fencePeer", drbd.fencePeer()))
         : input.sharedConfiguration("crm-fence-peer.sh", Map.of());
   }

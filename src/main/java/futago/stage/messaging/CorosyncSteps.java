@@ -47,11 +47,14 @@ public final class CorosyncSteps {
   public List<Step> inOrder() {
     var certificates = new Certificates(input);
     boolean withWitness = input.spec().witness().isPresent();
+    boolean losesWitness = input.witnessed() && !withWitness;
     return StepBuilder.inOrder(
         certificates.request(),
         certificates.sign(),
         certificates.install(),
-        WitnessVote.leave(input, "messaging").plannedIf(input.witnessed() && !withWitness),
+        WitnessVote.restoreFencingDelay(input)
+            .plannedIf(losesWitness && input.spec().hasFenceDevices()),
+        WitnessVote.leave(input, "messaging").plannedIf(losesWitness),
         configure(),
         // A separate step, because a new key requires a Corosync restart.
         SharedKey.step(

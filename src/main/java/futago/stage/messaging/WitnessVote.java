@@ -4,6 +4,7 @@ import futago.command.Probe;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.engine.StepState;
+import futago.engine.Target;
 import futago.platform.Services;
 import futago.spec.WitnessSpec;
 import futago.stage.CheckContext;
@@ -61,6 +62,28 @@ final class WitnessVote {
                                 + " grep -q '^ *0  *1  *Qdevice'"),
                         Duration.ofMinutes(2)),
                     input.platform().shell().waitUntilIdle()));
+  }
+
+  /// Gives the active node its head start in a fence race before the witness goes away.
+  static StepBuilder restoreFencingDelay(PlanInput input) {
+    Probe isZero =
+        Probe.yesOrNo(
+            "no-fencing-delay",
+            """
+            command -v cibadmin >/dev/null || exit 1
+            %s
+            runs pacemaker || exit 1
+            options=$(cibadmin --query -o crm_config) || exit 2
+            case $options in *'"priority-fencing-delay" value="0s"'*) ;; *) exit 1 ;; esac
+            """
+                .formatted(Services.RUNS));
+    String delay = input.spec().failover().effectiveFencingDelay(false) + "s";
+    return StepBuilder.of("messaging.fencing-delay")
+        .on(Target.ACT)
+        .probing(isZero)
+        .missingIf(context -> context.yes(isZero), "stage.missing.fencing-delay")
+        .orDone()
+        .runs(Run.asRoot("crm_attribute", "--name", "priority-fencing-delay", "--update", delay));
   }
 
   /// Stops using the witness; the nodes' two votes out of three keep them quorate. The packages

@@ -90,6 +90,8 @@ record Configuration(PlanInput input) {
             Map.entry("data", input.dataDirectory()),
             Map.entry("port", spec.postgresql().port()),
             Map.entry("fenced", spec.hasFenceDevices()),
+            Map.entry(
+                "fencingDelay", spec.failover().effectiveFencingDelay(spec.witness().isPresent())),
             Map.entry("switches", spec.hasFenceDevices() ? fenceDevices() : List.of())));
   }
 

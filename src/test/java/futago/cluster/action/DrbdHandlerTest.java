@@ -224,8 +224,33 @@ class DrbdHandlerTest {
     assertThat(Files.readString(file("asked"))).startsWith("-S bob\n-S bob\n-S bob\n-D\n-S bob\n");
   }
 
+  /// The wait for fencing is short only if the peer has left and the witness has voted for this
+  /// node. The last row is a Corosync that does not use its new witness yet.
+  @ParameterizedTest
+  @CsvSource({
+    "alice,     1, '0 1 Qdevice',           --timeout=10",
+    "alice bob, 1, '0 1 Qdevice',           --timeout=90",
+    "alice,     0, '0 0 Qdevice (votes 1)', --timeout=90",
+    "alice,     1, '1 1 alice (local)',     --timeout=90"
+  })
+  void theWitnessShortensTheWaitForFencing(
+      String members, int quorum, String votes, String expected) throws Exception {
+    program("ping", "exit 1");
+    program("crm_node", "[ $1 = -p ] && echo '%s ' || echo %d".formatted(members, quorum));
+    program("corosync-quorumtool", "echo '   %s'".formatted(votes));
+    program("handler", "echo \"$@\" >%s; exit 5".formatted(file("arguments")));
+
+    before("alice", true, file("handler"));
+
+    assertThat(Files.readString(file("arguments")).strip()).isEqualTo(expected);
+  }
+
   /// Runs Futago's handler, which DRBD calls before the drbd-utils handler.
   private int before(String host) throws Exception {
+    return before(host, false, HANDLERS.resolve(DrbdSeries.NINE.handler("crm-fence-peer")));
+  }
+
+  private int before(String host, boolean witnessAndFencing, Path fencePeer) throws Exception {
     Files.writeString(file("sysrq"), "");
     String script =
         Template.render(
@@ -241,8 +266,10 @@ class DrbdHandlerTest {
                     "192.168.137.102",
                     "nine",
                     true,
+                    "witnessAndFencing",
+                    witnessAndFencing,
                     "fencePeer",
-                    HANDLERS.resolve(DrbdSeries.NINE.handler("crm-fence-peer"))))
+                    fencePeer))
             .replace("/proc/sysrq-trigger", file("sysrq").toString());
     Path program = Files.writeString(file("fence-peer"), script);
     assertThat(program.toFile().setExecutable(true)).isTrue();

@@ -56,6 +56,19 @@ class StorageStatusTest {
     assertThat(text(status("healthy", ROOMY + "replay\t1280000000"))).contains("about 15 s");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, about 10 s (5 s for fencing", "15000, about 25 s (20 s for fencing"})
+  void theFailoverEstimateIncludesFencing(int delayMillis, String expected) {
+    ClusterStatus status =
+        status(
+            "healthy",
+            ROOMY + "replay\t0",
+            "alice: stonith-enabled=\"false\" -> stonith-enabled=\"true\"",
+            "alice: priority-fencing-delay-ms=\"0\" -> priority-fencing-delay-ms=\"%d\""
+                .formatted(delayMillis));
+    assertThat(text(status)).contains(expected);
+  }
+
   @Test
   void thereIsNoEstimateWithoutAnAnswerOrAStandby() {
     assertThat(FailoverEstimate.of(status("healthy", ROOMY))).isEmpty();

@@ -35,7 +35,7 @@ record FencingHandler(Pacemaker pacemaker) {
   }
 
   private static String resource(Call call) {
-    return Options.of(call, "r:", "resource=r")
+    return Options.of(call, "r:t:", "resource=r", "timeout=t")
         .value('r')
         .orElseGet(() -> call.environment("DRBD_RESOURCE"));
   }

@@ -6,6 +6,7 @@ import futago.simulator.pacemaker.cib.Element;
 import futago.simulator.pacemaker.cib.Model;
 import futago.simulator.pacemaker.policy.NodeView;
 import futago.simulator.pacemaker.policy.Outcome;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -110,10 +111,12 @@ final class MonXml {
             Element.of(
                 "cluster_options stonith-enabled={} symmetric-cluster=true no-quorum-policy={}"
                     + " maintenance-mode={} stop-all-resources=false stonith-timeout-ms=60000"
-                    + " priority-fencing-delay-ms=0",
+                    + " priority-fencing-delay-ms={}",
                 model.property("stonith-enabled", "true"),
                 model.property("no-quorum-policy", "stop"),
-                model.property("maintenance-mode", "false")));
+                model.property("maintenance-mode", "false"),
+                Model.duration(model.property("priority-fencing-delay", "0"), Duration.ZERO)
+                    .toMillis()));
   }
 
   private Element node(NodeView node) {
