@@ -93,7 +93,7 @@ public final class Lab {
   }
 
   /// Adds a third machine, the witness, to a running lab and boots it. The witness remains part of
-  /// the lab but is not included in snapshots.
+  /// the lab and of its snapshots.
   ///
   /// @return the `cluster.json` that includes the witness
   public Path addWitness() throws LabException, InterruptedException {
@@ -138,8 +138,8 @@ public final class Lab {
     return disks.snapshots().hasCompatible(disks.wantedImage(), tag, settings);
   }
 
-  /// Saves a snapshot of both nodes' disks, replacing any snapshot of the same name. The nodes are
-  /// shut down for this and then booted again.
+  /// Saves a snapshot of all machines' disks, replacing any snapshot of the same name. The nodes
+  /// are shut down for this and then booted again.
   public void saveSnapshot(String tag) throws LabException, InterruptedException {
     Snapshots.requireTag(tag);
     withLock(

@@ -53,7 +53,7 @@ final class LabDisks {
         preparation.node(node, image, machine);
       }
     }
-    preparation.knownHosts(nodes);
+    preparation.knownHosts(Stream.concat(nodes.stream(), witness().stream()).toList());
     var specs = new ClusterJson(settings, files, SshPorts.of(files));
     Resources.write(files.clusterJson(), specs.plain(), "rw-r--r--");
     Resources.write(files.protectedJson(), specs.withFenceDevices(), "rw-r--r--");
@@ -77,9 +77,9 @@ final class LabDisks {
           Message.of("lab.witness.taken", machine.name()), Message.of("lab.badSettings.cure"));
     }
     var preparation = new NodePreparation(files, settings);
+    String spec = new ClusterJson(settings, files, SshPorts.of(files)).withWitness();
+    Resources.write(files.witnessJson(), spec, "rw-r--r--");
     if (witness().isEmpty()) {
-      String spec = new ClusterJson(settings, files, SshPorts.of(files)).withWitness();
-      Resources.write(files.witnessJson(), spec, "rw-r--r--");
       // An interrupted run might have left a key, and ssh-keygen would prompt before overwriting
       // it.
       Files.deleteIfExists(files.hostKey(machine));

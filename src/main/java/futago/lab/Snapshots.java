@@ -77,7 +77,11 @@ final class Snapshots {
       throws LabException, InterruptedException {
     var sources = new ArrayList<Path>(List.of(from.identity()));
     sources.add(LabFiles.publicKey(from.identity()));
-    for (LabNode node : LabNode.of(settings)) {
+    var machines = new ArrayList<>(LabNode.of(settings));
+    if (Files.exists(from.dataDisk(LabNode.witness(settings)))) {
+      machines.add(LabNode.witness(settings));
+    }
+    for (LabNode node : machines) {
       sources.addAll(
           List.of(
               from.hostKey(node),
