@@ -1,6 +1,7 @@
 #!/bin/sh
 # Prepares a fresh lab node for the fault matrix, across reboots:
-# - /dev/mapper/data in front of the data disk, so that a test can make the disk fail or hang;
+# - /dev/mapper/data in front of the data disk, so that a test can make the disk fail, hang or grow. The file
+#   /etc/data-sectors limits its size;
 # - a gateway on the client network, as in an office. The lab's own route keeps priority;
 # - routes that keep the cluster's traffic inside the lab while a link is down.
 # Argument: the gateway's address.
@@ -15,7 +16,7 @@ Before=pacemaker.service
 [Service]
 Type=oneshot
 RemainAfterExit=yes
-ExecStart=/bin/sh -c 'dmsetup create data --table "0 \$\$(blockdev --getsz /dev/vdb) linear /dev/vdb 0"'
+ExecStart=/bin/sh -c 'dmsetup create data --table "0 \$\$(cat /etc/data-sectors 2>/dev/null || blockdev --getsz /dev/vdb) linear /dev/vdb 0"'
 ExecStart=/bin/ip route replace default via $1 dev eth0 metric 900
 ExecStart=/bin/ip route replace unreachable 192.168.137.0/24 metric 9000
 ExecStart=/bin/ip route replace unreachable 10.77.0.0/24 metric 9000

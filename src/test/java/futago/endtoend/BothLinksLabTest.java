@@ -1,7 +1,6 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,11 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/// Tests partitions of one or both networks while each node still reaches the clients, its peer's
-/// fence device and the witness. The database must never run on both nodes, and no row may be lost.
+/// Tests the loss of either network, and the isolation of the active node. The database must never
+/// run on both nodes, and no row may be lost. [PartitionLabTest] cuts both networks.
 class BothLinksLabTest extends DoubleFailure {
   private static final Duration WATCHED = Duration.ofSeconds(90);
   private static List<LabProtection> before;
@@ -60,44 +58,11 @@ class BothLinksLabTest extends DoubleFailure {
     }
   }
 
-  /// Fencing powers off one node. Without fence devices, the witness leaves one side without
-  /// quorum.
-  @RepeatedTest(5)
-  @Order(2)
-  void exactlyOneGoesOnAndNothingIsLost() throws Exception {
-    boolean switches = cluster.protection().contains(LabProtection.SWITCHES);
-    assumeTrue(switches || cluster.protection().contains(LabProtection.WITNESS));
-    String active = looks.active();
-    List<String> booted = boots();
-    try (ClientRun client = writing(5)) {
-      Instant cut = Instant.now();
-      cluster.lab().links().partition(true, true);
-      try {
-        await(
-            "one side was stopped",
-            LONG,
-            () -> neverTwice() && (switches ? !boots().equals(booted) : quorate() == 1));
-        watch(client, cut);
-      } finally {
-        cluster.lab().links().partition(false, false);
-      }
-      Instant mended = Instant.now();
-      List<String> now = boots();
-      assertThat(now.stream().filter(booted::contains))
-          .as("nodes that were not switched off")
-          .hasSize(switches ? 1 : 2);
-      say(
-          "measured: both links cut, the database was on %s, is on %s"
-              .formatted(active, looks.active()));
-      wholeWithEveryRow("both links cut", client, mended);
-    }
-  }
-
   /// Isolates the active node from its peer and the witness, but not from clients. It must not
   /// acknowledge unreplicated writes. The peer fails over or, if the witness has already voted
   /// against it, waits for the isolated node to return.
   @Test
-  @Order(3)
+  @Order(2)
   void theActiveNodeHearsNobodyAndEnds() throws Exception {
     assumeTrue(cluster.protection().contains(LabProtection.WITNESS));
     String active = looks.active();
@@ -127,19 +92,13 @@ class BothLinksLabTest extends DoubleFailure {
     assertThat(client.servedSince(since.plusSeconds(5))).as("served while cut").isPresent();
   }
 
-  /// Counts the nodes that have quorum.
-  private static long quorate() throws Exception {
-    String votes = cluster.on("alice", "crm_node -q") + cluster.on("bob", "crm_node -q");
-    return votes.chars().filter(vote -> vote == '1').count();
-  }
-
   /// Returns each node's kernel boot ID. A node that is powered off has none.
   private static List<String> boots() throws Exception {
     return List.of(boot("alice"), boot("bob"));
   }
 
   private static String boot(String node) throws Exception {
-    return cluster.on(node, "cat /proc/sys/kernel/random/boot_id");
+    return cluster.ifUp(node, "cat /proc/sys/kernel/random/boot_id");
   }
 
   private static boolean neverTwice() throws Exception {

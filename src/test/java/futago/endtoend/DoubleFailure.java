@@ -98,7 +98,7 @@ abstract class DoubleFailure {
   }
 
   static String drbd(String node) throws Exception {
-    return cluster.on(node, "cat /proc/drbd");
+    return cluster.ifUp(node, "cat /proc/drbd");
   }
 
   /// Asserts that no node becomes active for longer than a failover would take.

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Measures a writing client's downtime with Futago and with the peers that are installed. Options:
 /// - `-Dfutago.failover.runs=N`: runs of each failure, 7 by default;
-/// - `-Dfutago.failover.only=NAME`: one product;
+/// - `-Dfutago.failover.only=REGEX`: the products whose name contains a match;
 /// - `-Dfutago.failover.failures=HANG,CLIENT_PORT`: other failures than the usual three;
 /// - `-Dfutago.failover.load=PT45S`: runs `pgbench` for that long before each failure.
 @Tag("benchmark")
@@ -30,7 +31,11 @@ class FailoverBenchmark {
 
   private static final List<Entry> ENTRIES =
       List.of(
-          new Entry("Futago", "/usr/sbin/pacemakerd", Futago::new),
+          new Entry(
+              "Futago, fencing and witness",
+              "/usr/bin/corosync-qnetd",
+              Futago::withFencingAndWitness),
+          new Entry("Futago, unprotected", "/usr/sbin/pacemakerd", Futago::new),
           new Entry("Patroni, synchronous", "/usr/bin/patroni", Patroni::new),
           new Entry("pg_auto_failover", "/usr/bin/pg_autoctl", AutoFailover::new));
 
@@ -43,8 +48,8 @@ class FailoverBenchmark {
   @Test
   void howLongNothingIsServed() throws Exception {
     var table = new ArrayList<String>();
-    String only = System.getProperty("futago.failover.only", "");
-    for (Entry entry : ENTRIES.stream().filter(each -> each.name().contains(only)).toList()) {
+    Pattern only = Pattern.compile(System.getProperty("futago.failover.only", ""));
+    for (Entry entry : ENTRIES.stream().filter(each -> only.matcher(each.name()).find()).toList()) {
       if (Files.isExecutable(Path.of(entry.program()))) {
         table.add(row(entry));
       } else {
@@ -65,22 +70,20 @@ class FailoverBenchmark {
       if (load.isPositive()) {
         pgbench.initialize();
       }
-      Map<Failure, List<Long>> outages = new LinkedHashMap<>();
+      Map<Failure, Samples> outages = new LinkedHashMap<>();
       try (var measured = new Outages(hosts, contender, directory)) {
         for (Failure failure : failures()) {
           for (int run = 0; run < runs; run++) {
             long outage = measure(measured, pgbench, failure).toMillis();
             say("%s, %s: %d ms".formatted(entry.name(), failure, outage));
-            outages.computeIfAbsent(failure, _ -> new ArrayList<>()).add(outage);
+            outages.computeIfAbsent(failure, _ -> new Samples()).add(outage / 1000.0);
           }
         }
         Outages.Rows rows = measured.rows();
         return "| %s | %s | %,d, %d |"
             .formatted(
                 entry.name(),
-                outages.values().stream()
-                    .map(FailoverBenchmark::cell)
-                    .collect(Collectors.joining(" | ")),
+                outages.values().stream().map(Samples::toString).collect(Collectors.joining(" | ")),
                 rows.acknowledged(),
                 rows.lost().size());
       }
@@ -106,14 +109,5 @@ class FailoverBenchmark {
     return only == null
         ? Failure.USUAL
         : Stream.of(only.split(",", -1)).map(Failure::valueOf).toList();
-  }
-
-  private static String cell(List<Long> outages) {
-    List<Long> sorted = outages.stream().sorted().toList();
-    return "%.1f (%.1f to %.1f)"
-        .formatted(
-            sorted.get(sorted.size() / 2) / 1000.0,
-            sorted.getFirst() / 1000.0,
-            sorted.getLast() / 1000.0);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -20,9 +21,19 @@ class FaultMatrixLabTest {
   Stream<DynamicTest> survivesEverySingleFault() {
     String selected = System.getProperty("futago.faults", ".*");
     List<MatrixCell> cells =
-        MatrixCell.all().stream().filter(cell -> cell.name().matches(selected)).toList();
+        share(MatrixCell.all().stream().filter(cell -> cell.name().matches(selected)).toList());
     assertThat(cells).as("cells that match " + selected).isNotEmpty();
     return cells.stream().map(cell -> DynamicTest.dynamicTest(cell.name(), () -> run(cell)));
+  }
+
+  /// With `-Dfutago.faults.share=2/5`, returns every fifth cell, beginning with the second.
+  private static List<MatrixCell> share(List<MatrixCell> cells) {
+    String[] share = System.getProperty("futago.faults.share", "1/1").split("/", -1);
+    int first = Integer.parseInt(share[0]) - 1;
+    int step = Integer.parseInt(share[1]);
+    return IntStream.iterate(first, index -> index < cells.size(), index -> index + step)
+        .mapToObj(cells::get)
+        .toList();
   }
 
   private static void run(MatrixCell cell) throws Exception {

@@ -91,7 +91,7 @@ record FaultTrial(LabCluster cluster, MatrixCell cell, Optional<LabReports> repo
   }
 
   private boolean runsPostgresql(String node) throws Exception {
-    return cluster.on(node, "pgrep -xo postgres").matches("\\d+");
+    return cluster.ifUp(node, "pgrep -xo postgres").matches("\\d+");
   }
 
   private void inject(String victim) throws Exception {
@@ -133,7 +133,7 @@ record FaultTrial(LabCluster cluster, MatrixCell cell, Optional<LabReports> repo
             + " configuration | grep -cE 'futago-(guard|recovering)'";
     for (String node : List.of("alice", "bob")) {
       if (!looks.isWholeOn(node)
-          || !cluster.on(node, leftovers).equals("active\nactive\nactive\n0")) {
+          || !cluster.ifUp(node, leftovers).equals("active\nactive\nactive\n0")) {
         // Polling takes CPU time that the nodes need to recover.
         Thread.sleep(Duration.ofSeconds(3));
         return false;

@@ -3,6 +3,7 @@ package futago.endtoend;
 import static futago.endtoend.LabCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.command.Content;
 import futago.command.Run;
 import futago.command.Secret;
 import futago.engine.InstallStage;
@@ -20,8 +21,11 @@ import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
+import futago.spec.InvalidSpecException;
 import futago.spec.IpFamily;
 import futago.spec.PlatformName;
+import futago.spec.SpecReader;
+import futago.spec.SpecWriter;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.TalkFixture;
@@ -33,6 +37,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Futago's cluster on Debian 12. The plan's own steps write and load the configuration. Corosync,
 /// Pacemaker, the resource agents and PostgreSQL are real; DRBD is a stub.
@@ -60,16 +67,40 @@ final class Futago implements Contender {
             PlanInput.Secrets.fresh(Secret.of(Outages.PASSWORD)));
   }
 
+  /// The recommended setup: fence devices, and a witness on the switch.
+  static Futago withFencingAndWitness(TwoHosts hosts) {
+    String example = SpecWriter.write(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
+    var json = (ObjectNode) JsonMapper.shared().readTree(example);
+    json.remove("pacemaker");
+    json.withObject("/witness").put("address", "192.168.137.1");
+    for (JsonNode node : json.withArray("nodes")) {
+      node.withObject("/fencing").put("agent", "fence_dummy");
+      node.withObject("/fencing/options").put("host", node.path("name").asString());
+    }
+    try {
+      return new Futago(hosts, SpecReader.parse(json.toString()));
+    } catch (InvalidSpecException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static void install(KernelNode node, String program, String script) throws Exception {
+    run(
+        node,
+        Run.script("cat >\"$1\"; chmod 755 \"$1\"", program)
+            .withInput(new Content.Text(TwoHosts.script(script))));
+  }
+
   @Override
   public void build() throws Exception {
+    if (spec.witness().isPresent()) {
+      hosts.network().sh("mkdir /run/corosync-qnetd && corosync-qnetd -s off -c off");
+    }
     for (String host : hosts.on()) {
       KernelNode node = hosts.host(host);
-      for (String program : List.of("/usr/sbin/drbdadm", "/usr/sbin/drbdsetup")) {
-        run(
-            node,
-            Run.script("cat >\"$1\"; chmod 755 \"$1\"", program)
-                .withInput(new futago.command.Content.Text(TwoHosts.script("drbdadm"))));
-      }
+      install(node, "/usr/sbin/drbdadm", "drbdadm");
+      install(node, "/usr/sbin/drbdsetup", "drbdadm");
+      install(node, "/usr/sbin/fence_dummy", "fence_dummy");
       // The agent and the fence handler read /proc/drbd directly, and the stub cannot create a file
       // in /proc.
       node.sh("sed -i 's,test -f /proc/drbd,true,' " + AGENT);
@@ -148,6 +179,9 @@ final class Futago implements Contender {
         .sh(
             "mkdir -p /var/log/pacemaker; corosync && { setsid pacemakerd </dev/null >/dev/null"
                 + " 2>&1 & }");
+    if (spec.witness().isPresent()) {
+      hosts.host(host).sh("mkdir -p /run/corosync-qdevice && corosync-qdevice");
+    }
     hosts
         .host(host)
         .sh(
@@ -162,7 +196,7 @@ final class Futago implements Contender {
     return seen.contains("* Promoted: [")
         && seen.contains("* Unpromoted: [")
         && seen.lines().filter(line -> line.contains(":\t Started ")).count()
-            == ResourceNames.MEMBERS.size()
+            == ResourceNames.MEMBERS.size() + (spec.hasFenceDevices() ? spec.nodes().size() : 0)
         // After a power-off, DRBD resource fencing blocks failover until the peer has caught up.
         && !any.run(Run.script("cibadmin --query --scope constraints"))
             .output()

@@ -33,7 +33,7 @@ final class LabCluster {
   /// The exit status for a failure of ssh itself, as opposed to the remote command.
   private static final int SSH_FAILED = 255;
 
-  private static final Path COMMAND = Path.of("target/futago/bin/futago").toAbsolutePath();
+  static final Path COMMAND = Path.of("target/futago/bin/futago").toAbsolutePath();
   private static final Path KEPT = Path.of("target/lab").toAbsolutePath();
 
   private final Lab lab;
@@ -165,15 +165,36 @@ final class LabCluster {
         "--accept-risk");
   }
 
+  /// SSH has failed, so nothing is known about the command.
+  static final class UnreachableNodeError extends AssertionError {
+    UnreachableNodeError(String node, String sshOutput) {
+      super(node + " is unreachable: " + sshOutput);
+    }
+  }
+
   /// Runs a shell command as root on a node and returns its trimmed output. It makes up to three
   /// attempts, because a busy node can fail to accept SSH connections.
+  ///
+  /// @throws UnreachableNodeError if SSH fails, so that no negative assertion passes on its message
   String on(String node, String command) throws Exception {
     Result result = local(Map.of(), lab.sshCommand(node, List.of(command)));
     for (int tries = 1; result.status() == SSH_FAILED && tries < 3; tries++) {
       say("ssh to " + node + ": " + result.output().strip());
       result = local(Map.of(), lab.sshCommand(node, List.of(command)));
     }
+    if (result.status() == SSH_FAILED) {
+      throw new UnreachableNodeError(node, result.output().strip());
+    }
     return result.output().strip();
+  }
+
+  /// Like [#on], for a node that is allowed to be off. The output is then empty.
+  String ifUp(String node, String command) throws Exception {
+    try {
+      return on(node, command);
+    } catch (UnreachableNodeError e) {
+      return "";
+    }
   }
 
   /// Runs a shell command as root on a node, which must succeed.
@@ -229,15 +250,24 @@ final class LabCluster {
     return ClientRun.start(lab, KEPT);
   }
 
-  /// Polls until a condition holds on the cluster.
+  /// Polls until a condition holds on the cluster. It does not hold while it needs a node that is
+  /// unreachable.
   static void await(String what, Duration deadline, Check check) throws Exception {
     Instant start = Instant.now();
     Instant until = start.plus(deadline);
-    while (!check.holds()) {
+    while (!holds(check)) {
       assertThat(Instant.now()).as("deadline for: " + what).isBefore(until);
       TimeUnit.SECONDS.sleep(1);
     }
     say(what + " after " + since(start));
+  }
+
+  private static boolean holds(Check check) throws Exception {
+    try {
+      return check.holds();
+    } catch (UnreachableNodeError e) {
+      return false;
+    }
   }
 
   /// A condition to poll.
@@ -273,7 +303,7 @@ final class LabCluster {
               "journalctl -b --no-pager -n 2000",
               "tail -n 2000 /var/log/ha-log")) {
         Path file = directory.resolve(node + "-" + what.replaceAll("[^a-z]+", "-") + ".txt");
-        Files.writeString(file, on(node, what));
+        Files.writeString(file, ifUp(node, what));
       }
       Path console = lab.files().directory().resolve(node + ".console.log");
       if (Files.exists(console)) {

@@ -72,11 +72,11 @@ class LabEndToEndTest {
     for (String node : List.of("alice", "bob")) {
       found.put(node, inventory(node));
     }
-    String before = fingerprint("alice");
+    List<String> before = fingerprint("alice");
 
     cluster.succeeds("check");
 
-    assertThat(fingerprint("alice")).isEqualTo(before);
+    assertThat(fingerprint("alice")).containsExactlyElementsOf(before);
   }
 
   @Test
@@ -95,8 +95,10 @@ class LabEndToEndTest {
   @Test
   @Order(3)
   void theSecondApplyChangesNothing() throws Exception {
-    String alice = fingerprint("alice");
-    String bob = fingerprint("bob");
+    List<String> alice = fingerprint("alice");
+    List<String> bob = fingerprint("bob");
+    assertThat(looks.active().equals("alice") ? alice : bob)
+        .anyMatch(line -> line.startsWith("/mnt/pgsql-data/data/postgresql.conf "));
     Path spec = Path.of("target/lab/sudo.json");
     Files.writeString(
         spec,
@@ -114,8 +116,8 @@ class LabEndToEndTest {
         cluster.futagoWith(
             Map.of("FUTAGO_SUDO_PASSWORD", "futago"), LabCluster.words("apply", spec));
     assertThat(right.status()).as(right.output()).isZero();
-    assertThat(fingerprint("alice")).isEqualTo(alice);
-    assertThat(fingerprint("bob")).isEqualTo(bob);
+    assertThat(fingerprint("alice")).containsExactlyElementsOf(alice);
+    assertThat(fingerprint("bob")).containsExactlyElementsOf(bob);
     say(right.output().lines().reduce((_, last) -> last).orElse(""));
   }
 
@@ -261,10 +263,9 @@ class LabEndToEndTest {
     cluster.succeeds("remove", "--yes");
 
     for (String node : List.of("alice", "bob")) {
-      assertThat(
-              cluster.on(
-                  node, "systemctl is-active corosync pacemaker; ls /etc/drbd.d; cat /proc/drbd"))
-          .doesNotContain("\nactive")
+      assertThat(cluster.on(node, "systemctl is-active corosync pacemaker").lines())
+          .containsExactly("inactive", "inactive");
+      assertThat(cluster.on(node, "ls /etc/drbd.d; cat /proc/drbd"))
           .doesNotContain("pgsql.res")
           .doesNotContain("cs:");
       assertThat(cluster.on(node, "grep -rlE 'Written by Futago|^# futago ' /etc || true"))
@@ -323,13 +324,20 @@ class LabEndToEndTest {
     assertThat(looks.sql("SELECT answer FROM kept")).isEqualTo("42");
   }
 
-  /// Hashes the package list and the file metadata (size, mtime, mode, owner) of /etc, the systemd
-  /// units, /mnt and Futago's state.
-  private static String fingerprint(String node) throws Exception {
-    return cluster.on(
-        node,
-        "find /etc /var/lib/futago /usr/lib/systemd /mnt -xdev -newermt 1970-01-01 -printf '%p %s"
-            + " %T@ %m %u\\n"
-            + "' 2>/dev/null | sort | sha256sum; dpkg-query -W | sha256sum");
+  /// Lists the packages, PostgreSQL's start time, and the metadata (size, mtime, mode, owner) of
+  /// the configuration, the units, the node programs and Futago's state.
+  private static List<String> fingerprint(String node) throws Exception {
+    return cluster
+        .on(
+            node,
+            """
+            data=/mnt/pgsql-data/data
+            find /etc /usr/local /usr/lib/systemd /var/lib/futago $data/*.conf $data/server.* -xdev \\
+              -printf '%p %s %T@ %m %u\\n' 2>/dev/null | sort
+            head -n 3 $data/postmaster.pid 2>/dev/null
+            dpkg-query -W
+            """)
+        .lines()
+        .toList();
   }
 }

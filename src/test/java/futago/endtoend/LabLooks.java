@@ -17,7 +17,7 @@ record LabLooks(LabCluster cluster) {
   /// Returns the node that has the replicated file system mounted, or an empty string.
   String active() throws Exception {
     for (String node : List.of("alice", "bob")) {
-      if (cluster.on(node, "mountpoint -q /mnt/pgsql-data && echo yes").equals("yes")) {
+      if (cluster.ifUp(node, "mountpoint -q /mnt/pgsql-data && echo yes").equals("yes")) {
         return node;
       }
     }
@@ -37,7 +37,7 @@ record LabLooks(LabCluster cluster) {
   /// Whether the given node reports a healthy cluster.
   boolean isWholeOn(String node) throws Exception {
     String seen =
-        cluster.on(node, "crm_mon -1 -r; cat /proc/drbd; cibadmin --query --scope constraints");
+        cluster.ifUp(node, "crm_mon -1 -r; cat /proc/drbd; cibadmin --query --scope constraints");
     return seen.contains("Online: [ alice bob ]")
         && seen.matches("(?s).*filesystem\\s.*Started.*ipaddr\\s.*Started.*pgsql\\s.*Started.*")
         && seen.matches("(?s).*Promoted: \\[ \\w+ \\].*Unpromoted: \\[ \\w+ \\].*")

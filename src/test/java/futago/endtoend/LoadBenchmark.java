@@ -4,10 +4,6 @@ import static futago.endtoend.LabCluster.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,29 +29,6 @@ class LoadBenchmark {
   @AfterEach
   void stopHosts() throws Exception {
     hosts.close();
-  }
-
-  /// The throughput with each `max_wal_size`, in alternating runs. PostgreSQL's default is 1GB.
-  @Test
-  void costOfTheRecoveryTarget() throws Exception {
-    String sizes = System.getProperty("futago.load.sizes", "1GB,128MB");
-    var duration = Duration.parse(System.getProperty("futago.load.duration", "PT30S"));
-    Map<String, List<Double>> results = new LinkedHashMap<>();
-    for (int run = 0; run < 3; run++) {
-      for (String size : sizes.split(",", -1)) {
-        futago.sql("ALTER SYSTEM SET max_wal_size = '" + size + "'");
-        futago.sql("SELECT pg_reload_conf()");
-        futago.sql("CHECKPOINT");
-        results.computeIfAbsent(size, _ -> new ArrayList<>()).add(pgbench.run(duration));
-      }
-    }
-    results.forEach(
-        (size, runs) -> {
-          List<Double> sorted = runs.stream().sorted().toList();
-          say(
-              "| max_wal_size %s | %.0f tps (%.0f to %.0f) |"
-                  .formatted(size, sorted.get(1), sorted.getFirst(), sorted.getLast()));
-        });
   }
 
   /// `pgbench` fails if one of its sessions is interrupted.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,16 @@ record Pgbench(TwoHosts hosts, Contender contender) {
 
   /// Runs the load to its end and returns the transactions per second.
   double run(Duration duration) throws Exception {
-    String output = finish(start(duration));
+    return throughput(start(duration));
+  }
+
+  /// Runs a script of the caller's instead of the standard transaction.
+  double run(Duration duration, Path script) throws Exception {
+    return throughput(start(duration, "--file=" + script));
+  }
+
+  private static double throughput(Process process) throws Exception {
+    String output = finish(process);
     Matcher throughput = THROUGHPUT.matcher(output);
     assertThat(throughput.find()).as(output).isTrue();
     return Double.parseDouble(throughput.group(1));
@@ -30,7 +40,12 @@ record Pgbench(TwoHosts hosts, Contender contender) {
 
   /// Starts the load. It ends early when the server goes away.
   Process start(Duration duration) throws IOException {
-    return start("--no-vacuum", "--client=8", "--jobs=2", "--time=" + duration.toSeconds());
+    return start(duration, "--builtin=tpcb-like");
+  }
+
+  private Process start(Duration duration, String transaction) throws IOException {
+    return start(
+        "--no-vacuum", "--client=8", "--jobs=2", "--time=" + duration.toSeconds(), transaction);
   }
 
   private Process start(String... options) throws IOException {

@@ -77,7 +77,13 @@ class TwoProbesTest {
         target;
         var next = target.open()) {
       givenUp.write(run, 1);
+      assertThat(next.present(run)).containsExactly(1L);
+
       next.endRun(run);
+
+      assertThat(psql("SELECT tablename FROM pg_tables".getBytes(StandardCharsets.UTF_8)))
+          .contains("pg_class")
+          .doesNotContain("futago_probe");
     }
   }
 

@@ -1,0 +1,115 @@
+package futago.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.command.Shell;
+import futago.lab.Lab;
+import futago.lab.LabException;
+import futago.lab.LabHome;
+import futago.lab.SpareMachines;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+
+/// Root's access to all machines of a lab, including spare ones.
+final class LabMachines implements AutoCloseable {
+  static final Path RESOURCES = Path.of("src/test/resources/endtoend");
+
+  private final Lab lab;
+  private final SpareMachines spares;
+
+  LabMachines(Lab lab) throws LabException {
+    this.lab = lab;
+    this.spares = new SpareMachines(lab, LabHome.ofUser(System.getenv()));
+  }
+
+  /// Work on one machine.
+  interface Task {
+    void on(String machine) throws Exception;
+  }
+
+  private record Result(int status, String output) {}
+
+  /// Runs a shell command that must succeed, and returns its output.
+  String run(String machine, String command) throws Exception {
+    return run(machine, command, Path.of("/dev/null"));
+  }
+
+  String run(String machine, String command, Path input) throws Exception {
+    Result result = ssh(machine, command, input.toFile());
+    assertThat(result.status()).as("%s: %s%n%s", machine, command, result.output()).isZero();
+    return result.output();
+  }
+
+  /// Runs a shell command on a machine that might be off. The result is empty if it fails.
+  Optional<String> tryRun(String machine, String command) throws Exception {
+    Result result = ssh(machine, command, new File("/dev/null"));
+    return result.status() == 0 ? Optional.of(result.output()) : Optional.empty();
+  }
+
+  /// Runs one of the scripts in the test resources.
+  void runScript(String machine, String name, String... arguments) throws Exception {
+    Stream<String> shell = Stream.of("sh", "-c", Files.readString(RESOURCES.resolve(name)), name);
+    run(machine, Shell.quote(Stream.concat(shell, Stream.of(arguments)).toList()));
+  }
+
+  static void inParallel(List<String> machines, Task task) throws Exception {
+    List<Callable<String>> calls =
+        machines.stream()
+            .<Callable<String>>map(
+                machine ->
+                    () -> {
+                      task.on(machine);
+                      return machine;
+                    })
+            .toList();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<String> call : threads.invokeAll(calls)) {
+        call.get();
+      }
+    }
+  }
+
+  /// Boots a blank machine.
+  SpareMachines.Addresses addSpare(String name) throws Exception {
+    return spares.add(name, "eth0");
+  }
+
+  /// Powers off a node together with its fence device, so that the cluster cannot restart it.
+  void destroy(String node) throws Exception {
+    Path pid = lab.files().directory().resolve(node + ".switch.pid");
+    ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
+        .ifPresent(ProcessHandle::destroyForcibly);
+    lab.powerOff(node);
+  }
+
+  /// Empty while the machine does not accept logins.
+  Optional<String> bootId(String machine) throws Exception {
+    return tryRun(machine, "cat /proc/sys/kernel/random/boot_id");
+  }
+
+  private Result ssh(String machine, String command, File input)
+      throws IOException, InterruptedException {
+    Process ssh =
+        new ProcessBuilder(spares.sshCommand(machine, command))
+            .redirectErrorStream(true)
+            .redirectInput(input)
+            .start();
+    String output = new String(ssh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Result(ssh.waitFor(), output.strip());
+  }
+
+  @Override
+  public void close() throws LabException {
+    spares.close();
+  }
+}

@@ -1,0 +1,211 @@
+package futago.endtoend;
+
+import static futago.endtoend.LabCluster.await;
+import static futago.endtoend.RunningApplication.RECOVERY_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.lab.SpareMachines;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Takes the recommended cluster through its life, while an application writes. After each step an
+/// independent client checks all rows, and `status` must agree with it. Each step needs only a
+/// healthy cluster, so it can run alone; see [RecommendedCluster] for snapshots.
+@Tag("lifecycle")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@ExtendWith(StopAtFirstFailure.class)
+class LifecycleLabTest {
+  private static final String MOUNT = "/mnt/pgsql-data";
+  private static final int ADDED_MIB = 128;
+
+  /// Less than the 90 s for which DRBD would wait for a fence device, and several times the 15 s
+  /// that it waits with the witness's vote.
+  private static final Duration SHORT_WAIT_FOR_FENCING = Duration.ofSeconds(75);
+
+  @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
+
+  private final RunningApplication application = CLUSTER.application();
+  private final ApplicationClient client = CLUSTER.client();
+  private final LabMachines machines = CLUSTER.machines();
+  private String active;
+  private String standby;
+  private String serverStart;
+  private Instant start;
+
+  @BeforeEach
+  void noteTheRoles() throws Exception {
+    active = client.servingHost();
+    standby = CLUSTER.peerOf(active);
+    serverStart = client.serverStartTime();
+    start = Instant.now();
+  }
+
+  /// Only the fence device can power the node on again.
+  @Test
+  @Order(1)
+  void powerLoss() throws Exception {
+    int earlierAlerts = CLUSTER.alerts().size();
+
+    CLUSTER.lab().powerOff(active);
+
+    application.longestPauseSince(start);
+    assertThat(client.servingHost()).isEqualTo(standby);
+    assertThat(machines.run(standby, "stonith_admin --history " + active))
+        .as("the fencing history")
+        .containsPattern("reboot of " + active + " successful");
+    application.assertHealthyAndComplete();
+    await(
+        "an alert names " + active,
+        RECOVERY_TIMEOUT,
+        () ->
+            CLUSTER.alerts().stream()
+                .skip(earlierAlerts)
+                .anyMatch(alert -> alert.contains("from %s to %s".formatted(active, standby))));
+  }
+
+  @Test
+  @Order(2)
+  void partition() throws Exception {
+    new NetworkPartition(CLUSTER, List.of(LabProtection.values())).run();
+  }
+
+  @Test
+  @Order(3)
+  void tableRestore() throws Exception {
+    String beforeTheMistake = client.query("app", "SELECT now()");
+    CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
+    assertThat(client.rowHashes()).noneMatch(line -> line.startsWith("app.film_actor|"));
+
+    CLUSTER.succeeds("restore", "--table", "film_actor", "--to", beforeTheMistake, "--yes");
+
+    application.assertHealthyAndComplete();
+    assertThat(client.serverStartTime()).isEqualTo(serverStart);
+  }
+
+  @Test
+  @Order(4)
+  void rejectedSetting() throws Exception {
+    String sharedBuffers = client.query("app", "SHOW shared_buffers");
+    CLUSTER.spec().withObject("/postgresql/settings").put("shared_buffers", "900GB");
+
+    LabCluster.Result result = CLUSTER.futago("apply", "--yes");
+
+    CLUSTER.spec().withObject("/postgresql").remove("settings");
+    assertThat(result.status()).as(result.output()).isOne();
+    assertThat(result.output()).contains("rolled back", "shared memory");
+    application.longestPauseSince(start);
+    application.assertHealthyAndComplete();
+    assertThat(client.servingHost()).isEqualTo(active);
+    assertThat(client.query("app", "SHOW shared_buffers")).isEqualTo(sharedBuffers);
+    assertThat(CLUSTER.succeeds("apply")).contains("Nothing to do");
+  }
+
+  @Test
+  @Order(5)
+  void update() throws Exception {
+    String round = Long.toString(start.getEpochSecond());
+    String postgresql = "postgresql-" + CLUSTER.spec().at("/postgresql/version").asString();
+    LabMachines.inParallel(
+        CLUSTER.nodes(),
+        node ->
+            machines.runScript(node, "offer-updates.sh", round, "true", "corosync", postgresql));
+
+    CLUSTER.succeeds("update", "--yes");
+
+    application.longestPauseSince(start);
+    application.assertHealthyAndComplete();
+    assertThat(client.servingHost()).isEqualTo(standby);
+    for (String node : CLUSTER.nodes()) {
+      assertThat(machines.run(node, "dpkg-query -W corosync " + postgresql).lines())
+          .hasSize(2)
+          .allMatch(line -> line.endsWith("+lab" + round));
+    }
+  }
+
+  @Test
+  @Order(6)
+  void grow() throws Exception {
+    long before = fileSystemMiB();
+    for (String node : CLUSTER.nodes()) {
+      CLUSTER.extendDisk(node, CLUSTER.diskMiB(node) + ADDED_MIB);
+    }
+
+    CLUSTER.succeeds("grow", "--yes");
+
+    application.longestPauseSince(start);
+    application.assertHealthyAndComplete();
+    assertThat(fileSystemMiB() - before).isBetween(ADDED_MIB * 9L / 10, (long) ADDED_MIB);
+    assertThat(client.serverStartTime()).isEqualTo(serverStart);
+  }
+
+  private long fileSystemMiB() throws Exception {
+    return Long.parseLong(
+        machines.run(active, "echo $(($(stat -f -c '%b * %S' " + MOUNT + ") >> 20))"));
+  }
+
+  /// The standby dies together with its fence device. The new node must then serve all data.
+  @Test
+  @Order(7)
+  void replaceNode() throws Exception {
+    // Adding a machine starts every fence device, so it must come first.
+    SpareMachines.Addresses addresses = machines.addSpare("carol");
+    CLUSTER.prepare("carol", CLUSTER.diskMiB(active));
+    Instant failure = Instant.now();
+    machines.destroy(standby);
+    assertThat(application.longestPauseSince(failure)).isLessThan(SHORT_WAIT_FOR_FENCING);
+    application.assertStatusAgrees(false);
+    var node = (ObjectNode) CLUSTER.spec().withArray("nodes").get(CLUSTER.nodes().indexOf(standby));
+    node.put("name", "carol").put("address", addresses.cluster());
+    node.withObject("/ssh").put("host", addresses.cluster());
+    node.withObject("/replication").put("address", addresses.replication());
+    node.withObject("/fencing/options").put("ip", addresses.fenceDevice());
+
+    CLUSTER.succeeds("replace-node", "--confirm", standby);
+
+    assertThat(client.serverStartTime()).isEqualTo(serverStart);
+    CLUSTER.succeeds("switchover", "--yes");
+    application.assertHealthyAndComplete();
+    assertThat(client.servingHost()).isEqualTo("carol");
+  }
+
+  /// The data must stay usable by a single PostgreSQL server.
+  @Test
+  @Order(8)
+  void remove() throws Exception {
+    CLUSTER.succeeds("remove", "--yes");
+
+    assertThat(client.canConnect()).isFalse();
+    assertThat(CLUSTER.futago("status").status()).isNotZero();
+    for (String node : CLUSTER.nodes()) {
+      assertThat(machines.run(node, "systemctl list-units --no-legend --state=active"))
+          .contains("ssh.service")
+          .doesNotContain("corosync", "pacemaker")
+          .doesNotContainPattern("futago-(?!lab)");
+    }
+    machines.run(
+        active,
+        """
+        mount --mkdir -t ext4 /dev/mapper/data %1$s && install -d -o postgres /run/postgresql && cd / &&
+        runuser -u postgres -- /usr/lib/postgresql/*/bin/pg_ctl -D %1$s/data -l /tmp/single.log -w start
+        """
+            .formatted(MOUNT));
+    String address =
+        CLUSTER
+            .spec()
+            .withArray("nodes")
+            .get(CLUSTER.nodes().indexOf(active))
+            .path("address")
+            .asString();
+    application.assertComplete(new ApplicationClient(CLUSTER.lab()::insideCommand, address));
+  }
+}
