@@ -46,7 +46,8 @@ install_cluster_packages() {
   install_packages corosync pacemaker crmsh resource-agents psmisc iputils-ping postgresql-15 kmod nftables
 }
 
-# Installs what docs/lab.md lists.
+# Installs what docs/lab.md lists, and the tests' database client.
 install_lab_packages() {
-  install_packages qemu-system-x86 qemu-utils mmdebstrap debian-archive-keyring openipmi uidmap slirp4netns
+  install_packages qemu-system-x86 qemu-utils mmdebstrap debian-archive-keyring openipmi uidmap slirp4netns \
+    postgresql-client
 }

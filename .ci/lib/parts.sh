@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Runs the parts of .ci/run and .ci/full. A part is a line `part NAME DESCRIPTION` and a function part_NAME.
+source .ci/lib/inputs.sh
 
 part_names=()
 declare -A part_descriptions
@@ -12,19 +13,21 @@ part() {
 list_parts() {
   local name
   for name in "${part_names[@]}"; do
-    printf '  %-12s %s\n' "$name" "${part_descriptions[$name]}"
+    printf '  %-22s %s\n' "$name" "${part_descriptions[$name]}"
   done
 }
 
-# run_parts stop|continue [NAME...]: runs the named parts, or all, and prints a summary. The first argument says
-# what happens after a part fails.
+# run_parts stop|continue [--all | NAME...]: runs parts and prints a summary. The first argument says what happens
+# after a part fails. Without another argument, a part is left out if it has passed with the same inputs.
 run_parts() {
-  local after_failure=$1 part unknown=() summary=() failed=0 began status result
+  local after_failure=$1 part unknown=() summary=() failed=0 began status result digest chosen=true
   shift
+  [ $# != 0 ] || chosen=false
+  [ "$*" != --all ] || shift
   for part; do
     case $part in
       --list | --help | -h)
-        echo "Usage: $0 [NAME...]    Without a name, all of these run:"
+        echo "Usage: $0 [--all | NAME...]    Without an argument, these run unless their inputs are unchanged:"
         list_parts
         return 0
         ;;
@@ -44,7 +47,10 @@ run_parts() {
   : >"$FUTAGO_CI_TOTALS"
   for part; do
     began=$SECONDS result="not run"
-    if [ "$failed" = 0 ] || [ "$after_failure" = continue ]; then
+    digest=$(inputs_digest "$part")
+    if ! $chosen && has_passed "$part" "$digest"; then
+      result=unchanged
+    elif [ "$failed" = 0 ] || [ "$after_failure" = continue ]; then
       printf '\n=== %s: %s (%s)\n' "$part" "${part_descriptions[$part]}" "$(date +%T)"
       # Not inside `if` or `||`: there Bash would ignore the part's `set -e`.
       set +e
@@ -56,8 +62,11 @@ run_parts() {
       set -e
       result=passed
       [ "$status" = 0 ] || result=FAILED failed=1
+      if $chosen && [ "$status" = 0 ]; then
+        record_pass "$part" "$digest"
+      fi
     fi
-    summary+=("$(printf '%-8s %5d s  %s' "$result" $((SECONDS - began)) "$part")")
+    summary+=("$(printf '%-9s %5d s  %s' "$result" $((SECONDS - began)) "$part")")
   done
 
   printf '\n=== Summary after %d min; logs are in %s\n' $(((SECONDS + 30) / 60)) "$logs"

@@ -67,6 +67,17 @@ lab_tests() {
   run_tests "$1" -Dfutago.lab.suite="${FUTAGO_LAB_SUITE:-bookworm}" "${@:3}"
 }
 
+# build_release COMMIT: builds that release, and sets $release to its futago command.
+build_release() {
+  local directory=$logs/release-$1
+  install_common_packages
+  mkdir -p "$directory"
+  git archive "$1" | tar -x -C "$directory"
+  maven -f "$directory/pom.xml" -Dmaven.test.skip=true package
+  # shellcheck disable=SC2034 # The caller reads it.
+  release=$directory/target/futago/bin/futago
+}
+
 # test_deb SUITE: builds the .deb, then installs, runs and removes it on a minimal Debian of that release.
 test_deb() {
   build
