@@ -15,7 +15,7 @@ mark() {
   tell marker "$marker"
 }
 
-newest_marker() { { told marker; told row; } | sort | tail -n 1 | grep .; }
+newest_marker() { { told marker; told row || :; } | sort | tail -n 1 | grep .; }
 
 # Before a drill. A backup checks the archive itself.
 root_mark() { "$self" check_archive && mark; }
