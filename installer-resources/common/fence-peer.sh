@@ -23,8 +23,8 @@ serves_alone && hurry= || hurry="timeout 0.5"
 until=$(($(date +%s) + 30))
 while [ "$(date +%s)" -lt "$until" ] && $hurry ping -c 1 -i 0.2 -w 1 "$address" >/dev/null 2>&1 && ! one_cluster; do sleep 1; done
 {{#witnessAndFencing}}
-# The node with the witness's vote cannot be fenced or replaced by the other one, which has no quorum. It gives the
-# fence device 10 s instead of 90 s. Pacemaker learns of the membership and of the vote together, so the order matters.
+# While this node has the witness's vote, the other one has no quorum and can neither fence nor take over. The fence
+# device then gets 10 s instead of 90 s. Pacemaker learns of the membership and of the vote together, so the order matters.
 other_has_left() { [ "$(echo $(timeout 5 crm_node -p))" = "$(uname -n)" ]; }
 fencing_timeout=90
 if serves_alone; then

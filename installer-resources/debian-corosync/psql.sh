@@ -98,6 +98,7 @@ is_recovering() {
 # Returns if the server has answered the query; exits otherwise.
 check_server() {
   local deadline retried=false recovering=false
+  idle_samples=0 previous_ticks=
   read_uptime
   deadline=$((now + CHECK_SECONDS))
   while has_time_left; do

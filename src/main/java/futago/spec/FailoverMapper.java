@@ -11,12 +11,14 @@ final class FailoverMapper {
   private static final int MAX_PING_TARGETS = 10;
   private static final IntRange RECOVERY_SECONDS = new IntRange(1, 600, "spec.failover.seconds");
   private static final IntRange FENCING_DELAY_SECONDS = new IntRange(0, 60, "spec.failover.delay");
+  private static final IntRange HEARTBEAT_SECONDS = new IntRange(2, 8, "spec.failover.heartbeat");
 
   private FailoverMapper() {}
 
   static FailoverSpec read(FieldReader spec) {
     FieldReader fields =
-        spec.optionalSection("failover", "pingTargets recoverySeconds fencingDelaySeconds");
+        spec.optionalSection(
+            "failover", "pingTargets recoverySeconds fencingDelaySeconds witnessHeartbeatSeconds");
     List<String> targets =
         fields.has("pingTargets")
             ? fields.textList("pingTargets", NetworkRules.ADDRESS).stream()
@@ -31,7 +33,8 @@ final class FailoverMapper {
     return new FailoverSpec(
         targets,
         fields.number("recoverySeconds", RECOVERY_SECONDS),
-        fields.number("fencingDelaySeconds", FENCING_DELAY_SECONDS));
+        fields.number("fencingDelaySeconds", FENCING_DELAY_SECONDS),
+        fields.number("witnessHeartbeatSeconds", HEARTBEAT_SECONDS));
   }
 
   static void check(ClusterSpec spec, Problems problems) {
@@ -72,5 +75,8 @@ final class FailoverMapper {
     }
     failover.recoverySeconds().ifPresent(seconds -> json.put("recoverySeconds", seconds));
     failover.fencingDelaySeconds().ifPresent(seconds -> json.put("fencingDelaySeconds", seconds));
+    failover
+        .witnessHeartbeatSeconds()
+        .ifPresent(seconds -> json.put("witnessHeartbeatSeconds", seconds));
   }
 }

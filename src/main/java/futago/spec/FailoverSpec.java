@@ -10,24 +10,34 @@ import java.util.Optional;
 /// @param recoverySeconds the target for PostgreSQL's crash recovery, if the user has set one
 /// @param fencingDelaySeconds how long the standby waits before it fences the active node, if the
 ///   user has set it
+/// @param witnessHeartbeatSeconds how often the nodes contact the witness, if the user has set it
 public record FailoverSpec(
     List<String> pingTargets,
     Optional<Integer> recoverySeconds,
-    Optional<Integer> fencingDelaySeconds) {
+    Optional<Integer> fencingDelaySeconds,
+    Optional<Integer> witnessHeartbeatSeconds) {
   /// What applies if `cluster.json` has no `failover` section.
   public static final FailoverSpec DEFAULT =
-      new FailoverSpec(List.of(), Optional.empty(), Optional.empty());
+      new FailoverSpec(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
   /// The active node's head start in a fence race. See "Fence races" in docs/benchmarks.md.
   private static final int DEFAULT_FENCING_DELAY_SECONDS = 5;
+
+  /// The witness then gives up a dead node 1.5 to 4.5 s after its failure. Corosync takes 3 s.
+  private static final int DEFAULT_WITNESS_HEARTBEAT_SECONDS = 3;
 
   public FailoverSpec {
     pingTargets = List.copyOf(pingTargets);
   }
 
-  /// Returns the fencing delay in seconds. With a witness there is no fence race: only one side of
-  /// a partition has quorum, and Pacemaker does not fence without it.
+  /// Returns the fencing delay in seconds. A witness makes it unnecessary: only one side of a
+  /// partition has quorum at a time, and Pacemaker does not fence without it.
   public int effectiveFencingDelay(boolean hasWitness) {
     return fencingDelaySeconds.orElse(hasWitness ? 0 : DEFAULT_FENCING_DELAY_SECONDS);
+  }
+
+  /// Returns the interval of the nodes' heartbeats to the witness, in seconds.
+  public int effectiveWitnessHeartbeat() {
+    return witnessHeartbeatSeconds.orElse(DEFAULT_WITNESS_HEARTBEAT_SECONDS);
   }
 }

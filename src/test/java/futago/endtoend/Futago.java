@@ -180,7 +180,12 @@ final class Futago implements Contender {
             "mkdir -p /var/log/pacemaker; corosync && { setsid pacemakerd </dev/null >/dev/null"
                 + " 2>&1 & }");
     if (spec.witness().isPresent()) {
-      hosts.host(host).sh("mkdir -p /run/corosync-qdevice && corosync-qdevice");
+      int heartbeat = spec.failover().effectiveWitnessHeartbeat() * 1000;
+      hosts
+          .host(host)
+          .sh(
+              "mkdir -p /run/corosync-qdevice && corosync-qdevice -S net_heartbeat_interval_max="
+                  + heartbeat);
     }
     hosts
         .host(host)

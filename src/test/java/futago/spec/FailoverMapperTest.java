@@ -16,13 +16,18 @@ import tools.jackson.databind.node.ObjectNode;
 
 class FailoverMapperTest {
   private static final FailoverSpec EXPECTED =
-      new FailoverSpec(List.of("192.168.137.1", "192.168.137.5"), Optional.of(5), Optional.of(8));
+      new FailoverSpec(
+          List.of("192.168.137.1", "192.168.137.5"),
+          Optional.of(5),
+          Optional.of(8),
+          Optional.of(6));
 
   private static ClusterSpec withTargets(String targets) throws Exception {
     return AlertExample.spec(
         "\"failover\": {\"pingTargets\": "
             + targets
-            + ", \"recoverySeconds\": 5, \"fencingDelaySeconds\": 8}");
+            + ", \"recoverySeconds\": 5, \"fencingDelaySeconds\": 8, \"witnessHeartbeatSeconds\":"
+            + " 6}");
   }
 
   @ParameterizedTest

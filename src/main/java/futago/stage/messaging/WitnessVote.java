@@ -1,5 +1,7 @@
 package futago.stage.messaging;
 
+import futago.command.EditFile;
+import futago.command.FileScripts;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.WaitFor;
@@ -27,10 +29,27 @@ final class WitnessVote {
 
   private static final String SERVICE = Witness.CLIENT + ".service";
 
-  private static final ServiceConfigDigest STARTED =
-      new ServiceConfigDigest(Witness.CLIENT, List.of(CorosyncSteps.FILE));
-
   private WitnessVote() {}
+
+  private static String optionsFile(PlanInput input) {
+    return input.platform().services().settingsOf(Witness.CLIENT);
+  }
+
+  private static ServiceConfigDigest started(PlanInput input) {
+    return new ServiceConfigDigest(Witness.CLIENT, List.of(CorosyncSteps.FILE, optionsFile(input)));
+  }
+
+  /// After a node has failed, the witness votes only once it has missed that node's heartbeat for
+  /// 1.5 intervals. `quorum.device.timeout` would shorten the interval too, but a reloaded Corosync
+  /// would then expire the vote faster than the running service renews it.
+  private static EditFile heartbeat(PlanInput input) {
+    int millis = input.spec().failover().effectiveWitnessHeartbeat() * 1000;
+    String options = "\"-S net_heartbeat_interval_max=%d\"".formatted(millis);
+    return new EditFile(
+        optionsFile(input),
+        List.of(new EditFile.Setting("COROSYNC_QDEVICE_OPTIONS", "=", options)),
+        true);
+  }
 
   /// Returns a missing state if the running Corosync's witness differs from the spec.
   static Optional<StepState> differs(PlanInput input, CheckContext context) {
@@ -46,12 +65,19 @@ final class WitnessVote {
   /// the witness's address only at startup.
   static StepBuilder join(PlanInput input) {
     Services services = input.platform().services();
+    ServiceConfigDigest started = started(input);
     Probe runs = Probe.yesOrNo("qdevice-runs", Witness.isRunningAndEnabled(Witness.CLIENT));
     return StepBuilder.of("messaging.witness-vote")
-        .probing(STARTED.probe(), runs)
-        .doneWhen(context -> context.yes(runs) && STARTED.isCurrent(context.facts()))
-        .orMissing("stage.missing.service-off", Witness.CLIENT)
-        .runs(services.enable(SERVICE), services.restart(SERVICE), STARTED.recordDigest())
+        .probing(started.probe(), runs)
+        .missingIf(
+            context -> !context.yes(runs) || !started.isCurrent(context.facts()),
+            "stage.missing.service-off",
+            Witness.CLIENT)
+        .runs(
+            heartbeat(input),
+            services.enable(SERVICE),
+            services.restart(SERVICE),
+            started.recordDigest())
         .waitsFor(
             _ ->
                 List.of(
@@ -99,7 +125,8 @@ final class WitnessVote {
                     input.platform().services().isActiveOrEnabled(Witness.CLIENT)))
         .runs(
             input.platform().services().disableNow(SERVICE),
+            FileScripts.restore(optionsFile(input)),
             Run.asRoot("rm", "-rf", Certificates.OF_NODE, NodePaths.STATE + "/witness"),
-            STARTED.clear());
+            started(input).clear());
   }
 }

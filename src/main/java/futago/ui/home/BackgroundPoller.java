@@ -65,7 +65,8 @@ final class BackgroundPoller implements AutoCloseable {
       }
       for (PollMemory past = PollMemory.NONE; !closed; status = watch.read()) {
         past = past.after(status);
-        if (status.nodes().stream().noneMatch(node -> node.answered() || node.gone())) {
+        if (status.nodes().stream()
+            .noneMatch(node -> node.answered() || node.gone() || node.isSlow())) {
           listener.accept(ClusterSummary.plain("ui.home.locked"));
           return;
         }
