@@ -91,7 +91,7 @@ do_record_metadata_location() {
   disk=$(drbdadm sh-ll-dev "$RESOURCE") || return
   metadata_is_at_end "$disk"
   case $? in
-  0) drbdadm check-resize "$RESOURCE" ;;
+  0) drbdsetup check-resize "$MINOR" ;;
   1) ;;
   *) return 1 ;;
   esac

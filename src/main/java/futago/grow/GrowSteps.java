@@ -60,7 +60,7 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
                             .callAnywhere("record-metadata-location", resource)
                             .withBrief(
                                 Message.of("growth.brief.metadata"),
-                                "drbdadm check-resize " + resource)),
+                                "drbdsetup check-resize " + cluster.spec().drbd().device())),
                 resizing("grow.file-system", false)
                     .runs(
                         call("resize-file-system")
