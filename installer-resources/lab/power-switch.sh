@@ -12,7 +12,9 @@ pid() {
     done
     return 1
 }
-off() { ! pid=$(pid) || { kill -9 "$pid"; while [ -e "/proc/$pid" ]; do sleep 0.1; done; }; }
+# A zombie has released everything, and some init processes take seconds to remove it.
+is_alive() { grep -qs '^State:.[^Z]' "/proc/$1"/task/*/status; }
+off() { ! pid=$(pid) || { kill -9 "$pid"; while is_alive "$pid"; do sleep 0.1; done; }; }
 # Its second card has to reach this computer's own network, which ipmi_sim is not in.
 on() { pid >/dev/null || nsenter --net=@computer@ sh "./$node.on.sh" >>"$node.switch.log" 2>&1 </dev/null; }
 

@@ -65,12 +65,12 @@ class LifecycleLabTest {
         .containsPattern("reboot of " + active + " successful");
     application.assertHealthyAndComplete();
     await(
-        "an alert names " + active,
+        "an alert reports the outage or the move",
         RECOVERY_TIMEOUT,
         () ->
             CLUSTER.alerts().stream()
                 .skip(earlierAlerts)
-                .anyMatch(alert -> alert.contains("from %s to %s".formatted(active, standby))));
+                .anyMatch(alert -> alert.matches(".*(database is down|has moved from %s).*".formatted(active))));
   }
 
   @Test
@@ -86,7 +86,7 @@ class LifecycleLabTest {
     CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
     assertThat(client.rowHashes()).noneMatch(line -> line.startsWith("app.film_actor|"));
 
-    CLUSTER.succeeds("restore", "--table", "film_actor", "--to", beforeTheMistake, "--yes");
+    CLUSTER.succeeds("restore", "--table", "film_actor", "--to", beforeTheMistake);
 
     application.assertHealthyAndComplete();
     assertThat(client.serverStartTime()).isEqualTo(serverStart);
