@@ -60,7 +60,7 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
                             .callAnywhere("record-metadata-location", resource)
                             .withBrief(
                                 Message.of("growth.brief.metadata"),
-                                "drbdsetup check-resize " + cluster.spec().drbd().device())),
+                                "drbdsetup check-resize " + cluster.spec().drbd().minor())),
                 resizing("grow.file-system", false)
                     .runs(
                         call("resize-file-system")

@@ -11,6 +11,7 @@ import futago.stage.PlanInput;
 import futago.stage.Replacement;
 import futago.stage.StepBuilder;
 import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupSteps;
 import futago.stage.messaging.CorosyncSteps;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -167,6 +168,7 @@ final class ReplacementPlan {
         stageWithout("verify", List.of("verify.switchover", "verify.switch-back")),
         List.of(StepBuilder.of("replace.healthy").always().guardedBy(healthy)),
         // The result of the last test restore was on the standby, which might be the old node.
+        StepBuilder.inOrder(BackupSteps.marker(input)),
         only(List.of("backup.first-drill")),
         newNode.finish());
   }

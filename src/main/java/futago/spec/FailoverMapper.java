@@ -10,7 +10,10 @@ final class FailoverMapper {
   private static final String PING_TARGETS = "failover.pingTargets";
   private static final int MAX_PING_TARGETS = 10;
   private static final IntRange RECOVERY_SECONDS = new IntRange(1, 600, "spec.failover.seconds");
-  private static final IntRange FENCING_DELAY_SECONDS = new IntRange(0, 60, "spec.failover.delay");
+
+  /// Without any delay and without a witness, the two nodes could power each other off.
+  private static final IntRange FENCING_DELAY_SECONDS = new IntRange(1, 60, "spec.failover.delay");
+
   private static final IntRange HEARTBEAT_SECONDS = new IntRange(2, 8, "spec.failover.heartbeat");
 
   private FailoverMapper() {}
@@ -37,23 +40,9 @@ final class FailoverMapper {
         fields.number("witnessHeartbeatSeconds", HEARTBEAT_SECONDS));
   }
 
-  static void check(ClusterSpec spec, Problems problems) {
-    checkPingTargets(spec, problems);
-    checkFencingDelay(spec, problems);
-  }
-
-  /// Without a delay and a witness, the two nodes can power each other off.
-  private static void checkFencingDelay(ClusterSpec spec, Problems problems) {
-    if (spec.hasFenceDevices()
-        && spec.witness().isEmpty()
-        && spec.failover().effectiveFencingDelay(false) == 0) {
-      problems.add("failover.fencingDelaySeconds", Message.of("spec.failover.fence-race"));
-    }
-  }
-
   /// Rejects the cluster's own addresses as ping targets. A node always reaches itself, so they
   /// prove nothing about the network.
-  private static void checkPingTargets(ClusterSpec spec, Problems problems) {
+  static void check(ClusterSpec spec, Problems problems) {
     List<String> own =
         Stream.concat(
                 Stream.of(spec.virtualIp().address()),

@@ -70,13 +70,18 @@ class LifecycleLabTest {
         () ->
             CLUSTER.alerts().stream()
                 .skip(earlierAlerts)
-                .anyMatch(alert -> alert.matches(".*(database is down|has moved from %s).*".formatted(active))));
+                .anyMatch(
+                    alert ->
+                        alert.matches(
+                            ".*(database is down|has moved from %s).*".formatted(active))));
   }
 
   @Test
   @Order(2)
   void partition() throws Exception {
     new NetworkPartition(CLUSTER, List.of(LabProtection.values())).run();
+
+    application.assertStatusAgrees(true);
   }
 
   @Test
@@ -119,6 +124,7 @@ class LifecycleLabTest {
         CLUSTER.nodes(),
         node ->
             machines.runScript(node, "offer-updates.sh", round, "true", "corosync", postgresql));
+    CLUSTER.succeeds("backup");
 
     CLUSTER.succeeds("update", "--yes");
 

@@ -16,7 +16,7 @@ record NetworkPartition(RecommendedCluster cluster, List<LabProtection> protecti
   /// The peer is gone within 20 s. A cluster that has not dealt with it by now never will.
   private static final Duration DECISION_TIMEOUT = Duration.ofMinutes(2);
 
-  /// Runs one partition until the cluster is healthy again.
+  /// Runs one partition until the standby can take over again.
   ///
   /// @return the application's longest pause
   Duration run() throws Exception {
@@ -27,23 +27,25 @@ record NetworkPartition(RecommendedCluster cluster, List<LabProtection> protecti
     assertThat(standbyBoot).isPresent();
     boolean cutsBothLinks = !protections.equals(List.of(LabProtection.NETWORK));
     Instant cut = Instant.now();
+    Duration pause;
 
     cluster.lab().links().partition(true, cutsBothLinks);
     try {
       await("the standby is dealt with", DECISION_TIMEOUT, () -> isSettled(standby, standbyBoot));
-      cluster.application().awaitWrites();
+      pause = cluster.application().longestPauseSince(cut);
       assertThat(cluster.machines().run(standby, "cat /proc/mounts; ip -o address"))
           .doesNotContain("/dev/drbd0", cluster.client().address());
     } finally {
       cluster.lab().links().partition(false, false);
     }
 
-    cluster.application().assertHealthyAndComplete();
+    cluster.application().awaitRedundancy();
+    cluster.application().assertComplete(cluster.client());
     assertThat(cluster.client().servingHost()).isEqualTo(active);
     assertThat(cluster.client().serverStartTime()).isEqualTo(serverStart);
     boolean wasFenced = !cluster.machines().bootId(standby).equals(standbyBoot);
     assertThat(wasFenced).isEqualTo(protections.contains(LabProtection.SWITCHES));
-    return cluster.application().longestPauseSince(cut);
+    return pause;
   }
 
   /// Whether the standby has been fenced and has booted, has lost its quorum, or uses the other

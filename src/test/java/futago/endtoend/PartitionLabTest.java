@@ -53,15 +53,17 @@ class PartitionLabTest {
       throws Exception {
     CLUSTER.protect(protections);
     CLUSTER.succeeds("apply", "--yes");
-    CLUSTER.application().assertHealthyAndComplete();
+    CLUSTER.application().awaitRedundancy();
     var pauses = new ArrayList<Double>();
     for (int partition = 0; partition < PARTITIONS; partition++) {
       if (partition == PARTITIONS / 2) {
         CLUSTER.succeeds("switchover", "--yes");
-        CLUSTER.application().assertHealthyAndComplete();
+        CLUSTER.application().awaitWrites();
+        CLUSTER.application().awaitRedundancy();
       }
       pauses.add(new NetworkPartition(CLUSTER, protections).run().toMillis() / 1000.0);
     }
+    CLUSTER.application().assertStatusAgrees(true);
     say(
         "measured: %s, write pauses in seconds: %s"
             .formatted(protections, pauses.stream().sorted().toList()));

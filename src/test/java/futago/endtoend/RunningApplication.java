@@ -75,7 +75,7 @@ final class RunningApplication implements AutoCloseable {
   void assertHealthyAndComplete() throws Exception {
     awaitWrites();
     // A cheap question first, because each `futago status` takes the nodes' CPU for seconds.
-    await("both disks are in sync", RECOVERY_TIMEOUT, this::disksAreInSync);
+    awaitRedundancy();
     assertStatusAgrees(true);
   }
 
@@ -101,11 +101,18 @@ final class RunningApplication implements AutoCloseable {
     assertComplete(cluster.client());
   }
 
-  private boolean disksAreInSync() throws Exception {
-    return cluster
-        .machines()
-        .tryRun(cluster.nodes().getFirst(), "grep ds:UpToDate/UpToDate /proc/drbd")
-        .isPresent();
+  /// Waits until both disks are in sync, all links are up, and the standby may be promoted.
+  void awaitRedundancy() throws Exception {
+    String isRedundant =
+        """
+        grep -q ds:UpToDate/UpToDate /proc/drbd && ! corosync-cfgtool -s | grep -q disconnected &&
+        cib=$(cibadmin --query) && ! echo "$cib" | grep -q drbd-fence-by-handler &&
+        [ "$(echo "$cib" | grep -c 'name="master-drbd" value="10000"')" = 2 ]
+        """;
+    await(
+        "the standby is ready",
+        RECOVERY_TIMEOUT,
+        () -> cluster.machines().tryRun(cluster.nodes().getFirst(), isRedundant).isPresent());
   }
 
   @Override

@@ -19,22 +19,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Measures throughput, WAL volume and crash recovery time for each pair of `max_wal_size` and
-/// `wal_compression`, in alternating runs. `-Dfutago.load.duration=PT15S` sets the length of a run.
+/// `wal_compression`, in alternating runs. `-Dfutago.load.duration=PT10S` sets the length of a run.
 @Tag("benchmark")
 class WalBenchmark {
   private static final int RUNS = 3;
   private static final Duration LOAD =
-      Duration.parse(System.getProperty("futago.load.duration", "PT15S"));
+      Duration.parse(System.getProperty("futago.load.duration", "PT10S"));
 
   private record Setting(String maxWalSize, String compression) {}
 
   /// The first is PostgreSQL's default.
   private static final List<Setting> SETTINGS =
-      List.of(
-          new Setting("1GB", "off"),
-          new Setting("128MB", "off"),
-          new Setting("128MB", "lz4"),
-          new Setting("128MB", "pglz"));
+      List.of(new Setting("1GB", "off"), new Setting("128MB", "off"), new Setting("128MB", "lz4"));
 
   private record Results(Samples transactions, Samples walKib, Samples recoverySeconds) {
     Results() {

@@ -10,9 +10,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 class FailoverMapperTest {
   private static final FailoverSpec EXPECTED =
@@ -73,37 +70,10 @@ class FailoverMapperTest {
             "failover.fencingDelaySeconds");
   }
 
-  private static ClusterSpec fenced(Optional<Integer> delay, boolean withWitness) throws Exception {
-    var json =
-        (ObjectNode)
-            JsonMapper.shared().readTree(SpecWriter.write(withTargets("\"192.168.137.1\"")));
-    json.remove(List.of("pacemaker", "failover"));
-    int lastOctet = 11;
-    for (JsonNode node : json.withArray("nodes")) {
-      node.withObject("/fencing").put("agent", "fence_ipmilan");
-      node.withObject("/fencing/options")
-          .put("ip", "192.168.137." + lastOctet++)
-          .put("username", "futago");
-    }
-    delay.ifPresent(seconds -> json.withObject("/failover").put("fencingDelaySeconds", seconds));
-    if (withWitness) {
-      json.withObject("/witness").put("address", "192.168.137.9");
-    }
-    return SpecReader.parse(json.toString());
-  }
-
   @Test
-  void onlyAWitnessMakesTheFencingDelayUnnecessary() throws Exception {
-    assertThat(fenced(Optional.empty(), false).failover().effectiveFencingDelay(false))
-        .isEqualTo(5);
-    assertThat(fenced(Optional.empty(), true).failover().effectiveFencingDelay(true)).isZero();
-    assertThat(fenced(Optional.of(0), true).failover().effectiveFencingDelay(true)).isZero();
-    assertThat(fenced(Optional.of(9), true).failover().effectiveFencingDelay(true)).isEqualTo(9);
-
-    InvalidSpecException refused =
-        catchThrowableOfType(InvalidSpecException.class, () -> fenced(Optional.of(0), false));
-    assertThat(refused.problems())
-        .map(Problem::path)
-        .containsExactly("failover.fencingDelaySeconds");
+  void onlyAWitnessMakesTheFencingDelayUnnecessary() {
+    assertThat(FailoverSpec.DEFAULT.effectiveFencingDelay(false)).isEqualTo(5);
+    assertThat(FailoverSpec.DEFAULT.effectiveFencingDelay(true)).isZero();
+    assertThat(EXPECTED.effectiveFencingDelay(true)).isEqualTo(8);
   }
 }

@@ -102,6 +102,22 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
             context -> !BackupProbes.hasStateLine(context, "made"), "backups.missing.not-yet");
   }
 
+  /// Gives the first test restore on a new standby its recovery target. Only the node that took the
+  /// last backup knows that backup's marker, and only until Pacemaker stops there.
+  public static StepBuilder marker(PlanInput input) {
+    return BackupOutput.step("backup.mark")
+        .plannedIf(input.spec().backup().isPresent())
+        .probing(BackupProbes.STATE)
+        .doneWhen(context -> BackupProbes.hasStateLine(context, "read-only"))
+        .missingIf(
+            context -> !BackupProbes.hasStateLine(context, "proven"), "backups.missing.not-yet")
+        .runs(
+            new OnlyIf(
+                Message.of("stage.condition.database-here"),
+                CommonProbes.mounted(input.spec().drbd().mount()),
+                List.of(BackupProgram.call("mark"))));
+  }
+
   private StepBuilder firstDrill() {
     return BackupOutput.step("backup.first-drill")
         .maySkip()

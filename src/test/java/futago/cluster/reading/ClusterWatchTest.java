@@ -2,6 +2,7 @@ package futago.cluster.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.StatusText;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeReport;
@@ -93,8 +94,9 @@ class ClusterWatchTest {
     List<NodeAnswer> answers =
         Stream.of("alice", "bob").map(NodeReport::slow).map(NodeAnswer::none).toList();
 
-    assertThat(text(StatusAssembly.of(Example.SPEC, Example.NOW, answers)).lines().findFirst())
-        .hasValueSatisfying(headline -> assertThat(headline).contains("responding slowly"));
+    ClusterHealth health = ClusterHealth.of(StatusAssembly.of(Example.SPEC, Example.NOW, answers));
+
+    assertThat(health.headline().summary().what().key()).isEqualTo("cluster.slow");
   }
 
   @Test
