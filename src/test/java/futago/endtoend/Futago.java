@@ -68,10 +68,14 @@ final class Futago implements Contender {
   }
 
   /// The recommended setup: fence devices, and a witness on the switch.
+  /// `-Dfutago.failover.section=JSON` sets the `failover` section of `cluster.json`.
   static Futago withFencingAndWitness(TwoHosts hosts) {
     String example = SpecWriter.write(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
     var json = (ObjectNode) JsonMapper.shared().readTree(example);
     json.remove("pacemaker");
+    json.set(
+        "failover",
+        JsonMapper.shared().readTree(System.getProperty("futago.failover.section", "{}")));
     json.withObject("/witness").put("address", "192.168.137.1");
     for (JsonNode node : json.withArray("nodes")) {
       node.withObject("/fencing").put("agent", "fence_dummy");
@@ -180,6 +184,10 @@ final class Futago implements Contender {
             "mkdir -p /var/log/pacemaker; corosync && { setsid pacemakerd </dev/null >/dev/null"
                 + " 2>&1 & }");
     if (spec.witness().isPresent()) {
+      await(
+          "Corosync answers",
+          START,
+          () -> hosts.host(host).run(Run.asRoot("corosync-cmapctl")).status() == 0);
       int heartbeat = spec.failover().effectiveWitnessHeartbeat() * 1000;
       hosts
           .host(host)
