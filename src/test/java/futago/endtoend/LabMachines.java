@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -23,6 +25,11 @@ import java.util.stream.Stream;
 /// Root's access to all machines of a lab, including spare ones.
 final class LabMachines implements AutoCloseable {
   static final Path RESOURCES = Path.of("src/test/resources/endtoend");
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+  /// SSH waits forever for a machine that loses power in the middle of a session.
+  private static final Duration TIMEOUT_IF_IT_MIGHT_BE_OFF = Duration.ofSeconds(30);
 
   private final Lab lab;
   private final SpareMachines spares;
@@ -45,14 +52,14 @@ final class LabMachines implements AutoCloseable {
   }
 
   String run(String machine, String command, Path input) throws Exception {
-    Result result = ssh(machine, command, input.toFile());
+    Result result = ssh(machine, command, input.toFile(), TIMEOUT);
     assertThat(result.status()).as("%s: %s%n%s", machine, command, result.output()).isZero();
     return result.output();
   }
 
   /// Runs a shell command on a machine that might be off. The result is empty if it fails.
   Optional<String> tryRun(String machine, String command) throws Exception {
-    Result result = ssh(machine, command, new File("/dev/null"));
+    Result result = ssh(machine, command, new File("/dev/null"), TIMEOUT_IF_IT_MIGHT_BE_OFF);
     return result.status() == 0 ? Optional.of(result.output()) : Optional.empty();
   }
 
@@ -97,13 +104,12 @@ final class LabMachines implements AutoCloseable {
     return tryRun(machine, "cat /proc/sys/kernel/random/boot_id");
   }
 
-  private Result ssh(String machine, String command, File input)
+  private Result ssh(String machine, String command, File input, Duration timeout)
       throws IOException, InterruptedException {
+    var limited = new ArrayList<>(List.of("timeout", Long.toString(timeout.toSeconds())));
+    limited.addAll(spares.sshCommand(machine, command));
     Process ssh =
-        new ProcessBuilder(spares.sshCommand(machine, command))
-            .redirectErrorStream(true)
-            .redirectInput(input)
-            .start();
+        new ProcessBuilder(limited).redirectErrorStream(true).redirectInput(input).start();
     String output = new String(ssh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Result(ssh.waitFor(), output.strip());
   }
