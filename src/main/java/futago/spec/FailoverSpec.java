@@ -20,8 +20,8 @@ public record FailoverSpec(
   public static final FailoverSpec DEFAULT =
       new FailoverSpec(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
-  /// The active node's head start in a fence race. See "Fence races" in docs/benchmarks.md.
-  private static final int DEFAULT_FENCING_DELAY_SECONDS = 5;
+  /// The active node's head start in a fence race. 5 s was not enough on busy lab machines.
+  private static final int DEFAULT_FENCING_DELAY_SECONDS = 15;
 
   /// The witness then gives up a dead node 1.5 to 4.5 s after its failure. Corosync takes 3 s.
   private static final int DEFAULT_WITNESS_HEARTBEAT_SECONDS = 3;

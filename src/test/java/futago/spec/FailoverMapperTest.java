@@ -72,7 +72,7 @@ class FailoverMapperTest {
 
   @Test
   void onlyAWitnessMakesTheFencingDelayUnnecessary() {
-    assertThat(FailoverSpec.DEFAULT.effectiveFencingDelay(false)).isEqualTo(5);
+    assertThat(FailoverSpec.DEFAULT.effectiveFencingDelay(false)).isEqualTo(15);
     assertThat(FailoverSpec.DEFAULT.effectiveFencingDelay(true)).isZero();
     assertThat(EXPECTED.effectiveFencingDelay(true)).isEqualTo(8);
   }

@@ -139,7 +139,7 @@ class FenceDeviceTest {
             NodePaths.resources(StageFixture.input().platform()));
     assertThat(crm)
         .contains("stonith-enabled=\"true\"", "startup-fencing=\"true\"")
-        .contains("priority-fencing-delay=\"5s\"", "meta priority=\"10\"")
+        .contains("priority-fencing-delay=\"15s\"", "meta priority=\"10\"")
         .contains(
             "primitive fence_alice stonith:fence_ipmilan \\\n"
                 + "  params ip=\"192.168.137.11\" lanplus=\"1\" username=\"futago\""
