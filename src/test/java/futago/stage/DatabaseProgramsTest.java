@@ -61,7 +61,7 @@ class DatabaseProgramsTest {
 
   @Test
   void aServerThatDiesFailsTheMonitor() throws Exception {
-    Files.createFile(data.resolve("futago-steady"));
+    pretendThatARunHasJustEnded();
     Process monitor = monitor(RECURRING);
 
     server.destroyForcibly();
@@ -71,7 +71,7 @@ class DatabaseProgramsTest {
 
   @Test
   void aServerThatWasStoppedHasNotFailed() throws Exception {
-    Files.createFile(data.resolve("futago-steady"));
+    pretendThatARunHasJustEnded();
     stub("psql", "rm postmaster.pid; kill " + server.pid());
 
     assertThat(status(monitor(RECURRING))).isZero();
@@ -133,6 +133,11 @@ class DatabaseProgramsTest {
   void otherCommandsPassUnchanged() throws Exception {
     assertThat(control("-D", "/data", "reload")).containsExactly("-D", "/data", "reload");
     assertThat(server.isAlive()).isTrue();
+  }
+
+  /// The mark holds an uptime. One in the future stays recent, however slowly the test runs.
+  private void pretendThatARunHasJustEnded() throws IOException {
+    Files.writeString(data.resolve("futago-steady"), Integer.MAX_VALUE + "\n");
   }
 
   private void stub(String program, String script) throws IOException {
