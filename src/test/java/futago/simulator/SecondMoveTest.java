@@ -75,7 +75,7 @@ class SecondMoveTest {
             .moveAndWait(ResourceNames.GROUP, MEMBERS, List.of(to), SECONDS);
     List<SimProcess> before = shells(cluster, on);
     Faults.Fault cut =
-        cluster.simulation.faults(on).add(line -> line.equals("crm_mon -1 -r"), new Faults.Cut());
+        cluster.simulation.faults(on).add(line -> line.startsWith("sleep "), new Faults.Cut());
     try (RemoteNode node = cluster.connect(spec)) {
       assertThatThrownBy(() -> node.run(move, OutputListener.NONE))
           .isInstanceOf(RemoteException.class);
