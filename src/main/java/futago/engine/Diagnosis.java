@@ -121,7 +121,7 @@ public record Diagnosis(Predicate<String> hasText) {
 
   private Message general(StepId step, String node, String fallback) {
     String own = step.textKey("cure");
-    return Message.of(hasText.test(own) ? own : fallback, node, step.value());
+    return Message.of(hasText.test(own) ? own : fallback, node);
   }
 
   /// Returns the remedy for a program's output, if the output matches a known pattern.

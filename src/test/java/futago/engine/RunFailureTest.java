@@ -106,7 +106,7 @@ class RunFailureTest extends RunnerFixture {
             Message.of(
                 "engine.failure.wait", "alice", Message.of("test.wait"), 60, "Connecting …"));
     assertThat(failure.output()).isEqualTo("Connecting\nmore");
-    assertThat(failure.cure()).isEqualTo(Message.of("diagnosis.wait", "alice", "a.one"));
+    assertThat(failure.cure()).isEqualTo(Message.of("diagnosis.wait", "alice"));
   }
 
   @Test
@@ -117,7 +117,7 @@ class RunFailureTest extends RunnerFixture {
 
     StepFailure failure = ((RunOutcome.Failed) run.run(alice, bob)).failures().getFirst();
 
-    assertThat(failure.cure()).isEqualTo(Message.of("step.a.one.cure", "alice", "a.one"));
+    assertThat(failure.cure()).isEqualTo(Message.of("step.a.one.cure", "alice"));
   }
 
   @Test
@@ -165,10 +165,10 @@ class RunFailureTest extends RunnerFixture {
   @Test
   void anUnknownFailureGetsGeneralAdvice() {
     assertThat(diagnosis.remedy(STEP, "alice", 1, "strange", "stranger"))
-        .isEqualTo(Message.of("diagnosis.other", "alice", "drbd.create-md"));
+        .isEqualTo(Message.of("diagnosis.other", "alice"));
     var own = new Diagnosis("step.drbd.create-md.cure"::equals);
     assertThat(own.remedy(STEP, "alice", 1, "strange", ""))
-        .isEqualTo(Message.of("step.drbd.create-md.cure", "alice", "drbd.create-md"));
+        .isEqualTo(Message.of("step.drbd.create-md.cure", "alice"));
   }
 
   @Test
