@@ -21,6 +21,8 @@ serves_alone() { grep -q ro:Primary/Unknown /proc/drbd; }
 # It may just have woken, and its network a moment later. One that is to take over has listened for 3 s already.
 serves_alone && hurry= || hurry="timeout 0.5"
 until=$(($(date +%s) + 30))
+# With fencing, Pacemaker promotes a node only when its peer is known to be down. If that one answers, it is booting.
+if ! serves_alone && [ "$(timeout 5 crm_attribute --name stonith-enabled --query --quiet)" = true ]; then until=0; fi
 while [ "$(date +%s)" -lt "$until" ] && $hurry ping -c 1 -i 0.2 -w 1 "$address" >/dev/null 2>&1 && ! one_cluster; do sleep 1; done
 {{#witnessAndFencing}}
 # While this node has the witness's vote, the other one has no quorum and can neither fence nor take over. The fence

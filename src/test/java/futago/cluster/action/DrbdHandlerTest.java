@@ -224,6 +224,27 @@ class DrbdHandlerTest {
     assertThat(Files.readString(file("asked"))).startsWith("-S bob\n-S bob\n-S bob\n-D\n-S bob\n");
   }
 
+  /// A fenced virtual machine answers ping long before its Pacemaker runs again. A Primary always
+  /// waits, because it may have been suspended, and so does a node that cannot read the property.
+  @ParameterizedTest
+  @CsvSource({
+    "Secondary, echo true,  false",
+    "Secondary, echo false, true",
+    "Secondary, exit 102,   true",
+    "Primary,   echo true,  true"
+  })
+  void aPromotionAfterFencingDoesNotWaitForThePeer(
+      String role, String stonithEnabled, boolean waits) throws Exception {
+    drbd(role, "connection:Connecting role:Unknown", "DUnknown");
+    program("crm_attribute", stonithEnabled);
+    program("ping", "touch " + file("pinged"));
+    program("handler", "exit 7");
+
+    assertThat(before("bob", false, file("handler"))).isEqualTo(7);
+
+    assertThat(Files.exists(file("pinged"))).isEqualTo(waits);
+  }
+
   /// The wait for fencing is short only if the peer has left and the witness has voted for this
   /// node. The last row is a Corosync that does not use its new witness yet.
   @ParameterizedTest
