@@ -189,6 +189,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
     }
     Optional<String> silent =
         status.nodes().stream()
+            .filter(report -> !report.isSlow())
             .map(NodeReport::node)
             .filter(
                 node ->

@@ -3,6 +3,7 @@ package futago.cluster.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.health.ClusterHealth;
+import futago.cluster.health.PollMemory;
 import futago.cluster.health.StatusText;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeReport;
@@ -87,6 +88,18 @@ class ClusterWatchTest {
     assertThat(text(status))
         .contains("alice is responding slowly")
         .doesNotContain("not responding");
+  }
+
+  @Test
+  void aNodeThatBecomesSlowIsNotSuspectedOfFailing() throws Exception {
+    PollMemory past = PollMemory.NONE.after(watch.read());
+    alice.printsAndHangs(Integer.MAX_VALUE);
+    ClusterStatus status = hurried.read();
+
+    ClusterHealth health = ClusterHealth.of(status, past.after(status));
+
+    assertThat(Texts.in(Locale.ENGLISH).format(health.headline().summary().what()))
+        .endsWith("alice is responding slowly.");
   }
 
   @Test
