@@ -57,7 +57,7 @@ record NetworkPartition(RecommendedCluster cluster, List<LabProtection> protecti
       return boot.isPresent() && !boot.equals(earlierBoot);
     }
     return protections.contains(LabProtection.WITNESS)
-        ? machines.tryRun(standby, "crm_node -q").equals(Optional.of("0"))
+        ? machines.run(standby, "crm_node -q || true").equals("0")
         : machines.run(standby, "corosync-cfgtool -s || true").contains("disconnected");
   }
 }
