@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 /// A timeline driven by a free-running `SimClock`.
 public final class WorldTimeline implements Timeline, AutoCloseable {
   /// The minimum real-time timeout, so that a slow operation on a loaded computer does not count as
-  /// hung. On a saturated core, an agent's first call can take more than 3 s.
-  private static final Duration BUSY_COMPUTER = Duration.ofSeconds(15);
+  /// hung.
+  private static final Duration BUSY_COMPUTER = Duration.ofSeconds(3);
 
   private final SimClock clock;
   private final ScheduledThreadPoolExecutor events;
