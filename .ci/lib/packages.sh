@@ -43,7 +43,8 @@ install_common_packages() {
 
 # Installs Corosync, Pacemaker and PostgreSQL for tests that run them on this machine's kernel.
 install_cluster_packages() {
-  install_packages corosync pacemaker crmsh resource-agents psmisc iputils-ping postgresql-15 kmod nftables
+  install_packages corosync pacemaker crmsh resource-agents psmisc iputils-ping postgresql-15 kmod nftables \
+    locales libxml2-utils
 }
 
 # Installs what docs/lab.md lists, and the tests' database client.

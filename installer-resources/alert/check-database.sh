@@ -10,11 +10,43 @@ readonly FRESH_SECONDS=4
 readonly LONG_OUTAGE_SECONDS=20
 declare -grA NETWORK_RANK=([lost]=0 [silent]=1 [ok]=2)
 declare -grA ACCESS_BY_RESULT=([no-answer]=down [rejected]=rejecting [read-only]=read-only [stalled]=stalled)
+# What to say of an outage, by the resource agent's observation of the server.
+declare -grA OUTAGE_TEXTS=([hung]="health.down.hung" [busy-lock]="health.down.lock" [busy-load]="health.down.load"
+  [busy-recovery]="health.down.recovery")
+# For each of futago-health's warnings, the problem and its text. A problem that ends in "-" exists once per node.
+declare -grA WARNINGS=(
+  [connections]="capacity:connections health.warning.connections"
+  [wraparound]="capacity:wraparound health.warning.wraparound"
+  [slot]="capacity:slot health.warning.slot"
+  [configuration]="cluster:configuration health.warning.configuration"
+  [limited]="monitoring:limited health.warning.limited"
+  [local-login]="monitoring:local-login health.warning.local-login"
+  [unchecked]="monitoring:unchecked health.warning.unchecked"
+  [read-only]="disk:read-only- health.warning.read-only"
+  [inodes]="disk:inodes- health.warning.inodes"
+  [forced-stop]="failover:forced-stop- health.warning.forced-stop"
+  [emptied]="failover:forced-stop- health.warning.emptied"
+  [unmet-program]="cluster:readiness- health.unmet.program"
+  [unmet-owner]="cluster:readiness- health.unmet.owner"
+  [unmet-port]="cluster:readiness- health.unmet.port"
+  [unmet-extension]="cluster:readiness- health.unmet.extension"
+  [unmet-file]="cluster:readiness- health.unmet.file"
+  [unmet-dictionary]="cluster:readiness- health.unmet.file"
+  [unmet-key]="cluster:readiness- health.unmet.file"
+  [unmet-link]="cluster:readiness- health.unmet.file"
+  [unmet-directory]="cluster:readiness- health.unmet.directory"
+  [unmet-unreplicated]="cluster:readiness- health.unmet.unreplicated"
+  [unmet-library]="cluster:readiness- health.unmet.library"
+  [unmet-symbol]="cluster:readiness- health.unmet.symbol"
+  [unmet-locale]="cluster:readiness- health.unmet.locale"
+  [unmet-timezone]="cluster:readiness- health.unmet.timezone"
+  [unmet-collation]="cluster:readiness- health.unmet.collation"
+)
 
 # Sets own_check, which is empty if futago-health is not running, and the other fields of its status.
 read_health() {
   local fields=() field written=0
-  own_check='' check_since=0 checked=0 outage=(0 0) check_detail=
+  own_check='' check_since=0 checked=0 outage=(0 0) own_server=unknown check_detail=
   [ ! -s "$HEALTH_DIRECTORY/status" ] || IFS=$TAB read -r -a fields <"$HEALTH_DIRECTORY/status"
   for field in "${fields[@]}"; do
     case $field in
@@ -23,6 +55,7 @@ read_health() {
       'since '*) check_since=${field#* } ;;
       'checked '*) checked=${field#* } ;;
       'outage '*) read -r -a outage <<<"${field#* }" ;;
+      'server '*) own_server=${field#* } ;;
       'detail '*) check_detail=${field#* } ;;
     esac
   done
@@ -92,6 +125,16 @@ judge_access() {
   fi
 }
 
+# Arguments: a verdict, the observation of the server. The observation can explain why the two checks disagree.
+settle_access() {
+  case "$1 $2" in
+    'partial serving-others') echo writable ;;
+    'partial serving' | 'partial refused-login' | 'partial unknown') echo partial ;;
+    'partial '*) echo down ;;
+    *) echo "$1" ;;
+  esac
+}
+
 # Prints when the failure began, but no time before this program started; 0 if that is unknown.
 failure_start() {
   local started
@@ -112,13 +155,13 @@ report_access() {
   local finding=(database:access "$URGENT" 0)
   [ "$access" = writable ] || finding[2]=$(failure_start)
   case $access in
-    down) report_since "${finding[@]}" "health.down" "$VIRTUAL_IP" ;;
+    down) report_since "${finding[@]}" "${OUTAGE_TEXTS[$server]:-"health.down"}" "$VIRTUAL_IP" ;;
     partial) report_since "${finding[@]}" "health.partial" "$VIRTUAL_IP" "$answering" "$failing" ;;
     rejecting) report_since "${finding[@]}" "health.rejecting" "$detail" ;;
     read-only) report_since "${finding[@]}" "health.read-only" "$detail" ;;
     stalled) report_since "${finding[@]}" "health.stalled" ;;
     # Only a confirmed write resolves the problem. Until then, this lets a second outage be reported.
-    answering) [[ ${ledger[database:access]:-} != *"$TAB"health.down"$TAB"* ]] || report_ok database:access ;;
+    answering) [[ ${ledger[database:access]:-} != *"$TAB"health.down* ]] || report_ok database:access ;;
     writable) report_missed_outage || report_ok database:access ;;
   esac
 }
@@ -146,9 +189,20 @@ report_client_network() {
   fi
 }
 
+report_blocked_standby() {
+  local standby=$NODE
+  ! is_active "$own_check" || standby=$PEER
+  if $standby_is_blocked; then
+    report monitoring:standby-blocked "$TODAY" "health.standby-blocked" "$standby"
+  else
+    report_ok monitoring:standby-blocked
+  fi
+}
+
 # Both nodes compute these from the same two checks.
 database_findings() {
   report_access
+  report_blocked_standby
   report_client_network "$NODE" "$own_check" "$peer_check"
   report_client_network "$PEER" "$peer_check" "$own_check"
 }
@@ -164,8 +218,9 @@ health_findings() {
     'denied '*) report "monitoring:health-$NODE" "$TODAY" "health.denied" "$NODE" "$check_detail" ;;
     *) report_ok "monitoring:health-$NODE" ;;
   esac
-  report_ok "disk:read-only-$NODE" "disk:inodes-$NODE"
-  ! is_active "$own_check" || report_ok capacity:connections capacity:wraparound capacity:slot cluster:configuration
+  report_ok {disk:read-only,disk:inodes,failover:forced-stop,cluster:readiness}-"$NODE"
+  ! is_active "$own_check" ||
+    report_ok capacity:{connections,wraparound,slot} cluster:configuration monitoring:{limited,local-login,unchecked}
   for file in "$HEALTH_DIRECTORY"/*.warnings; do
     [ ! -s "$file" ] || report_warnings <"$file"
   done
@@ -173,19 +228,14 @@ health_findings() {
 
 # Reads futago-health's warnings from standard input.
 report_warnings() {
-  local fields severity subject
+  local fields severity warning problem
   while IFS=$TAB read -r -a fields; do
     severity=$TODAY
     [ "${fields[2]}" != now ] || severity=$URGENT
-    subject=${fields[1]}
-    case $subject in
-      connections) report "capacity:$subject" "$severity" "health.warning.connections" "${fields[@]:3}" ;;
-      wraparound) report "capacity:$subject" "$severity" "health.warning.wraparound" "${fields[@]:3}" ;;
-      slot) report "capacity:$subject" "$severity" "health.warning.slot" "${fields[@]:3}" ;;
-      configuration) report "cluster:$subject" "$severity" "health.warning.configuration" "${fields[@]:3}" ;;
-      read-only) report "disk:$subject-$NODE" "$severity" "health.warning.read-only" "${fields[@]:3}" ;;
-      inodes) report "disk:$subject-$NODE" "$severity" "health.warning.inodes" "${fields[@]:3}" ;;
-    esac
+    warning=${WARNINGS[${fields[1]}]:-}
+    problem=${warning% *}
+    [[ $problem != *- ]] || problem+=$NODE
+    [ -z "$warning" ] || report "$problem" "$severity" "${warning#* }" "${fields[@]:3}"
   done
 }
 

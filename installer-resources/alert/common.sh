@@ -8,7 +8,8 @@ readonly NO_ACTION=0 THIS_WEEK=20 TODAY=30 URGENT=40
 readonly TAB=$'\t'
 readonly SAVED_STATE=$STATE_DIRECTORY/kept
 
-if [ "$HOSTNAME" = "${NODES[0]}" ]; then
+{ read -r own_name </usr/local/lib/futago/node-name; } 2>/dev/null || own_name=$HOSTNAME
+if [ "$own_name" = "${NODES[0]}" ]; then
   readonly NODE=${NODES[0]} PEER=${NODES[1]} NODE_ADDRESS=${NODE_ADDRESSES[0]}
 else
   readonly NODE=${NODES[1]} PEER=${NODES[0]} NODE_ADDRESS=${NODE_ADDRESSES[1]}

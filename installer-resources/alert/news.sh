@@ -21,6 +21,33 @@ collect_move() {
   write_file last-active "$active_node"
 }
 
+# Arguments: the resource, the operation, the node, the agent's reason. FailureText.java does the same.
+describe_failure() {
+  local subject key="cluster.failure.monitor"
+  case $4 in
+    '[hung] '*) say "cluster.failure.hung" "$3" && return ;;
+    '[crashed] '*) say "cluster.failure.crashed" "$3" && return ;;
+    '[stopped] '*) say "cluster.failure.stopped" "$3" && return ;;
+    '[shared-memory] '*) say "cluster.failure.shared-memory" "$3" && return ;;
+  esac
+  case $1 in
+    pgsql) subject=$(say "cluster.subject.database") ;;
+    ipaddr) subject=$(say "cluster.subject.address") ;;
+    filesystem) subject=$(say "cluster.subject.file-system") ;;
+    drbd) subject=$(say "cluster.subject.drbd") ;;
+    *) subject=$(say "cluster.subject.other" "$1") ;;
+  esac
+  case $2 in
+    start | promote) key="cluster.failure.start" ;;
+    stop | demote) key="cluster.failure.stop" ;;
+  esac
+  if [ -z "$4" ]; then
+    say "$key" "$subject" "$3"
+  else
+    say "cluster.finding.failed-action-reason" "$1" "$(say "$key" "$subject" "$3")" "$3" "${4//&quot;/\"}"
+  fi
+}
+
 # The first run only notes what is there: the peer has reported that.
 collect_failures() {
   local tag value operation node task identity listed='' known=
@@ -34,8 +61,8 @@ collect_failures() {
     [[ $listed != *"$identity"* ]] || continue
     listed+=$identity
     [[ -e known-failures && $operation != fence_* && $known != *"$identity"* ]] || continue
-    read_attribute "$tag" exitstatus
-    add_news "$(say "cluster.finding.failed-action" "${operation%_"$task"_*}" "$task" "$node" "$value")"
+    read_attribute "$tag" exitreason
+    add_news "$(describe_failure "${operation%_"$task"_*}" "$task" "$node" "$value")"
   done
   [[ -e known-failures && $listed == "$known" ]] || write_file known-failures "$listed"
 }

@@ -39,10 +39,11 @@ decode_peer() {
   write_file peer-text "$1"$'\n'"$(base64 -d <<<"$1" 2>/dev/null | gzip -dc 2>/dev/null)"
 }
 
-# Sets peer_delivery, which is empty if the peer is not heard, peer_check, peer_detail, peer_findings, peer_records.
+# Sets peer_delivery, which is empty if the peer is not heard, peer_check, peer_detail, peer_server, peer_findings
+# and peer_records.
 read_peer() {
   local answer value type rest
-  peer_delivery='' peer_check='' peer_detail='' peer_findings='' peer_records=()
+  peer_delivery='' peer_check='' peer_detail='' peer_server='' peer_findings='' peer_records=()
   answer=$(query_attribute "$SHARED_ATTRIBUTE")
   read_value_of "$NODE" "$answer"
   published=$value
@@ -54,6 +55,7 @@ read_peer() {
       check) [[ ! $rest =~ ^(ok|no-answer|rejected|read-only|stalled|denied)\ (true|false)\ (ok|silent|lost)$ ]] ||
         peer_check=$rest ;;
       detail) peer_detail=$rest ;;
+      server) [[ ! $rest =~ ^[a-z-]+$ ]] || peer_server=$rest ;;
       finding) peer_findings+=$rest$'\n' ;;
       record) peer_records+=("$rest") ;;
     esac
@@ -65,7 +67,7 @@ publish_to_peer() {
   local text value finding encoded=
   text=$(
     printf 'delivery\t' && delivery_state
-    printf '%s\t%s\n' check "$own_check" detail "$check_detail"
+    printf '%s\t%s\n' check "$own_check" detail "$check_detail" server "$own_server"
     while IFS= read -r finding; do
       printf 'finding\t%s\n' "$finding"
     done <<<"$1"

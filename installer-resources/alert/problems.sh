@@ -53,6 +53,8 @@ is_confirmed() {
   local seconds=${CONFIRM_SECONDS[${problem%%:*}]:-$DEFAULT_CONFIRM_SECONDS}
   [[ $found_key != *.drbd-syncing ]] || seconds=$RESYNC_CONFIRM_SECONDS
   ((found_severity < URGENT || seconds < DEFAULT_CONFIRM_SECONDS)) || seconds=$DEFAULT_CONFIRM_SECONDS
+  # The active node needs this long to see whether other clients still get through.
+  [[ $found_key != *.partial ]] || seconds=$DEFAULT_CONFIRM_SECONDS
   ((now - $1 >= seconds))
 }
 

@@ -38,7 +38,13 @@ own_findings() {
 
 # Without any client check, Pacemaker's word is all there is.
 judge_database() {
+  server=unknown
+  ! is_active "$peer_check" || server=${peer_server:-unknown}
+  ! is_active "$own_check" || server=$own_server
   access=$(judge_access "$own_check" "$peer_check")
+  standby_is_blocked=false
+  [ "$access $server" != 'partial serving-others' ] || standby_is_blocked=true
+  access=$(settle_access "$access" "$server")
   [ "$access $standing $pacemaker_active" != 'unknown member -' ] || access=down
 }
 

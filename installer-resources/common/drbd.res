@@ -1,4 +1,7 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
+{{#waits}}
+# The one difference: each node marks its own "on" section, so that its host name does not matter. Do not copy the file.
+{{/waits}}
 resource {{resource}} {
   protocol C;
   meta-disk internal;

@@ -1,7 +1,13 @@
 #!/bin/sh
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # DRBD has lost the other node. Until this says what became of it, nothing is written here.
-if [ "$(uname -n)" = {{one}} ]; then other={{two}} address={{twoAddress}}; else other={{one}} address={{oneAddress}}; fi
+# The stock handler takes the host name for the node's name. If they differ, it gets a host name of its own.
+{ read -r node </usr/local/lib/futago/node-name; } 2>/dev/null || node=$(uname -n)
+[ "$(uname -n)" = "$node" ] || exec unshare --uts sh -c 'echo "$1" >/proc/sys/kernel/hostname && exec "$0"' "$0" "$node"
+{{#nine}}
+[ -z "$DRBD_MY_NODE_ID" ] || export "DRBD_NODE_ID_$DRBD_MY_NODE_ID=$node"
+{{/nine}}
+if [ "$node" = {{one}} ]; then other={{two}} address={{twoAddress}}; else other={{one}} address={{oneAddress}}; fi
 # Perhaps it was this node that was silent, as a virtual machine is while a snapshot is made, and the other one has
 # taken over. Where that one answers, Pacemaker has to hear of it first.
 one_cluster() {
@@ -23,11 +29,19 @@ serves_alone && hurry= || hurry="timeout 0.5"
 until=$(($(date +%s) + 30))
 # With fencing, Pacemaker promotes a node only when its peer is known to be down. If that one answers, it is booting.
 if ! serves_alone && [ "$(timeout 5 crm_attribute --name stonith-enabled --query --quiet)" = true ]; then until=0; fi
-while [ "$(date +%s)" -lt "$until" ] && $hurry ping -c 1 -i 0.2 -w 1 "$address" >/dev/null 2>&1 && ! one_cluster; do sleep 1; done
+# A firewall might block ping, but a node that has taken over accepts clients.
+other_answers() {
+  {
+    $hurry ping -c 1 -i 0.2 -w 1 "$address" >/dev/null && echo yes &
+    ${hurry:-timeout 1} bash -c ": </dev/tcp/$address/{{port}}" && echo yes
+    wait
+  } 2>/dev/null | grep -q yes
+}
+while [ "$(date +%s)" -lt "$until" ] && other_answers && ! one_cluster; do sleep 1; done
 {{#witnessAndFencing}}
 # While this node has the witness's vote, the other one has no quorum and can neither fence nor take over. The fence
 # device then gets 10 s instead of 90 s. Pacemaker learns of the membership and of the vote together, so the order matters.
-other_has_left() { [ "$(echo $(timeout 5 crm_node -p))" = "$(uname -n)" ]; }
+other_has_left() { [ "$(echo $(timeout 5 crm_node -p))" = "$node" ]; }
 fencing_timeout=90
 if serves_alone; then
   until=$(($(date +%s) + 30))

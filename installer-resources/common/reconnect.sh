@@ -5,7 +5,8 @@
 # changes that the other one lacks, a person has to choose: of that DRBD's handler "split-brain" leaves a note.
 # To keep the two apart for a while: systemctl stop futago-reconnect
 split=/run/futago-split-brain
-if [ "$(uname -n)" = {{one}} ]; then own={{oneAddress}}; else own={{twoAddress}}; fi
+{ read -r node </usr/local/lib/futago/node-name; } 2>/dev/null || node=$(uname -n)
+if [ "$node" = {{one}} ]; then own={{oneAddress}}; else own={{twoAddress}}; fi
 state=$(drbdadm cstate {{resource}} 2>/dev/null)
 case $1:$state in
   # Twice in a row: whoever has just disconnected them may be about to connect them in another way.

@@ -11,6 +11,7 @@
 . "${0%/*}/settings.sh"
 . "${0%/*}/node.sh"
 . "${0%/*}/pacemaker.sh"
+. "${0%/*}/clients.sh"
 . "${0%/*}/network.sh"
 . "${0%/*}/storage.sh"
 . "${0%/*}/placement.sh"
@@ -26,11 +27,9 @@ readonly WATCHDOG_SECONDS=20
 readonly RUN_DIRECTORY=/run/futago-guard
 export LC_ALL=C TMPDIR=$RUN_DIRECTORY
 
-if [ "$(uname -n)" = "$FIRST_NODE" ]; then
-  readonly NODE=$FIRST_NODE PEER=$SECOND_NODE
-else
-  readonly NODE=$SECOND_NODE PEER=$FIRST_NODE
-fi
+{ read -r NODE </usr/local/lib/futago/node-name; } 2>/dev/null || NODE=$(uname -n)
+if [ "$NODE" = "$FIRST_NODE" ]; then PEER=$SECOND_NODE; else PEER=$FIRST_NODE; fi
+readonly NODE PEER
 
 # For "futago status". futago-alert looks at the cluster as soon as DRBD's state changes.
 write_status() {

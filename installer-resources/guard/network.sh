@@ -4,7 +4,7 @@
 
 readonly NETWORK_ATTRIBUTE=futago-network
 # A better connected node has a higher rank.
-readonly -A NETWORK_RANK=([no-carrier]=1 [silent]=2 [no-targets]=2 [reachable]=3)
+readonly -A NETWORK_RANK=([no-carrier]=1 [silent]=2 [filtered]=2 [no-targets]=2 [reachable]=3)
 
 network=unwatched
 interface=
@@ -12,6 +12,7 @@ gateways=()
 targets=()
 last_answered=
 was_reachable=false
+silent_rounds_with_traffic=0
 ping_replies=
 ping_pid=
 
@@ -67,6 +68,18 @@ any_target_answers() {
   ) && keep_pinging "$last_answered"
 }
 
+# If database traffic still flows, then ping is filtered, and its silence says nothing until a target answers again.
+judge_silence() {
+  [ "$network" != filtered ] || return 0
+  [ "$network" = silent ] || silent_rounds_with_traffic=0
+  network=silent
+  if ! database_traffic_flows; then
+    silent_rounds_with_traffic=0
+  elif ((++silent_rounds_with_traffic >= 2)); then
+    network=filtered
+  fi
+}
+
 check_network() {
   local previous=$network carrier=0
   [ -n "$interface" ] || return 0
@@ -78,7 +91,7 @@ check_network() {
   elif any_target_answers; then
     network=reachable was_reachable=true
   else
-    network=silent
+    judge_silence
   fi
   [ "$network" = "$previous" ] || log "Client network on $interface: $network (ping targets: ${targets[*]:-none})"
 }
@@ -108,7 +121,7 @@ peer_has_lost_network() {
   case $network in unwatched | no-carrier) return 1 ;; esac
   # Carrier alone counts only if the targets have never answered. Otherwise this node is cut off too.
   [ "$network $was_reachable" != 'silent true' ] || return 1
-  ! timeout 2 ping -n -q -c 1 -W 1 -I "$interface" "$VIRTUAL_IP" >/dev/null 2>&1 || return 1
+  ! virtual_ip_answers || return 1
   rank=$(peer_network_rank)
   [ -n "$rank" ] && ((rank < ${NETWORK_RANK[$network]}))
 }

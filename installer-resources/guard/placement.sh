@@ -47,7 +47,7 @@ takeover_reason() {
   [ "$role $disk $connection $peer_role" = 'Secondary UpToDate Connected Primary' ] || return 0
   if peer_has_lost_network; then
     echo network
-  elif peer_has_lost_disk && ! is_worse_connected_than_peer; then
+  elif peer_has_lost_disk && could_serve_database && ! is_worse_connected_than_peer; then
     echo disk
   fi
 }

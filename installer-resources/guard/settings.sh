@@ -3,7 +3,7 @@
 readonly FIRST_NODE='{{firstNode}}' SECOND_NODE='{{secondNode}}'
 readonly DRBD_RESOURCE='{{resource}}' DRBD_DEVICE='{{device}}' MOUNT='{{mount}}'
 readonly FULL_DISK_KIB='{{fullDiskKiB}}'
-readonly VIRTUAL_IP='{{virtualIp}}' PREFIX='{{prefix}}'
+readonly VIRTUAL_IP='{{virtualIp}}' PREFIX='{{prefix}}' PORT='{{port}}'
 # With a single network, a node that loses it leaves the cluster, and Pacemaker handles that.
 readonly WATCH_NETWORK='{{watchNetwork}}'
 readonly PING_GATEWAY='{{pingGateway}}' PING_TARGETS='{{pingTargets}}'

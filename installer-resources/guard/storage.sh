@@ -6,7 +6,6 @@
 readonly HUNG_DISK_ROUNDS=20
 # About 20 s.
 readonly FAILED_SYSTEM_DISK_ROUNDS=10
-readonly HEALTH_STATUS=/run/futago-health/status
 
 role=Unknown
 drbd_events=
@@ -58,11 +57,6 @@ data_is_mounted() {
   local mounts
   read -r -d '' mounts </proc/mounts
   [[ $'\n'$mounts == *$'\n'"$DRBD_DEVICE $MOUNT "* ]]
-}
-
-clients_are_served() {
-  local status
-  { read -r status <"$HEALTH_STATUS"; } 2>/dev/null && [[ $status == *'state ok '* ]]
 }
 
 # A full disk is urgent only once PostgreSQL has crashed, which the client check notices within a second.

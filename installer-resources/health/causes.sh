@@ -30,9 +30,9 @@ list_causes() {
   local available
   [[ $(ask_cluster cibadmin --query --scope constraints) != *' id="cli-'* ]] || echo 'switchover -'
   pacemaker_causes
-  [[ ! $(ask_cluster drbdadm dstate "$DRBD_RESOURCE") =~ ^(Diskless|Failed)/ ]] || echo "disk-failed $HOSTNAME"
+  [[ ! $(ask_cluster drbdadm dstate "$DRBD_RESOURCE") =~ ^(Diskless|Failed)/ ]] || echo "disk-failed $NODE"
   if $active && available=$(ask_cluster stat -f -c '%a * %S' "$MOUNT") && ((available < FULL_BYTES)); then
-    echo "disk-full $HOSTNAME"
+    echo "disk-full $NODE"
   fi
 }
 

@@ -8,19 +8,34 @@
 #   stalled    the server answers, but a commit or a write to the data disk does not finish
 #   denied     the server refuses this check's own login, which says nothing about other clients
 
-readonly TIMEOUT_SECONDS=10
+readonly TIMEOUT_SECONDS=10 LOGIN_SECONDS=300
 # A new connection, and one round of write checks, every so many seconds.
 readonly SESSION_SECONDS=10
 readonly WRITE_RESULT=$RUN_DIRECTORY/disk-write
-# The second column changes when a client begins to write, and when the server starts or reloads its settings.
+# Changes when a client begins to write, and when the server starts or reloads its settings.
 readonly ACTIVITY="age('3'::xid) || ' ' || pg_conf_load_time()"
-readonly IS_READ_ONLY="pg_is_in_recovery() OR current_setting('transaction_read_only')::boolean OR EXISTS (
-  SELECT FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) AS setting
-  WHERE datname = '$APPLICATION_DATABASE' AND setrole = 0 AND setting ~* '^default_transaction_read_only=(on|t|y|1)')"
-readonly IS_CLOSED="EXISTS (
-  SELECT FROM pg_database WHERE datname = '$APPLICATION_DATABASE' AND (NOT datallowconn OR datconnlimit = 0))"
+# The databases that clients are taken to use: the one in cluster.json, or else all but postgres, or else that one.
+readonly APPLICATION_DATABASES="(SELECT oid, datname, datallowconn, datconnlimit,
+    rank() OVER (ORDER BY datname <> '$APPLICATION_DATABASE', datname = 'postgres')
+  FROM pg_database WHERE NOT datistemplate) AS application WHERE rank = 1"
+readonly READ_ONLY_OVERRIDES="pg_db_role_setting, unnest(setconfig) AS setting
+  WHERE setting LIKE 'default_transaction_read_only=%'"
+# The setting that the application gets. If its role is not known, any role that can write counts. This session's own
+# value is the server's only if nothing overrides it.
+readonly IS_READ_ONLY="pg_is_in_recovery() OR (SELECT bool_and(coalesce(
+    (SELECT split_part(setting, '=', 2)::boolean FROM $READ_ONLY_OVERRIDES AND setdatabase IN (application.oid, 0)
+      AND (setrole IN (to_regrole(quote_ident(nullif('$APPLICATION_ROLE', ''))), 0)
+        OR ('$APPLICATION_ROLE' = '' AND setting ~* '=(of|f|n|0)'))
+      ORDER BY setrole = 0, setdatabase = 0 LIMIT 1),
+    current_setting('default_transaction_read_only')::boolean AND NOT EXISTS (
+      SELECT FROM $READ_ONLY_OVERRIDES AND setrole IN (to_regrole('$ROLE'), 0)
+        AND setdatabase IN ((SELECT oid FROM pg_database WHERE datname = current_database()), 0))))
+  FROM $APPLICATION_DATABASES)"
+readonly CLOSED_DATABASE="CASE WHEN bool_and(NOT datallowconn OR datconnlimit = 0)
+  THEN regexp_replace(min(datname::text), '[|[:cntrl:]]', ' ', 'g') END FROM $APPLICATION_DATABASES"
 # An estimate that is never too low: it counts background workers too.
-readonly MIGHT_BE_FULL="(SELECT sum(numbackends) FROM pg_stat_database) >=
+readonly CONNECTIONS="(SELECT count(*) FROM pg_stat_get_backend_idset() AS id WHERE pg_stat_get_backend_dbid(id) <> 0)"
+readonly MIGHT_BE_FULL="$CONNECTIONS >=
   current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
   - coalesce(current_setting('reserved_connections', true)::int, 0)"
 readonly LEAST_FREE_BYTES=1048576
@@ -32,41 +47,81 @@ disk_write_started=
 disk_error=
 role_created=false
 
-# The server's own messages have two spaces after the severity, in every language.
-report_failure() {
-  local began=$1 message=${complaint#*:  }
-  case $complaint in
-    *'starting up'* | *'recovery mode'* | *'not yet accepting'*) set_result no-answer "$began" "$message" ;;
-    *':  '*'too many connections for role'*) set_result stalled "$began" "$message" ;;
-    *':  '*"$ROLE"* | *':  '*'"postgres"'*) set_result denied "$began" "$message" ;;
-    *':  '*) set_result rejected "$began" "$message" ;;
-    *) set_result no-answer "$began" "${complaint##*failed: }" ;;
+# The server's own messages have two spaces after the severity, and contain names untranslated, in every language.
+# The other messages come from this node's libpq, in English.
+concerns_only_this_login() {
+  case $1 in
+    *':  '*) [[ ${1#*:  } =~ (^|[^A-Za-z0-9_/])($ROLE|postgres)([^A-Za-z0-9_/]|$) ]] ;;
+    *) [[ $1 =~ [Aa]uthentication|fe_sendauth|GSS|SASL|SCRAM|certificate ]] ;;
   esac
 }
 
-# Sends the query, on a new connection if the old one has ended. Returns as await_answer does.
+# A server that is starting, recovering or shutting down.
+is_not_ready() {
+  "${PSQL%/*}/pg_isready" -q -t 2 -h "$VIRTUAL_IP" -p "$PORT" -U "$ROLE" -d postgres
+  (($? != 0))
+}
+
+report_failure() {
+  local began=$1 message=${complaint##*failed: }
+  [[ $complaint != *':  '* ]] || message=${complaint#*:  }
+  if concerns_only_this_login "$complaint"; then
+    set_result denied "$began" "$message"
+  elif [[ $complaint != *':  '* ]] || is_not_ready; then
+    set_result no-answer "$began" "$message"
+  else
+    set_result rejected "$began" "$message"
+  fi
+}
+
+# A lock on a catalog of the database postgres holds up only the logins to that database. A refusal by pg_hba.conf
+# comes too early to tell.
+application_admits_logins() {
+  local output
+  [[ ! $APPLICATION_DATABASE =~ ^(postgres|)$ ]] || return 1
+  output=$(PGCONNECT_TIMEOUT=2 exec_psql "$APPLICATION_DATABASE" -c '' </dev/null) ||
+    [[ $output == *':  '* && $output != *pg_hba.conf* ]]
+}
+
+# A login that waits for a lock keeps its connection slot even if it is abandoned, so it is awaited and not repeated.
+await_login() {
+  local began=$uptime status outcome=
+  while await_answer "$TIMEOUT_SECONDS"; status=$? && ((status == TIMED_OUT && uptime - began < LOGIN_SECONDS)); do
+    if [ -z "$outcome" ]; then
+      outcome=no-answer
+      # A host that has gone is not asked again, because that would only delay the result.
+      [ -z "$(ss -Htn state established "dst [$VIRTUAL_IP]:$PORT")" ] || ! application_admits_logins || outcome=denied
+    fi
+    set_result "$outcome" "$began" 'timeout expired'
+  done
+  return "$status"
+}
+
+# Asks whether the database is read-only, on a new connection if the old one has ended. Returns as await_answer does.
 query_server() {
   local status
   if [ -n "$session_pid" ] && ((uptime - session_opened < SESSION_SECONDS)); then
-    send_query "$IS_READ_ONLY, $ACTIVITY"
-    await_answer "$TIMEOUT_SECONDS"
+    ask read-only "$IS_READ_ONLY"
     status=$?
     ((status == FAILED)) || return "$status"
   fi
   close_session
   open_session
   writes_checked=false rejection=
-  send_query "$IS_READ_ONLY, $ACTIVITY, $MIGHT_BE_FULL, $IS_CLOSED"
-  await_answer "$TIMEOUT_SECONDS" || return
-  [ "${columns[3]:-}" != t ] || rejection="$APPLICATION_DATABASE: ALLOW_CONNECTIONS, CONNECTION LIMIT"
-  [ "${columns[2]:-}" != t ] || try_second_connection
+  send_query closed "$CLOSED_DATABASE"
+  await_login || return
+  [ -z "${columns[0]:-}" ] || rejection="${columns[0]}: ALLOW_CONNECTIONS, CONNECTION LIMIT"
+  ask full "$MIGHT_BE_FULL" || return
+  [ "${columns[0]:-}" != t ] || try_second_connection
+  check_other_clients || return
+  ask read-only "$IS_READ_ONLY"
 }
 
 # A new session can always take the slot that the old one has just freed, so only a second one shows a full server.
 try_second_connection() {
   local output
-  output=$(PGCONNECT_TIMEOUT=5 exec_psql -c '' </dev/null)
-  [[ $output != *':  '* ]] || rejection=${output#*:  }
+  output=$(PGCONNECT_TIMEOUT=5 exec_psql postgres -c '' </dev/null)
+  [[ $output != *':  '* ]] || concerns_only_this_login "$output" || rejection=${output#*:  }
 }
 
 # A commit that writes WAL but no table. It is skipped while the database is idle: otherwise there would be a
@@ -74,9 +129,10 @@ try_second_connection() {
 # each attempt would occupy a connection.
 check_commit() {
   local began=$uptime status
-  [ "${columns[1]:-}" != "$committed_activity" ] || is_near_wraparound || return 0
+  ask activity "$ACTIVITY" || { close_session && return 1; }
+  [ "${columns[0]:-}" != "$committed_activity" ] || is_near_wraparound || return 0
   committed_activity=
-  send_query "pg_logical_emit_message(true, 'futago-health', '')"
+  send_query commit "pg_logical_emit_message(true, 'futago-health', '')"
   while await_answer "$TIMEOUT_SECONDS"; status=$? && ((status == TIMED_OUT)); do
     set_result stalled "$began" 'COMMIT'
   done
@@ -87,9 +143,9 @@ check_commit() {
     close_session
     return 1
   fi
-  send_query "$ACTIVITY"
-  await_answer "$TIMEOUT_SECONDS" || { close_session && return 1; }
-  committed_activity=${columns[0]:-}
+  ask activity "$ACTIVITY" || { close_session && return 1; }
+  # A refused commit is tried again, so that its warning ends.
+  [ -n "${refusals[commit]:-}" ] || committed_activity=${columns[0]:-}
 }
 
 # A synchronous write through DRBD shows a hanging or read-only disk even while the database is idle. The directory

@@ -14,8 +14,10 @@ umask 077
 . "${0%/*}/role.sh"
 . "${0%/*}/session.sh"
 . "${0%/*}/client.sh"
+. "${0%/*}/peer.sh"
 . "${0%/*}/warnings.sh"
-. "${0%/*}/configuration.sh"
+. "${0%/*}/server.sh"
+. "${0%/*}/readiness.sh"
 . "${0%/*}/history.sh"
 . "${0%/*}/causes.sh"
 . "${0%/*}/status.sh"
@@ -27,9 +29,9 @@ readonly QUICK_RETRY_SECONDS=30 SLOW_RETRY_SECONDS=5
 watch() {
   write_password_file || exit
   open_history
-  watch_configuration &
-  configuration_watcher=$!
-  trap 'rm -f "$STATUS"; kill "$configuration_watcher"; close_session; save_history' EXIT
+  watch_readiness &
+  readiness_watcher=$!
+  trap 'rm -f "$STATUS"; kill "$readiness_watcher"; close_session; save_history' EXIT
   trap 'exit 0' TERM INT
   while true; do
     observe_node

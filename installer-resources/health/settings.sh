@@ -3,7 +3,8 @@
 readonly VIRTUAL_IP='{{virtualIp}}' PORT='{{port}}' PSQL='{{psql}}' ROLE='{{role}}'
 readonly POSTGRESQL_VERSION='{{version}}'
 # Empty if cluster.json names none.
-readonly APPLICATION_DATABASE='{{database}}'
+readonly APPLICATION_DATABASE='{{database}}' APPLICATION_ROLE='{{owner}}'
 readonly DRBD_RESOURCE='{{resource}}' DRBD_DEVICE='{{device}}' MOUNT='{{mount}}' FULL_BYTES='{{fullBytes}}'
-readonly RUN_DIRECTORY='{{runDirectory}}' STATE_DIRECTORY='{{stateDirectory}}'
+readonly RUN_DIRECTORY='{{runDirectory}}' STATE_DIRECTORY='{{stateDirectory}}' AGENT_DIRECTORY='{{agentDirectory}}'
 readonly CLUSTER_KEY=/etc/corosync/authkey GUARD_STATUS=/run/futago-guard/status
+{ read -r NODE </usr/local/lib/futago/node-name; } 2>/dev/null || NODE=$HOSTNAME

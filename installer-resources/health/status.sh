@@ -54,9 +54,12 @@ set_result() {
 
 # The file is one line of tab-separated fields. A single write of a fixed size replaces it, which needs no program.
 publish_status() {
-  local text
+  local text shared
+  read_server
+  shared=$server
+  ! $serves_others || [[ ! $server =~ ^(serving|refused-login|unknown)$ ]] || shared=serving-others
   printf -v text '%s\t' "uptime $uptime" "state $state" "since $state_since" "checked $checked" \
-    "outage ${outage[*]}" "detail ${detail:0:200}"
+    "outage ${outage[*]}" "server $shared" "detail ${detail:0:200}"
   printf '%-511s\n' "$text" 1<>"$STATUS"
   save_history_if_due
   if [ -n "${NOTIFY_SOCKET:-}" ] && ((uptime >= next_watchdog)); then

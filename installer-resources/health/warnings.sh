@@ -7,10 +7,11 @@ readonly CONNECTIONS_PERCENT=90 INODES_PERCENT=90
 # PostgreSQL refuses writes shortly before 2,147 million.
 readonly OLD_XID_AGE=1000000000 CRITICAL_XID_AGE=2000000000
 readonly DATABASE_WARNINGS=$RUN_DIRECTORY/database.warnings DISK_WARNINGS=$RUN_DIRECTORY/disks.warnings
+readonly NOTICES=$RUN_DIRECTORY/notices.warnings
 
 # A slot that is in use might lag for a while, so it gets more room than an abandoned one.
 readonly LIMITS_QUERY="
-  (SELECT sum(numbackends) FROM pg_stat_database),
+  $CONNECTIONS,
   current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int,
   oldest.age, current_setting('autovacuum_freeze_max_age'), slot.slot_name, slot.bytes::bigint / 1048576,
   regexp_replace(oldest.datname, '[|[:cntrl:]]', ' ', 'g')
@@ -24,10 +25,26 @@ LEFT JOIN (SELECT slot_name, bytes
 next_database_check=0
 next_disk_check=0
 xid_age=0
+published_notices=-
 
 warn() {
   local IFS=$'\t'
   printf 'warning\t%s\n' "$*"
+}
+
+# Adds a warning that is not urgent to notices. Arguments: the code, the values.
+note() {
+  local IFS=$'\t'
+  notices+="warning$IFS$1${IFS}today$IFS${*:2}"$'\n'
+}
+
+# These come from variables, so they are checked every second without starting a program.
+publish_notices() {
+  local notices='' refused=("${refusals[@]}")
+  note_server_problems
+  ! $active || ((${#refused[@]} == 0)) || note limited "${refused[0]}"
+  [ "$notices" = "$published_notices" ] || printf %s "$notices" >"$NOTICES"
+  published_notices=$notices
 }
 
 is_near_wraparound() {
@@ -60,12 +77,12 @@ file_system_warnings() {
   local directory=$1 options total free urgency=today
   [ "$directory" != "$MOUNT" ] || urgency=now
   options=$(findmnt --noheadings --output FS-OPTIONS --target "$directory")
-  [[ ! $options =~ ^ro(,|$)|emergency_ro ]] || warn read-only "$urgency" "$HOSTNAME" "$directory"
+  [[ ! $options =~ ^ro(,|$)|emergency_ro ]] || warn read-only "$urgency" "$NODE" "$directory"
   read -r total free < <(stat -f -c '%c %d' "$directory") || return 0
   # Some file systems have no fixed number of inodes.
   ((total > 0 && (total - free) * 100 >= total * INODES_PERCENT)) || return 0
   ((free == 0)) || urgency=today
-  warn inodes "$urgency" "$HOSTNAME" "$directory" $(((total - free) * 100 / total))
+  warn inodes "$urgency" "$NODE" "$directory" $(((total - free) * 100 / total))
 }
 
 disk_warnings() {
@@ -75,6 +92,7 @@ disk_warnings() {
 }
 
 check_warnings() {
+  publish_notices
   if ((uptime >= next_disk_check)); then
     next_disk_check=$((uptime + WARNING_SECONDS))
     # A hanging disk must not hold up the client check.
@@ -86,8 +104,7 @@ check_warnings() {
     : >"$DATABASE_WARNINGS"
   elif [ -n "$session_pid" ] && ((uptime >= next_database_check)); then
     next_database_check=$((uptime + WARNING_SECONDS))
-    send_query "$LIMITS_QUERY"
-    await_answer "$TIMEOUT_SECONDS" || { close_session && return; }
+    ask limits "$LIMITS_QUERY" || { close_session && return; }
     database_warnings "${columns[@]}" >"$DATABASE_WARNINGS.new" && mv "$DATABASE_WARNINGS.new" "$DATABASE_WARNINGS"
   fi
 }

@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154
-# Checks the outcome of a restart with new settings. The pg_ctl wrapper has rolled them back if the server did not
+# Checks the outcome of a restart with new settings. The resource agent has rolled them back if the server did not
 # start with them. Needs server.sh.
 log=$data/futago-rollback.log
 if [ -e "$log" ]; then

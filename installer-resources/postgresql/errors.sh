@@ -3,16 +3,17 @@
 
 CHECKED_SETTINGS='shared_preload_libraries session_preload_libraries dynamic_library_path wal_level max_wal_senders
   archive_mode max_connections superuser_reserved_connections hba_file listen_addresses ssl ssl_cert_file ssl_key_file
-  ssl_ca_file ssl_crl_file ssl_ciphers ssl_passphrase_command ssl_min_protocol_version ssl_max_protocol_version'
+  ssl_ca_file ssl_crl_file ssl_ciphers ssl_passphrase_command ssl_min_protocol_version ssl_max_protocol_version
+  logging_collector log_directory'
 
 # Reads what the files say about those settings. A running server tells all of it at once, which is much faster.
 read_values() {
   if is_running; then
     # shellcheck disable=SC2086 # One name per word.
-    values=$(query "SELECT 'value', name, CASE vartype WHEN 'string' THEN value ELSE lower(value) END FROM (
-      SELECT name, vartype, coalesce((SELECT setting FROM pg_file_settings f WHERE lower(f.name) = s.name
+    values=$(query "SELECT 'value', lower(name), CASE vartype WHEN 'string' THEN value ELSE lower(value) END FROM (
+      SELECT name, vartype, coalesce((SELECT setting FROM pg_file_settings f WHERE lower(f.name) = lower(s.name)
         ORDER BY seqno DESC LIMIT 1), boot_val) AS value
-      FROM pg_settings s WHERE name IN ($(sql_list $CHECKED_SETTINGS))) AS files") || exit 2
+      FROM pg_settings s WHERE lower(name) IN ($(sql_list $CHECKED_SETTINGS))) AS files") || exit 2
   else
     values=$(for name in $CHECKED_SETTINGS; do
       value=$(configured "$name") || exit 2
@@ -119,6 +120,19 @@ combination_errors() {
   esac
 }
 
+# "postgres -C" also exits before the server checks its directory and opens its log.
+directory_errors() {
+  case $(stat -L -c '%U %a' "$data") in
+    'postgres '*7[0145]0) ;;
+    *' '[0-7]*) printf 'error|%s|?|%s\n' "$data" 'the directory must belong to postgres and have mode 0700 or 0750' ;;
+    *) exit 2 ;;
+  esac
+  is_on logging_collector || return 0
+  look_up log_directory
+  [ -e "$path" ] || path=${path%/*}/
+  [ -d "$path" ] && [ -w "$path" ] || report_setting log_directory "could not open a log file in \"$value\""
+}
+
 # A reload keeps the old TLS context if the new one is invalid, so only the next start would show these.
 tls_errors() {
   is_on ssl || return 0
@@ -194,7 +208,7 @@ hba_errors() {
 find_errors() {
   complaint=$("$programs/postgres" -D "$data" -c lc_messages=C -C data_directory 2>&1)
   case $? in
-    0) read_values && errors=$(library_errors && combination_errors && tls_errors && hba_errors) ;;
+    0) read_values && errors=$(library_errors && combination_errors && directory_errors && tls_errors && hba_errors) ;;
     1) errors=$(report_complaint "$complaint") ;;
     *) false ;;
   esac || exit 2

@@ -25,7 +25,7 @@ is_running() {
 }
 
 # Prints the rows of each query, with | between the columns. The setting named in inherited keeps its configured value.
-inherited=
+inherited='' database=postgres
 query() {
   for statement; do
     shift
@@ -35,7 +35,7 @@ query() {
     read -r version <"$data/PG_VERSION" || exit
     superuser_environment "$version"
     superuser_inherit "$inherited"
-    "$programs/psql" -XAtq -v ON_ERROR_STOP=1 -p "$port" -d postgres "$@" -c "SELECT 'end'"
+    PGDATABASE=$database "$programs/psql" -XAtqw -v ON_ERROR_STOP=1 -p "$port" "$@" -c "SELECT 'end'"
   ) || exit 2
   case $rows in
     end) ;;

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Stops the cluster software on the old node permanently. Arguments: its name, its peer's name, the mount point.
-if [ "$(uname -n)" != "$1" ] || ! grep -qxF "        name: $2" /etc/corosync/corosync.conf; then
+if [ "$(cat /usr/local/lib/futago/node-name 2>/dev/null || uname -n)" != "$1" ] || ! grep -qxF "        name: $2" /etc/corosync/corosync.conf; then
   echo "This host is not $1, the peer of $2. Nothing was changed on it." >&2
   exit 1
 fi

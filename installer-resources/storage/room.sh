@@ -22,7 +22,7 @@ lift_ban() {
 # Without the ban, each failed start would move the file system to the other node. If this program or its node dies,
 # futago-guard deletes the ban as soon as the lock is free. On a cluster without futago-guard, the ban expires.
 ban_peer() {
-  ban=futago-room-$(uname -n)
+  ban=futago-room-$(cat /usr/local/lib/futago/node-name 2>/dev/null || uname -n)
   exec 9>/run/futago-make-room.lock && flock --shared 9 || return
   trap lift_ban EXIT
   trap 'exit 1' HUP INT TERM PIPE

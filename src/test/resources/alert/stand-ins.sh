@@ -65,7 +65,7 @@ write_health() {
   if [ -s "$here/client-check" ]; then
     IFS=, read -r state since outage <"$here/client-check"
     printf '%s\t' "uptime $uptime" "state $state" "since $since" "checked $uptime" "outage $outage" 'detail test' \
-      >"$HEALTH_DIRECTORY/status"
+      "server ${server_observation:-unknown}" >"$HEALTH_DIRECTORY/status"
   else
     : >"$HEALTH_DIRECTORY/status"
   fi

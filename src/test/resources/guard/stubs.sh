@@ -4,7 +4,7 @@
 readonly NODE=bob PEER=alice ROUND_SECONDS=2 SLOW_ROUNDS=5
 own_role=Secondary own_disk=UpToDate link=Connected other_role=Primary other_disk=UpToDate
 own_network=reachable other_network=reachable virtual_ip_answers=true scheduler_agrees=true idle=true full=false
-promoting=false peer_answers=true
+promoting=false peer_answers=true port_answers=false ready=true traffic=false
 round=0 interface=eth0
 
 timeout() {
@@ -20,6 +20,10 @@ drbdsetup() {
 }
 
 ping() { $virtual_ip_answers; }
+clients_are_served() { false; }
+database_port_answers() { $port_answers; }
+database_traffic_flows() { $traffic; }
+could_serve_database() { $ready; }
 attrd_updater() { echo "name=\"futago-network\" host=\"alice\" value=\"$other_network\""; }
 would_run_here_with() { $scheduler_agrees; }
 cluster_is_idle() { $idle; }

@@ -31,6 +31,9 @@ public record DrbdTools(
   /// The handler that DRBD calls before {@link #fencePeer} on Corosync clusters.
   public static final String FUTAGO_FENCE_PEER = FUTAGO_HANDLERS + "/fence-peer";
 
+  /// The file with the node's name in the cluster, which stays the same if the host is renamed.
+  public static final String NODE_NAME_FILE = FUTAGO_HANDLERS + "/node-name";
+
   /// Suppresses create-md's prompt about a disk that is larger than DRBD expects. Earlier checks
   /// have already determined whether the disk holds data.
   static final List<String> CREATE = List.of("--force");

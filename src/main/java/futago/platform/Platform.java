@@ -68,10 +68,11 @@ public record Platform(
     return postgresql.programs(version);
   }
 
-  /// Returns Futago's own DRBD handler scripts.
+  /// Returns Futago's own DRBD handler scripts, and the file that they read.
   public List<String> drbdScripts() {
     var scripts = new ArrayList<>(drbd.wrapperScripts());
     if (membership == MembershipLayer.COROSYNC) {
+      scripts.add(DrbdTools.NODE_NAME_FILE);
       scripts.add(DrbdTools.FUTAGO_FENCE_PEER);
     }
     return scripts;

@@ -22,4 +22,16 @@ public final class PostgresqlScripts {
   public static String withErrorCheck(String commands) {
     return withServer(part("errors") + commands);
   }
+
+  /// Returns the script that prints the configuration's errors, or else what a node needs in order
+  /// to serve the database. Its further argument is the mount point of the data disk.
+  public static String listRequirements() {
+    return withErrorCheck(part("unmet") + part("requirements") + "print_requirements\n");
+  }
+
+  /// Returns the script that reads such requirements, and prints those that the node does not meet.
+  /// It needs no data directory.
+  public static String unmetRequirements() {
+    return "programs=$1\nexport LC_ALL=C\ncd /\n" + part("unmet") + "report_unmet\n";
+  }
 }

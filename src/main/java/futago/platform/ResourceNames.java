@@ -38,20 +38,5 @@ public final class ResourceNames {
     return "fence_" + node;
   }
 
-  /// Futago's `pg_ctl` wrapper, installed on both nodes, with which a Corosync cluster starts
-  /// PostgreSQL.
-  public static final String PG_CTL_WRAPPER = DrbdTools.FUTAGO_HANDLERS + "/pg_ctl";
-
-  /// Futago's `psql` wrapper, with which a Corosync cluster monitors PostgreSQL.
-  public static final String PSQL_WRAPPER = DrbdTools.FUTAGO_HANDLERS + "/psql";
-
-  /// The shell functions that both wrappers use.
-  public static final String PROCESS_FUNCTIONS =
-      DrbdTools.FUTAGO_HANDLERS + "/postgres-processes.sh";
-
-  /// Both wrappers and their shared functions.
-  public static final List<String> WRAPPER_FILES =
-      List.of(PG_CTL_WRAPPER, PSQL_WRAPPER, PROCESS_FUNCTIONS);
-
   private ResourceNames() {}
 }

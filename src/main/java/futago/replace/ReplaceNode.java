@@ -111,15 +111,8 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
         input.backedUp()
             ? new BackupAccess(site, environment, home).resolve(NO_PROMPT)
             : BackupInput.unchecked(input.spec());
-    AddOns addOns = survivor.serving() ? addOns(cluster, input, replacement) : AddOns.NONE;
-    Plan plan = new ReplacementPlan(cluster, input, backups, survivor, addOns).build();
+    Plan plan = new ReplacementPlan(cluster, input, backups, survivor).build();
     return ready(plan, input, survivor);
-  }
-
-  private static AddOns addOns(ClusterContext cluster, PlanInput input, Replacement replacement)
-      throws RemoteException, InterruptedException {
-    Probe probe = AddOns.probe(input);
-    return AddOns.parse(cluster.probe(replacement.survivor(), List.of(probe)).text(probe));
   }
 
   private Proposal ready(Plan plan, PlanInput input, Survivor survivor) {

@@ -1,5 +1,6 @@
 package futago.replace;
 
+import futago.cluster.action.ReadinessCheck;
 import futago.cluster.health.ClusterHealth;
 import futago.engine.Guard;
 import futago.engine.InstallStage;
@@ -44,21 +45,14 @@ final class ReplacementPlan {
   private final PlanInput input;
   private final Replacement replacement;
   private final Survivor survivor;
-  private final AddOns addOns;
   private final List<Step> installation;
   private final NewNodeSteps newNode;
 
-  ReplacementPlan(
-      ClusterContext cluster,
-      PlanInput input,
-      BackupInput backups,
-      Survivor survivor,
-      AddOns addOns) {
+  ReplacementPlan(ClusterContext cluster, PlanInput input, BackupInput backups, Survivor survivor) {
     this.cluster = cluster;
     this.input = input;
     this.replacement = input.hosts().replacement().orElseThrow();
     this.survivor = survivor;
-    this.addOns = addOns;
     this.installation = Plans.installation(input, backups).steps();
     this.newNode = new NewNodeSteps(input, replacement);
   }
@@ -91,9 +85,22 @@ final class ReplacementPlan {
     return joined(
         StepBuilder.inOrder(newNode.begin(), newNode.postgresUser(survivor.uid(), survivor.gid())),
         stageWithout("install", List.of("install.changes")),
-        StepBuilder.inOrder(addOns.requiredOn(replacement.newcomer())),
+        StepBuilder.inOrder(checkReadiness()),
         only(CHECKS_BEFORE_LEAVING),
         input.backedUp() ? only(BACKUP_INSTALLATION) : List.of());
+  }
+
+  /// Users install extensions and locales by hand, and a new node that lacks one would fail only at
+  /// the next failover.
+  private StepBuilder checkReadiness() {
+    String programs = input.platform().postgresqlPrograms(input.spec().postgresql().version());
+    return StepBuilder.of("replace.add-ons")
+        .plannedIf(survivor.serving())
+        .on(replacement.newcomer())
+        .always()
+        .guardedBy(
+            new ReadinessCheck(
+                cluster, programs, replacement.survivor().name(), replacement.newcomer().name()));
   }
 
   private List<Step> removeOldNode() {

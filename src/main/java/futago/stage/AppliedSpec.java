@@ -52,9 +52,10 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
           "virtualIp.prefix", parameter(ResourceNames.ADDRESS, "cidr_netmask"),
           "postgresql.port", parameter(ResourceNames.POSTGRESQL, "pgport"));
 
-  private static final Pattern NODE_NAME = line("drbd", "on (\\S+) \\{");
+  private static final String NODE_SECTION = "on (?:\"_this_host\" )?(\\S+) \\{";
+  private static final Pattern NODE_NAME = line("drbd", NODE_SECTION);
   private static final Pattern NODE_DISK = line("drbd", "disk (/\\S+);");
-  private static final Pattern NODE_ID = line("drbd", "on (\\S+) \\{\\ndrbd node-id ([01]);");
+  private static final Pattern NODE_ID = line("drbd", NODE_SECTION + "\\ndrbd node-id ([01]);");
   private static final Pattern CLIENTS = line("clients", "host(?:ssl)? +all +all +(\\S+) .*");
   private static final Pattern RECORDED = line("record", "([^#=][^=]*=.*)");
 

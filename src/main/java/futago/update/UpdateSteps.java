@@ -5,6 +5,7 @@ import futago.cluster.action.ActionGuards;
 import futago.cluster.action.ActionRequest;
 import futago.cluster.action.DiskDifferences;
 import futago.cluster.action.MoveOutput;
+import futago.cluster.action.ReadinessCheck;
 import futago.cluster.model.Finding;
 import futago.cluster.model.Service;
 import futago.command.OnlyIf;
@@ -154,6 +155,7 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences 
                     new ActionRequest.Switchover(Optional.of(to.name())),
                     differences,
                     SETTLE))
+            .guardedBy(new ReadinessCheck(cluster, commands.programs(), from.name(), to.name()))
             .runs(commands.checkpoint(), commands.move(Service.OURS, to.name()))
             .readBy(new MoveOutput(to.name())));
   }

@@ -65,16 +65,23 @@ class FailoverTest {
   }
 
   @Test
-  void changedParametersStartNothingAnew() throws Exception {
+  void aChangeOfTheAgentRestartsNothing() throws Exception {
     String server = futago.server();
     // The state after an administrator has turned maintenance mode off by hand.
     hosts.host(futago.active()).sh("crm_attribute --name maintenance-mode --update false");
 
-    futago.load("s,/usr/local/lib/futago/,/usr/lib/postgresql/15/bin/,");
+    // The agent that earlier releases used.
+    futago.load(
+        "s,ocf:futago:pgsql,ocf:heartbeat:pgsql,; s,bindir=\"\\([^\"]*\\)\",pgctl=\\1/pg_ctl"
+            + " psql=\\1/psql socketdir=/run/postgresql,");
+    assertThat(hosts.host(futago.active()).sh("crm_mon -1")).contains("heartbeat:pgsql");
     assertThat(futago.server()).isEqualTo(server);
     futago.load("");
     assertThat(futago.server()).isEqualTo(server);
 
+    futago.awaited(
+        "the new agent monitors",
+        () -> hosts.host(futago.active()).sh("ps -eo args").contains("futago/pgsql monitor"));
     futago.awaitWhole();
     assertThat(futago.server()).isEqualTo(server);
   }

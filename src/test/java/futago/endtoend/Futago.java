@@ -3,6 +3,8 @@ package futago.endtoend;
 import static futago.endtoend.LabCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.action.ActionCommands;
+import futago.cluster.reading.ClusterNodes;
 import futago.command.Content;
 import futago.command.Run;
 import futago.command.Secret;
@@ -12,6 +14,8 @@ import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.Runner;
 import futago.engine.Step;
+import futago.operation.ClusterContext;
+import futago.platform.HealthProgram;
 import futago.platform.Platforms;
 import futago.platform.ResourceNames;
 import futago.remote.CommandResult;
@@ -129,6 +133,28 @@ final class Futago implements Contender {
     apply("pacemaker", "pacemaker.configuration", "pacemaker.load", "pacemaker.running");
   }
 
+  /// Starts `futago-health` on both hosts. Its slow checks and retries come every few seconds.
+  void startHealthService() throws Exception {
+    apply("pacemaker", "pacemaker.health");
+    for (String host : hosts.on()) {
+      hosts
+          .host(host)
+          .sh(
+              """
+              cd %s; mkdir %s
+              sed -Ei 's/(READINESS|FETCH|REFUSED|REFUSED_RETRY)_SECONDS=[0-9]+/\\1_SECONDS=4/' *.sh
+              setsid -f bash "$PWD/futago-health.sh" watch </dev/null >>/var/log/guard.log 2>&1
+              """
+                  .formatted(HealthProgram.DIRECTORY, HealthProgram.RUN_DIRECTORY));
+    }
+  }
+
+  /// The cluster as an operation sees it.
+  ClusterContext context() {
+    var nodes = new ClusterNodes(spec, node -> () -> new Connection(node.name()));
+    return new ClusterContext(spec, nodes, Clock.systemUTC(), 1);
+  }
+
   private void apply(String stage, String... ids) throws Exception {
     var connections =
         Map.of(
@@ -242,7 +268,9 @@ final class Futago implements Contender {
   @Override
   public void switchOver() throws Exception {
     String from = active();
-    run(hosts.host(from), Run.as("postgres", "psql", "-X", "-c", "CHECKPOINT"));
+    Run checkpoint = new ActionCommands(spec, input.platform()).checkpoint();
+    KernelNode.Result result = hosts.host(from).run(checkpoint);
+    assertThat(checkpoint.succeedsWith()).as(result.output()).contains(result.status());
     run(
         hosts.host(from),
         input

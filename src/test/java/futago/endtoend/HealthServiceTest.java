@@ -172,7 +172,7 @@ class HealthServiceTest {
         """
         cd %s; . ./settings.sh; . ./node.sh; . ./session.sh
         publish_status() { :; }
-        exec {session_output}< <(printf 'answ'; sleep 1.5; echo 'er|f|7')
+        exec {session_output}< <(printf 'answ'; sleep 1.5; printf 'er|f|7\\nend 00000\\n')
         observe_node; await_answer 30; echo "$? ${columns[1]}"
         """
             .formatted(directory);

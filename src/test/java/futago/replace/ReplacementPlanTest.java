@@ -96,12 +96,7 @@ class ReplacementPlanTest {
                   throw new AssertionError("planning contacts no host");
                 })) {
       var cluster = new ClusterContext(input.spec(), nodes, InstantSource.system(), 1);
-      return new ReplacementPlan(
-              cluster,
-              input,
-              BackupInput.unchecked(input.spec()),
-              survivor,
-              new AddOns(List.of("C")))
+      return new ReplacementPlan(cluster, input, BackupInput.unchecked(input.spec()), survivor)
           .build();
     }
   }
@@ -131,6 +126,7 @@ class ReplacementPlanTest {
             "drbd.file-system",
             "drbd.mount",
             "pacemaker.hand-over",
+            "pacemaker.old-wrappers",
             "pacemaker.running",
             "pacemaker.restart",
             "pacemaker.in-effect",

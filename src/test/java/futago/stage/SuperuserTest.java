@@ -6,7 +6,6 @@ import futago.command.Content;
 import futago.command.Run;
 import futago.command.WriteFile;
 import futago.platform.PostgresqlScripts;
-import futago.platform.ResourceNames;
 import futago.platform.StorageProgram;
 import futago.platform.Superuser;
 import futago.stage.pacemaker.HealthFiles;
@@ -93,11 +92,6 @@ class SuperuserTest {
                 "cd /mnt; . ./settings.sh; . ./superuser.sh; . ./role.sh; as_superuser <<<$1",
                 query))
         .contains(answer);
-
-    for (String path : ResourceNames.WRAPPER_FILES) {
-      install(path, StageFixture.written(input, "pacemaker.configuration", path));
-    }
-    host.output(Run.script("cd \"$1\" && bash /mnt/psql -c \"$2\"", data, query).as("postgres"));
   }
 
   @Test

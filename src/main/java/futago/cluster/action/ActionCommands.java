@@ -31,6 +31,7 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
   /// Timeout for a switchover, which took 35 s on emulated machines.
   private static final int MOVE_SECONDS = 300;
 
+  private static final int SU_OR_STATEMENT_FAILED = 1;
   private static final int PSQL_CONNECTION_FAILED = 2;
 
   /// A DRBD handshake takes a second, but two peers that are both waiting retry only every 10 s.
@@ -62,19 +63,25 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
     return new SingleNodeCommands(spec, platform);
   }
 
+  /// The directory of PostgreSQL's programs.
+  public String programs() {
+    return platform.postgresqlPrograms(spec.postgresql().version());
+  }
+
   /// Runs a checkpoint while clients are still connected, which shortens the shutdown checkpoint
-  /// and therefore the downtime. The move also works without it, so a refused login is no failure.
+  /// and therefore the downtime. The move also works without it, so a refused login or a locked
+  /// account is no failure.
   public Run checkpoint() {
     return Superuser.psql(
             spec,
-            platform.postgresqlPrograms(spec.postgresql().version()) + "/psql",
+            programs() + "/psql",
             "-p",
             Integer.toString(spec.postgresql().port()),
             "-d",
             "postgres",
             "-c",
             "CHECKPOINT")
-        .alsoSucceedingWith(PSQL_CONNECTION_FAILED);
+        .alsoSucceedingWith(SU_OR_STATEMENT_FAILED, PSQL_CONNECTION_FAILED);
   }
 
   /// Dumps the databases of a disconnected Secondary into [#SPLIT_BRAIN_DUMPS].

@@ -1,5 +1,6 @@
 package futago.cluster.action;
 
+import futago.cluster.health.ClientFindings;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.engine.Guard;
@@ -44,7 +45,17 @@ public record ActionOperation(ActionRequest request) implements Operation {
 
   @Override
   public Proposal propose(ClusterContext cluster) throws InterruptedException {
-    return propose(cluster, cluster.status());
+    ClusterStatus status = cluster.status();
+    if (Planner.plan(cluster.spec(), request, status) instanceof ActionPlan.Ready ready) {
+      for (ActionPlan.Work work : ready.work()) {
+        Optional<ReadinessCheck> check = readinessCheck(cluster, work);
+        Optional<Finding> obstacle = check.isPresent() ? check.get().obstacle() : Optional.empty();
+        if (obstacle.isPresent()) {
+          return new Proposal.Refused(obstacle.get(), false);
+        }
+      }
+    }
+    return propose(cluster, status);
   }
 
   /// Makes the proposal for a status that has been read already. Contacts no node.
@@ -74,7 +85,11 @@ public record ActionOperation(ActionRequest request) implements Operation {
               .always()
               .runs(work.commands())
               .readBy(makesRoom ? freeSpace : readerOf(work, action));
-      steps.add(steps.isEmpty() ? step.guardedBy(stillAsConfirmed) : step);
+      if (steps.isEmpty()) {
+        step.guardedBy(stillAsConfirmed);
+      }
+      readinessCheck(cluster, work).ifPresent(step::guardedBy);
+      steps.add(step);
     }
     List<NodeSpec> nodes =
         action.work().stream().map(work -> cluster.node(work.node())).distinct().toList();
@@ -86,9 +101,15 @@ public record ActionOperation(ActionRequest request) implements Operation {
         .concluding(
             () ->
                 Stream.concat(
-                        Stream.of(outcome.summary()),
+                        outcome.summary(),
                         makesRoom ? freeSpace.report().stream() : Stream.<Message>empty())
                     .toList());
+  }
+
+  private static Optional<ReadinessCheck> readinessCheck(
+      ClusterContext cluster, ActionPlan.Work work) {
+    return work.handover()
+        .map(move -> new ReadinessCheck(cluster, move.programs(), work.node(), move.target()));
   }
 
   private static ClusterOutput readerOf(ActionPlan.Work work, ActionPlan.Ready action) {
@@ -123,8 +144,10 @@ public record ActionOperation(ActionRequest request) implements Operation {
       return Duration.ofSeconds(30);
     }
 
-    Message summary() {
-      return ActionVerdict.summary(action.request(), after);
+    Stream<Message> summary() {
+      return Stream.concat(
+          Stream.of(ActionVerdict.summary(action.request(), after)),
+          ClientFindings.ofForcedStops(after).map(Finding::what));
     }
   }
 }

@@ -53,9 +53,21 @@ public sealed interface ActionPlan {
   /// @param step the name of the step, whose ID is `action.STEP`
   /// @param node the node that runs them
   /// @param commands the commands, in order
-  record Work(String step, String node, List<Action> commands) {
+  /// @param handover present if the commands begin to move the database away from the node
+  record Work(String step, String node, List<Action> commands, Optional<Handover> handover) {
     public Work {
       commands = List.copyOf(commands);
     }
+
+    /// Creates work that moves no database.
+    public Work(String step, String node, List<Action> commands) {
+      this(step, node, commands, Optional.empty());
+    }
   }
+
+  /// A planned move of the database.
+  ///
+  /// @param target the node that must be able to serve it
+  /// @param programs the directory of PostgreSQL's programs
+  record Handover(String target, String programs) {}
 }

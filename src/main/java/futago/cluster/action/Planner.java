@@ -84,10 +84,13 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
 
   private List<Work> move(PacemakerView view, String from, String to) {
     Work move = new Work("move", view.seenFrom(), List.of(commands.move(view.service(), to)));
-    // Skip the checkpoint if Futago did not build the cluster, because the path of psql is unknown.
-    return view.service().builtByFutago()
-        ? List.of(new Work("checkpoint", from, List.of(commands.checkpoint())), move)
-        : List.of(move);
+    if (!view.service().builtByFutago()) {
+      // The paths of PostgreSQL's programs are unknown.
+      return List.of(move);
+    }
+    var handover = new ActionPlan.Handover(to, commands.programs());
+    return List.of(
+        new Work("checkpoint", from, List.of(commands.checkpoint()), Optional.of(handover)), move);
   }
 
   private ActionPlan standby(Standby request) throws ActionRefusedException {

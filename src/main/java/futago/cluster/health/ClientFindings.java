@@ -6,6 +6,7 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.HealthReport;
 import futago.cluster.model.NodeReport;
+import futago.cluster.model.ServerState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class ClientFindings {
   public static Optional<Finding> ofAccess(ClusterStatus status) {
     return switch (status.clientAccess()) {
       case WRITABLE, ANSWERING, UNKNOWN -> Optional.empty();
-      case DOWN -> Optional.of(Finding.of("health.down", status.virtualIp()));
+      case DOWN -> Optional.of(Finding.of(outageText(status.serverState()), status.virtualIp()));
       case PARTIAL -> Optional.of(partial(status));
       case REJECTING ->
           Optional.of(Finding.of("health.rejecting", detail(status, ClientCheck.Result.REJECTED)));
@@ -32,6 +33,16 @@ public final class ClientFindings {
                   .suspendedOn()
                   .map(node -> Finding.of("health.suspended", node, status.drbdResource()))
                   .orElseGet(() -> Finding.of("health.stalled")));
+    };
+  }
+
+  private static String outageText(ServerState server) {
+    return switch (server) {
+      case HUNG -> "health.down.hung";
+      case BUSY_LOCK -> "health.down.lock";
+      case BUSY_LOAD -> "health.down.load";
+      case BUSY_RECOVERY -> "health.down.recovery";
+      default -> "health.down";
     };
   }
 
@@ -85,8 +96,24 @@ public final class ClientFindings {
         .sorted(Comparator.comparing(warning -> !warning.urgent()));
   }
 
+  /// Says why PostgreSQL was recently ended by force, and what was lost.
+  public static Stream<Finding> ofForcedStops(ClusterStatus status) {
+    return warnings(status)
+        .map(HealthReport.Warning::finding)
+        .filter(
+            finding ->
+                List.of(HealthReport.Warning.FORCED_STOP, HealthReport.Warning.EMPTIED)
+                    .contains(finding.what().key()));
+  }
+
   static List<Finding> ofMonitoring(ClusterStatus status) {
     var findings = new ArrayList<Finding>();
+    if (status.serverState() == ServerState.SERVING_OTHERS
+        && ClientAccess.of(status.evidence().clients()) == ClientAccess.PARTIAL) {
+      status.evidence().clients().stream()
+          .filter(check -> !check.active())
+          .forEach(check -> findings.add(Finding.of("health.standby-blocked", check.node())));
+    }
     for (NodeReport report : status.nodes()) {
       if (report.health().filter(health -> !health.running()).isPresent()) {
         findings.add(Finding.of("health.stopped", report.node()));

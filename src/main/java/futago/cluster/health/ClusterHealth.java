@@ -103,6 +103,7 @@ public record ClusterHealth(
         && ClientFindings.isVerified(status)
         && status.evidence().takeover().filter(Takeover::isVerified).isPresent()
         && TakeoverFindings.ofOtherDevices(status).isEmpty()
+        && !TakeoverFindings.anyNodeIsUnready(status)
         && !status.splitBrain()
         && !StorageFindings.isFull(status)
         && GuardFindings.ofLostClients(status).isEmpty()

@@ -2,7 +2,6 @@ package futago.cluster.health;
 
 import futago.cluster.model.ClusterResource.Primitive;
 import futago.cluster.model.ClusterStatus;
-import futago.cluster.model.FailedAction;
 import futago.cluster.model.Finding;
 import futago.cluster.model.MoveConstraint;
 import futago.cluster.model.NodeReport;
@@ -17,16 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Collects the findings about a cluster, most severe first.
 public final class Findings {
-  /// The error of `ocf:heartbeat:pgsql` if the user's UID on this node differs from the owner of
-  /// the data. DRBD replicates UIDs, not user names.
-  private static final Pattern UID_MISMATCH =
-      Pattern.compile("^Directory \\S+ is not writable by \\S+$");
-
   private Findings() {}
 
   /// Returns all findings; empty for a healthy two-node cluster.
@@ -140,7 +133,7 @@ public final class Findings {
     findings.addAll(FenceDeviceFindings.of(status, view));
     view.failedActions().stream()
         .filter(failed -> !FenceDeviceFindings.isFenceDevice(status, failed.resource()))
-        .forEach(failed -> findings.add(of(failed)));
+        .forEach(failed -> findings.add(FailureText.finding(failed)));
     findings.addAll(PromotionFindings.of(status, view));
     ofResources(status, view, unavailablePeer.isPresent(), findings);
     findings.addAll(ForeignFindings.of(status, view.service()));
@@ -206,25 +199,5 @@ public final class Findings {
                 ? "cluster.finding.group-stopped-silently"
                 : "cluster.finding.group-stopped",
             service.group()));
-  }
-
-  private static Finding of(FailedAction failed) {
-    if (failed.reason().isBlank()) {
-      return Finding.of(
-          "cluster.finding.failed-action",
-          failed.resource(),
-          failed.operation(),
-          failed.node(),
-          failed.exitStatus());
-    }
-    return Finding.of(
-        UID_MISMATCH.matcher(failed.reason()).find()
-            ? "cluster.finding.failed-action-owner"
-            : "cluster.finding.failed-action-reason",
-        failed.resource(),
-        failed.operation(),
-        failed.node(),
-        failed.exitStatus(),
-        failed.reason());
   }
 }

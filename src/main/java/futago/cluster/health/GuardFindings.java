@@ -47,11 +47,15 @@ final class GuardFindings {
         status.nodes().stream()
             .filter(report -> report.guard().filter(guard -> !guard.running()).isPresent())
             .map(report -> Finding.of("cluster.finding.guard-stopped", report.node()));
-    return Stream.concat(stopped, silentTargets(status).stream()).toList();
+    return Stream.concat(
+            stopped, silentTargets(status).map(Stream::of).orElseGet(() -> filteredPings(status)))
+        .toList();
   }
 
   private static Optional<Finding> silentTargets(ClusterStatus status) {
-    if (!status.nodes().stream().allMatch(each -> network(each.node(), status) == Network.SILENT)) {
+    if (!status.nodes().stream()
+        .map(report -> network(report.node(), status))
+        .allMatch(network -> network == Network.SILENT || network == Network.FILTERED)) {
       return Optional.empty();
     }
     String targets =
@@ -60,6 +64,17 @@ final class GuardFindings {
             .distinct()
             .collect(Collectors.joining(", "));
     return Optional.of(Finding.of("cluster.finding.targets-silent", targets));
+  }
+
+  private static Stream<Finding> filteredPings(ClusterStatus status) {
+    return status.nodes().stream()
+        .filter(report -> network(report.node(), status) == Network.FILTERED)
+        .map(
+            report ->
+                Finding.of(
+                    "cluster.finding.ping-filtered",
+                    report.node(),
+                    String.join(", ", report.guard().orElseThrow().targets())));
   }
 
   private static Network network(String node, ClusterStatus status) {

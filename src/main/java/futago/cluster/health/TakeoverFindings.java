@@ -6,6 +6,7 @@ import futago.cluster.model.Finding;
 import futago.cluster.model.HealthReport;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
+import futago.cluster.model.Requirement;
 import futago.cluster.model.Takeover;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,6 +46,14 @@ public final class TakeoverFindings {
         .map(HealthReport.Warning::finding)
         .filter(finding -> finding.what().key().equals(HealthReport.Warning.CONFIGURATION))
         .findFirst();
+  }
+
+  /// Whether a node has reported that it could not serve the database after a failover.
+  static boolean anyNodeIsUnready(ClusterStatus status) {
+    return ofConfiguration(status).isPresent()
+        || ClientFindings.warnings(status)
+            .map(HealthReport.Warning::finding)
+            .anyMatch(Requirement::isUnmet);
   }
 
   /// Listed last, because it says nothing about the cluster itself.

@@ -52,7 +52,8 @@ record TransientState(ClusterStatus status, PollMemory past) {
           "cluster.finding.old-data",
           "cluster.finding.pending",
           "cluster.finding.settling",
-          "health.down");
+          "health.down",
+          "health.down.recovery");
 
   /// The remedy keys of the headlines that imply a current or imminent outage.
   private static final Set<String> DURING_OUTAGE =

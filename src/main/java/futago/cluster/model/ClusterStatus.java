@@ -81,10 +81,20 @@ public record ClusterStatus(
   /// The service that clients get. Suspended DRBD I/O counts as stalled, even though a query can
   /// still be answered from the cache.
   public ClientAccess clientAccess() {
-    ClientAccess access = ClientAccess.of(evidence.clients());
+    ClientAccess access = serverState().settle(ClientAccess.of(evidence.clients()));
     return suspendedOn().isPresent() && access != ClientAccess.DOWN && !splitBrain
         ? ClientAccess.STALLED
         : access;
+  }
+
+  /// What the resource agent has observed on the active node.
+  public ServerState serverState() {
+    return nodes.stream()
+        .flatMap(report -> report.health().stream())
+        .map(HealthReport::server)
+        .filter(state -> state != ServerState.UNKNOWN)
+        .findFirst()
+        .orElse(ServerState.UNKNOWN);
   }
 
   /// The Primary on which DRBD has suspended I/O.

@@ -19,6 +19,8 @@ public record GuardReport(
     REACHABLE,
     /// The link is up, but no target answers.
     SILENT,
+    /// No target answers, but database traffic flows: a firewall blocks ping.
+    FILTERED,
     NO_CARRIER,
     NO_TARGETS,
     UNWATCHED,

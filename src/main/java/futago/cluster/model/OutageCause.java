@@ -16,6 +16,7 @@ public enum OutageCause {
   SWITCHOVER("history.cause.switchover"),
   DATABASE_FAILED("history.cause.database-failed"),
   RESOURCE_FAILED("history.cause.resource-failed"),
+  DATABASE_LOCKED("history.cause.database-locked"),
   REJECTING("history.cause.rejecting"),
   READ_ONLY("history.cause.read-only"),
   STALLED("history.cause.stalled"),

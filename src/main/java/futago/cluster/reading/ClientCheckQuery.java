@@ -116,7 +116,7 @@ final class ClientCheckQuery {
     return switch (report.guard().map(GuardReport::network).orElse(GuardReport.Network.UNKNOWN)) {
       case NO_CARRIER -> ClientCheck.Network.LOST;
       case SILENT -> ClientCheck.Network.SILENT;
-      case REACHABLE, NO_TARGETS, UNWATCHED, UNKNOWN -> ClientCheck.Network.OK;
+      case REACHABLE, FILTERED, NO_TARGETS, UNWATCHED, UNKNOWN -> ClientCheck.Network.OK;
     };
   }
 }

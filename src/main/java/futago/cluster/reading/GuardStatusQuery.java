@@ -65,6 +65,7 @@ final class GuardStatusQuery {
     return switch (word) {
       case "reachable" -> Network.REACHABLE;
       case "silent" -> Network.SILENT;
+      case "filtered" -> Network.FILTERED;
       case "no-carrier" -> Network.NO_CARRIER;
       case "no-targets" -> Network.NO_TARGETS;
       case "unwatched" -> Network.UNWATCHED;

@@ -3,6 +3,8 @@ package futago.cluster.reading;
 import futago.cluster.model.ClientCheck;
 import futago.cluster.model.Finding;
 import futago.cluster.model.HealthReport;
+import futago.cluster.model.Requirement;
+import futago.cluster.model.ServerState;
 import futago.command.Probe;
 import futago.platform.HealthProgram;
 import java.util.HashMap;
@@ -36,14 +38,21 @@ final class HealthStatusQuery {
           "[ ! -e %s ] || systemctl is-active %s.service"
               .formatted(HealthProgram.UNIT, HealthProgram.SERVICE));
 
+  private static final String UNMET = "unmet-";
+
   private static final Map<String, String> WARNINGS =
-      Map.of(
-          "connections", "health.warning.connections",
-          "wraparound", "health.warning.wraparound",
-          "slot", "health.warning.slot",
-          "configuration", HealthReport.Warning.CONFIGURATION,
-          "read-only", "health.warning.read-only",
-          "inodes", "health.warning.inodes");
+      Map.ofEntries(
+          Map.entry("connections", "health.warning.connections"),
+          Map.entry("wraparound", "health.warning.wraparound"),
+          Map.entry("slot", "health.warning.slot"),
+          Map.entry("configuration", HealthReport.Warning.CONFIGURATION),
+          Map.entry("limited", "health.warning.limited"),
+          Map.entry("local-login", "health.warning.local-login"),
+          Map.entry("unchecked", "health.warning.unchecked"),
+          Map.entry("read-only", "health.warning.read-only"),
+          Map.entry("inodes", "health.warning.inodes"),
+          Map.entry("forced-stop", HealthReport.Warning.FORCED_STOP),
+          Map.entry("emptied", HealthReport.Warning.EMPTIED));
 
   private HealthStatusQuery() {}
 
@@ -59,11 +68,13 @@ final class HealthStatusQuery {
                   ClientCheck.parse(
                       node, fields.getOrDefault("state", ""), fields.getOrDefault("detail", "")),
                   secondsSince("checked", fields),
+                  ServerState.parse(fields.getOrDefault("server", "")),
                   status.lines().flatMap(line -> warning(line).stream()).toList()));
     }
     return switch (unit.strip()) {
       case "" -> Optional.empty();
-      case "active" -> Optional.of(new HealthReport(true, Optional.empty(), 0, List.of()));
+      case "active" ->
+          Optional.of(new HealthReport(true, Optional.empty(), 0, ServerState.UNKNOWN, List.of()));
       default -> Optional.of(HealthReport.STOPPED);
     };
   }
@@ -99,8 +110,15 @@ final class HealthStatusQuery {
     if (words.size() < 4 || !words.getFirst().equals("warning")) {
       return Optional.empty();
     }
-    return Optional.ofNullable(WARNINGS.get(words.get(1)))
-        .map(key -> Finding.of(key, words.subList(3, words.size()).toArray()))
+    return finding(words.get(1), words.subList(3, words.size()))
         .map(finding -> new HealthReport.Warning(finding, words.get(2).equals("now")));
+  }
+
+  private static Optional<Finding> finding(String code, List<String> values) {
+    if (code.startsWith(UNMET) && values.size() == 3) {
+      return new Requirement(code.substring(UNMET.length()), values.get(1), values.get(2))
+          .unmetOn(values.getFirst());
+    }
+    return Optional.ofNullable(WARNINGS.get(code)).map(key -> Finding.of(key, values.toArray()));
   }
 }

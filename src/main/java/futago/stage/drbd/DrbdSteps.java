@@ -65,9 +65,16 @@ public final class DrbdSteps {
     return StepBuilder.of("drbd.handlers")
         .plannedIf(!input.platform().drbdScripts().isEmpty())
         .runs(
-            input.platform().drbdScripts().stream()
-                .<Action>map(file -> WriteFile.text(file, script(file)).with(FileMode.EXECUTABLE))
-                .toList());
+            node ->
+                input.platform().drbdScripts().stream()
+                    .map(file -> handlerFile(file, node))
+                    .toList());
+  }
+
+  private Action handlerFile(String file, NodeSpec node) {
+    return file.equals(DrbdTools.NODE_NAME_FILE)
+        ? WriteFile.text(file, node.name() + "\n")
+        : WriteFile.text(file, script(file)).with(FileMode.EXECUTABLE);
   }
 
   private String script(String file) {
@@ -82,6 +89,7 @@ public final class DrbdSteps {
                 // every boot.
                 "oneAddress", input.spec().nodes().getFirst().address(),
                 "twoAddress", input.spec().nodes().getLast().address(),
+                "port", input.spec().postgresql().port(),
                 "nine", drbd.series() == DrbdSeries.NINE,
                 "witnessAndFencing",
                     input.spec().witness().isPresent() && input.spec().hasFenceDevices(),

@@ -20,8 +20,12 @@ import java.util.Optional;
 
 /// DRBD's resource file, identical on both nodes (slide "DRBDリソースの設定"). It must contain the shared
 /// secret for peer authentication, because DRBD reads it from nowhere else. Each node inserts the
-/// secret locally from a key file, which only changes if a node lacks it.
+/// secret locally from a key file, which only changes if a node lacks it. With Corosync, each node
+/// also marks its own section, so that DRBD does not depend on the host name.
 final class ResourceFile {
+  /// drbdadm takes a section whose first name is this one for the local node's.
+  private static final String OWN_SECTION = "\"_this_host\" ";
+
   private ResourceFile() {}
 
   /// Returns the path of the resource file.
@@ -52,7 +56,7 @@ final class ResourceFile {
 
   static StepBuilder step(PlanInput input) {
     String text = text(input);
-    Probe isWritten = isWritten(input.spec(), text);
+    Probe isWritten = isWritten(input, text);
     // The stock handler, called directly or through Futago's wrapper. Without it, nothing would
     // prevent stale data from being promoted.
     String handler =
@@ -79,24 +83,39 @@ final class ResourceFile {
                 .validatedBy(
                     "sh",
                     "-c",
-                    "sed -i '/cram-hmac-alg/r %s' \"$1\" && drbdadm dump --config-file \"$1\" >/dev/null"
-                        .formatted(keyOf(input.spec())),
+                    markOwnSection(input)
+                        + "sed -i '/cram-hmac-alg/r %s' \"$1\" && drbdadm dump --config-file \"$1\" >/dev/null"
+                            .formatted(keyOf(input.spec())),
                     "futago"));
   }
 
-  /// Checks whether the file consists of the given text plus the secret.
-  private static Probe isWritten(ClusterSpec spec, String text) {
+  /// Returns the start of a command line that edits the file `$1`.
+  private static String markOwnSection(PlanInput input) {
+    return input.platform().name().hasCorosync()
+        ? "read -r node <%s && sed -i \"s/^  on $node {/\"'  on %s'\"$node {/\" \"$1\" && "
+            .formatted(DrbdTools.NODE_NAME_FILE, OWN_SECTION)
+        : "";
+  }
+
+  /// Checks whether the file consists of the given text, the secret and the mark of this node.
+  private static Probe isWritten(PlanInput input, String text) {
+    ClusterSpec spec = input.spec();
+    String isMarked =
+        input.platform().name().hasCorosync()
+            ? "[ -e %1$s ] || exit 1; read -r node <%1$s || exit 2; grep -qxF '  on %2$s'\"$node {\" %3$s || exit\n"
+                .formatted(DrbdTools.NODE_NAME_FILE, OWN_SECTION, of(spec))
+            : "";
     return Probe.yesOrNo(
         "drbd-resource",
         """
         [ -e %1$s ] && [ -e %2$s ] || exit 1
         case $(stat -L -c '%%U:%%G %%a' %1$s) in 'root:root 600') ;; *:*) exit 1 ;; *) exit 2 ;; esac
-        read -r first <%1$s && text=$(sed /shared-secret/d %1$s) || exit 2
+        read -r first <%1$s && text=$(sed -e /shared-secret/d -e 's/ on %4$s/ on /' %1$s) || exit 2
         case $text in "$first"*) ;; *) exit 2 ;; esac
         case $(printf '%%s\n' "$text" | sha256sum) in '%3$s  -') ;; [0-9a-f]*'  -') exit 1 ;; *) exit 2 ;; esac
-        grep -qxFf %2$s %1$s
+        %5$sgrep -qxFf %2$s %1$s
         """
-            .formatted(of(spec), keyOf(spec), FileScripts.digest(text)));
+            .formatted(of(spec), keyOf(spec), FileScripts.digest(text), OWN_SECTION, isMarked));
   }
 
   private static String text(PlanInput input) {

@@ -80,6 +80,7 @@ public record SettingsSteps(PlanInput input) {
     Probe name = Probe.text("uname", "[A-Za-z0-9_.-]+", "uname -n");
     return StepBuilder.of("ossettings.host-name")
         .probing(name)
+        .doneWhen(context -> isFullNameOfRunningNode(context.text(name), context.node()))
         .missingIf(
             context -> !context.text(name).equals(context.node().name()),
             "stage.missing.host-name",
@@ -89,6 +90,15 @@ public record SettingsSteps(PlanInput input) {
                 List.of(
                     input.platform().hostName().persist(node.name()),
                     Run.asRoot("hostname", node.name())));
+  }
+
+  /// A running Corosync cluster does not depend on the host name, so a domain that the owner has
+  /// added stays.
+  private boolean isFullNameOfRunningNode(String hostName, NodeSpec node) {
+    return input.platform().name().hasCorosync()
+        && !input.hosts().applied().fields().isEmpty()
+        && !input.isNewcomer(node)
+        && hostName.startsWith(node.name() + ".");
   }
 
   /// Adds both nodes to `/etc/hosts`, so that resolving the peer does not depend on DNS. The block

@@ -1,17 +1,16 @@
 package futago.stage.pacemaker;
 
-import futago.command.FileMode;
+import futago.command.Action;
 import futago.command.Probe;
 import futago.command.WriteFile;
 import futago.platform.MembershipLayer;
-import futago.platform.ResourceNames;
-import futago.platform.Superuser;
 import futago.spec.ClusterSpec;
 import futago.spec.IpFamily;
 import futago.stage.FenceDevice;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -27,23 +26,16 @@ import java.util.Map;
 /// - monitoring detects more failures, and sooner;
 /// - `load-threshold`: by default, Pacemaker serializes its actions above 80% CPU load, which would
 ///   slow the failover of a busy database;
-/// - a `pg_ctl` wrapper that reports a failed start immediately and kills a server that does not
-///   stop, and a `psql` wrapper that detects a dead or hung server.
+/// - the resource agent `ocf:futago:pgsql`. The slides' agent needs a login shell and a successful
+///   login, and it neither detects nor ends a hung server.
 record Configuration(PlanInput input) {
   StepBuilder step() {
     String file = NodePaths.resources(input.platform());
     WriteFile configuration = WriteFile.text(file, text(file));
     if (input.platform().membership() == MembershipLayer.COROSYNC) {
-      return StepBuilder.of("pacemaker.configuration")
-          .probing(namesAnInterface(file))
-          .runs(
-              WriteFile.text(
-                  ResourceNames.PROCESS_FUNCTIONS,
-                  input.configuration(
-                      "postgres-processes.sh", Map.of("superuser", Superuser.functions()))),
-              wrapper(ResourceNames.PG_CTL_WRAPPER, "pg_ctl"),
-              wrapper(ResourceNames.PSQL_WRAPPER, "psql"),
-              configuration);
+      var files = new ArrayList<Action>(AgentFiles.files());
+      files.add(configuration);
+      return StepBuilder.of("pacemaker.configuration").probing(namesAnInterface(file)).runs(files);
     }
     // With Heartbeat, changing a resource's parameters restarts the resource and its dependents.
     return StepBuilder.of("pacemaker.slides-configuration")
@@ -57,17 +49,6 @@ record Configuration(PlanInput input) {
 
   private static Probe namesAnInterface(String file) {
     return Probe.yesOrNo("crm-nic", "[ -e %1$s ] || exit 1; grep -q ' nic=' %1$s".formatted(file));
-  }
-
-  /// Writes Futago's wrapper around the PostgreSQL program of the same name.
-  private WriteFile wrapper(String path, String program) {
-    return WriteFile.text(
-            path,
-            input.configuration(
-                program + ".sh",
-                Map.of(
-                    "program", input.postgresql(program), "fullDiskKiB", GuardFiles.FULL_DISK_KIB)))
-        .with(FileMode.EXECUTABLE);
   }
 
   private String text(String file) {
@@ -84,9 +65,7 @@ record Configuration(PlanInput input) {
             Map.entry("nic", input.virtualIpInterface().stream().toList()),
             Map.entry("prefix", spec.virtualIp().prefix()),
             Map.entry("pgctl", input.postgresql("pg_ctl")),
-            Map.entry("starter", ResourceNames.PG_CTL_WRAPPER),
-            Map.entry("looker", ResourceNames.PSQL_WRAPPER),
-            Map.entry("psql", input.postgresql("psql")),
+            Map.entry("programs", input.platform().postgresqlPrograms(spec.postgresql().version())),
             Map.entry("data", input.dataDirectory()),
             Map.entry("port", spec.postgresql().port()),
             Map.entry("fenced", spec.hasFenceDevices()),

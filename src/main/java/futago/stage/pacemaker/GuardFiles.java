@@ -30,6 +30,7 @@ public record GuardFiles(ClusterSpec spec) {
           "settings",
           "node",
           "pacemaker",
+          "clients",
           "network",
           "storage",
           "placement",
@@ -73,6 +74,7 @@ public record GuardFiles(ClusterSpec spec) {
             Map.entry("fullDiskKiB", FULL_DISK_KIB),
             Map.entry("virtualIp", spec.virtualIp().address()),
             Map.entry("prefix", spec.virtualIp().prefix()),
+            Map.entry("port", spec.postgresql().port()),
             Map.entry("watchNetwork", spec.hasSeparateClientNetwork()),
             Map.entry("pingGateway", spec.failover().pingTargets().isEmpty()),
             Map.entry("pingTargets", String.join(" ", pingTargets()))));

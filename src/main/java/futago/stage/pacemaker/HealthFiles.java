@@ -4,6 +4,7 @@ import futago.command.Template;
 import futago.command.WriteFile;
 import futago.platform.HealthProgram;
 import futago.platform.PostgresqlScripts;
+import futago.platform.ResourceAgent;
 import futago.platform.StorageProgram;
 import futago.spec.ClusterSpec;
 import java.util.List;
@@ -14,22 +15,27 @@ import java.util.stream.Stream;
 ///
 /// @param psql the path of `psql` on the nodes
 public record HealthFiles(ClusterSpec spec, String psql) {
-  private static final String CONFIGURATION_CHECK = "configuration-errors";
+  private static final String HEADER =
+      "# Written by Futago, the same on both nodes. To undo: futago remove.\n";
 
-  private static final String SUPERUSER = "superuser";
+  /// The scripts that releases up to 147d0327 installed.
+  static final List<String> OBSOLETE = List.of(path("configuration"), path("configuration-errors"));
 
   /// The program comes last, so that it never starts without its parts.
   private static final List<String> SCRIPTS =
       List.of(
           "settings",
           "node",
-          SUPERUSER,
+          "superuser",
           "role",
           "session",
           "client",
+          "peer",
           "warnings",
-          "configuration",
-          CONFIGURATION_CHECK,
+          "server",
+          "readiness",
+          "list-requirements",
+          "unmet-requirements",
           "history",
           "causes",
           "status",
@@ -57,6 +63,8 @@ public record HealthFiles(ClusterSpec spec, String psql) {
             Map.entry("version", spec.postgresql().version()),
             Map.entry("role", HealthProgram.ROLE),
             Map.entry("database", spec.postgresql().access().database().orElse("")),
+            Map.entry("owner", spec.postgresql().access().owner().orElse("")),
+            Map.entry("agentDirectory", ResourceAgent.RUN_DIRECTORY),
             Map.entry("resource", spec.drbd().resource()),
             Map.entry("device", spec.drbd().device()),
             Map.entry("mount", spec.drbd().mount()),
@@ -66,15 +74,14 @@ public record HealthFiles(ClusterSpec spec, String psql) {
     return paths().stream().map(path -> WriteFile.text(path, text(path, values))).toList();
   }
 
-  /// `futago check` finds configuration errors with the same script.
+  /// Futago's commands check the configuration and the standby with the same scripts.
   private static String text(String path, Map<String, Object> values) {
-    if (path.equals(path(SUPERUSER))) {
-      return PostgresqlScripts.part(SUPERUSER);
-    }
-    return path.equals(path(CONFIGURATION_CHECK))
-        ? "# Written by Futago, the same on both nodes. To undo: futago remove.\n"
-            + PostgresqlScripts.withErrorCheck(
-                "require_postgres\nfind_errors\nprintf %s \"$errors\"\n")
-        : Template.render(path.replaceFirst(".*/", "health/"), values);
+    String name = path.substring(path.lastIndexOf('/') + 1);
+    return switch (name) {
+      case "superuser.sh" -> PostgresqlScripts.part("superuser");
+      case "list-requirements.sh" -> HEADER + PostgresqlScripts.listRequirements();
+      case "unmet-requirements.sh" -> HEADER + PostgresqlScripts.unmetRequirements();
+      default -> Template.render("health/" + name, values);
+    };
   }
 }

@@ -1,19 +1,20 @@
 package futago.stage.pacemaker;
 
 import futago.command.Action;
+import futago.command.FileScripts;
 import futago.command.Run;
 import futago.platform.HealthProgram;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import java.util.ArrayList;
-import java.util.List;
 
 /// Installs and removes `futago-health`.
 public record HealthSteps(PlanInput input) {
   StepBuilder program() {
-    return StepBuilder.of("pacemaker.health")
-        .plannedIf(health().isPlanned())
-        .runs(List.<Action>copyOf(new HealthFiles(input.spec(), input.postgresql("psql")).files()));
+    var actions =
+        new ArrayList<Action>(new HealthFiles(input.spec(), input.postgresql("psql")).files());
+    HealthFiles.OBSOLETE.forEach(path -> actions.add(FileScripts.restore(path)));
+    return StepBuilder.of("pacemaker.health").plannedIf(health().isPlanned()).runs(actions);
   }
 
   StepBuilder service() {
@@ -35,6 +36,7 @@ public record HealthSteps(PlanInput input) {
     actions.add(
         Run.asRoot("rm", "-rf", HealthProgram.RUN_DIRECTORY, HealthProgram.STATE_DIRECTORY));
 
+    HealthFiles.OBSOLETE.forEach(path -> actions.add(FileScripts.restore(path)));
     actions.addAll(health().removeFiles());
     return health().removal("remove.health", actions);
   }

@@ -8,6 +8,7 @@ import futago.command.WaitFor;
 import futago.engine.Step;
 import futago.engine.Target;
 import futago.platform.DrbdTools;
+import futago.platform.ResourceAgent;
 import futago.platform.ResourceNames;
 import futago.stage.AppliedSpec;
 import futago.stage.CheckContext;
@@ -71,6 +72,7 @@ public final class PacemakerSteps {
         new Configuration(input).step(),
         handOver(),
         load(),
+        removeWrappers(),
         guard.program(),
         guard.service(),
         health.program(),
@@ -152,6 +154,25 @@ public final class PacemakerSteps {
                     + ResourceNames.GROUP
                     + "\"'"),
             Run.asRoot("cp", file, loaded));
+  }
+
+  /// Deletes the wrappers of earlier releases, once no resource refers to them.
+  private StepBuilder removeWrappers() {
+    Probe exist =
+        Probe.yesOrNo("old-wrappers", "[ -e " + ResourceAgent.OBSOLETE_WRAPPERS.getLast() + " ]");
+    return StepBuilder.of("pacemaker.old-wrappers")
+        .plannedIf(input.platform().name().hasCorosync() && input.hosts().hasDatabase())
+        .probing(exist)
+        .missingIf(context -> context.yes(exist), "stage.missing.still-there")
+        .orDone()
+        .runs(
+            Run.script(
+                """
+                resources=$(cibadmin --query --scope resources) || exit
+                case $resources in *"$1"*) echo "Pacemaker still uses $1" >&2; exit 1 ;; esac
+                rm -f "$@"
+                """,
+                ResourceAgent.OBSOLETE_WRAPPERS));
   }
 
   /// Returns whether the CIB has a different address or port than the spec, possibly after a manual
@@ -244,16 +265,22 @@ public final class PacemakerSteps {
                     [ ! -e %3$s/cib.xml ] ||
                       cp %3$s/cib.xml %1$s/backup/cib.$(date -u +%%Y%%m%%dT%%H%%M%%SZ).xml
                     rm -f %3$s/* %1$s/*.loaded %1$s/verified %6$s %7$s %2$s %4$s
+                    rm -rf %8$s
                     rmdir %5$s 2>/dev/null || :
                     """
                         .formatted(
                             NodePaths.STATE,
                             file,
                             cib,
-                            String.join(" ", ResourceNames.WRAPPER_FILES),
+                            String.join(" ", ResourceAgent.OBSOLETE_WRAPPERS),
                             DrbdTools.FUTAGO_HANDLERS,
                             AppliedSpec.RECORD,
-                            Replacement.NOTE))
+                            Replacement.NOTE,
+                            String.join(
+                                " ",
+                                ResourceAgent.DIRECTORY,
+                                ResourceAgent.PARTS_DIRECTORY,
+                                ResourceAgent.RUN_DIRECTORY)))
                 .within(Duration.ofMinutes(1)));
   }
 }

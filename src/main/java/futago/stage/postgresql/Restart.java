@@ -17,20 +17,19 @@ import java.util.Optional;
 ///
 /// Pacemaker restarts a resource whose parameters change. Unlike `crm_resource --restart`, that is
 /// a single update, so an interrupted run cannot leave the database stopped. If the server does not
-/// start, the `pg_ctl` wrapper restores the previous settings within the same start operation.
+/// start, the resource agent restores the previous settings within the same start operation.
 record Restart(PlanInput input) {
-  /// Without the equals sign, `crm_resource` would parse the value as its own option `-p`.
+  /// Without the equals sign, `crm_resource` would parse the value as its own option `-c`.
   private static final String TRIGGER =
       """
       crm_resource --resource "$1" --set-parameter start_opt \\
-        --parameter-value="-p $2 -c futago.restarted=$(date -u +%Y%m%dT%H%M%SZ)" || exit
+        --parameter-value="-c futago.restarted=$(date -u +%Y%m%dT%H%M%SZ)" || exit
       crm_resource --wait --timeout=240s || :
       """;
 
   /// Returns the step. A new cluster skips it, because it starts with the right settings.
   StepBuilder step() {
     var server = new Server(input);
-    String port = Integer.toString(input.spec().postgresql().port());
     Run isPending =
         server
             .script(
@@ -60,7 +59,7 @@ record Restart(PlanInput input) {
                             Message.of("stage.brief.pin-running"),
                             "psql -c 'SELECT name, setting FROM pg_settings WHERE"
                                 + " pending_restart'"),
-                    Run.script(TRIGGER, ResourceNames.POSTGRESQL, port))),
+                    Run.script(TRIGGER, ResourceNames.POSTGRESQL))),
             server
                 .script(
                     PostgresqlScripts.withServer(PostgresqlScripts.part("confirm-restart")),

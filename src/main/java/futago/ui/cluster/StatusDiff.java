@@ -1,6 +1,7 @@
 package futago.ui.cluster;
 
 import futago.cluster.health.ClientFindings;
+import futago.cluster.health.FailureText;
 import futago.cluster.health.Replication;
 import futago.cluster.model.ClusterResource.Primitive;
 import futago.cluster.model.ClusterStatus;
@@ -135,12 +136,7 @@ final class StatusDiff {
     var old = new HashSet<>(then.failedActions());
     for (FailedAction failed : view.failedActions()) {
       if (!old.contains(failed)) {
-        add(
-            Tone.BAD,
-            "ui.cluster.event.failed",
-            failed.resource(),
-            failed.operation(),
-            failed.node());
+        add(Tone.BAD, "ui.cluster.event.failed", FailureText.describe(failed));
       }
     }
     if (!then.failedActions().isEmpty() && view.failedActions().isEmpty()) {

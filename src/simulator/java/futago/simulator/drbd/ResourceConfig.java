@@ -106,7 +106,8 @@ record ResourceConfig(
       throw host.unexpected("'IP-address:port'", address);
     }
     return new Host(
-        host.value(),
+        // The node's own section has "_this_host" before its name.
+        host.words().getLast(),
         Integer.parseInt(device),
         values.get("disk"),
         address.replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", ""),

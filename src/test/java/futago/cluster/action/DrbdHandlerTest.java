@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Template;
 import futago.platform.DrbdSeries;
+import futago.platform.DrbdTools;
 import futago.platform.Platforms;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
@@ -138,14 +139,25 @@ class DrbdHandlerTest {
     var environment =
         new HashMap<>(
             Map.of(
-                "DRBD_RESOURCE", "pgsql",
-                "DRBD_NODE_ID_0", "alice",
-                "DRBD_NODE_ID_1", "bob",
-                "DRBD_MY_NODE_ID", host.equals("alice") ? "0" : "1"));
+                "DRBD_RESOURCE",
+                "pgsql",
+                "DRBD_NODE_ID_0",
+                ownSection(script, host, "alice"),
+                "DRBD_NODE_ID_1",
+                ownSection(script, host, "bob"),
+                "DRBD_MY_NODE_ID",
+                host.equals("alice") ? "0" : "1"));
     if (!upToDate.isEmpty()) {
       environment.put("UP_TO_DATE_NODES", upToDate);
     }
     return run(List.of(script.toString(), "--lock-dir=" + file("lock")), environment);
+  }
+
+  /// DRBD passes all names of a node's section. Only the fence handler has a wrapper that corrects
+  /// them.
+  private static String ownSection(Path script, String host, String node) {
+    boolean isWrapped = script.getFileName().toString().startsWith("crm-fence-peer");
+    return host.equals(node) && !isWrapped ? "_this_host " + node : node;
   }
 
   private int fence(String host, String upToDate) throws Exception {
@@ -285,12 +297,16 @@ class DrbdHandlerTest {
                     "192.168.137.101",
                     "twoAddress",
                     "192.168.137.102",
+                    "port",
+                    5432,
                     "nine",
                     true,
                     "witnessAndFencing",
                     witnessAndFencing,
                     "fencePeer",
                     fencePeer))
+            .replace("/dev/tcp/", directory + "/")
+            .replace(DrbdTools.NODE_NAME_FILE, file("node-name").toString())
             .replace("/proc/sysrq-trigger", file("sysrq").toString());
     Path program = Files.writeString(file("fence-peer"), script);
     assertThat(program.toFile().setExecutable(true)).isTrue();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.cluster.action.ActionPlan;
 import futago.cluster.action.ActionRequest;
 import futago.cluster.action.ClusterActions;
+import futago.cluster.model.ClientAccess;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Tone;
 import futago.cluster.reading.CapturedNode;
@@ -73,6 +74,41 @@ class EvidenceTest {
     assertThat(health.overall()).isEqualTo(overall);
     assertThat(health.critical()).isTrue();
     assertThat(health.headline().tone()).isEqualTo(Tone.BAD);
+  }
+
+  /// In each case only the standby's check has timed out so far.
+  @ParameterizedTest
+  @CsvSource({
+    "hung, DOWN, The database is down: PostgreSQL at 192.168.137.201 is hung",
+    "busy-lock, DOWN, New connections to 192.168.137.201 are waiting for a lock",
+    "dead, DOWN, The database is down: clients get no response",
+    "serving, PARTIAL, Clients might be unable to connect",
+    "serving-others, WRITABLE, bob cannot reach the database port"
+  })
+  void theAgentsObservationNamesTheCause(String server, ClientAccess access, String text) {
+    ClusterStatus status =
+        status(
+            monitor("alice", "ok true ok\\tserver " + server, 1000),
+            monitor("bob", "no-answer false ok", 1000));
+
+    assertThat(status.clientAccess()).isEqualTo(access);
+    assertThat(headline(ClusterHealth.of(status))).contains(text);
+  }
+
+  @Test
+  void aStandbyThatLacksAnExtensionIsNotHealthy() {
+    ClusterHealth health =
+        health(
+            monitor("alice", "ok true ok", 1000),
+            monitor("bob", "ok false ok", 1000)
+                + "\\n"
+                + "warning\\tunmet-extension\\ttoday\\tbob\\t/share/citext.control\\tapp:"
+                + " citext");
+
+    assertThat(headline(health))
+        .contains("bob could not serve the database: an extension that is in use (app: citext)");
+    assertThat(health.healthy()).isFalse();
+    assertThat(health.critical()).isFalse();
   }
 
   @Test

@@ -92,7 +92,6 @@ class NotificationTest {
   @ParameterizedTest
   @CsvSource({
     "ok true lost, no-answer false ok, The database is down",
-    "ok true ok, no-answer false ok, Clients might be unable to connect",
     "rejected true ok, rejected false ok, The database is rejecting new connections",
     "read-only true ok, ok false ok, Clients cannot write: the database is read-only",
     "stalled true ok, ok false ok, Clients cannot write: commits"
@@ -103,6 +102,35 @@ class NotificationTest {
     List<AlertCluster.Sent> sent = cluster.during(30);
     assertThat(only(sent)).startsWith(title);
     assertThat(sent.getFirst().isUrgent()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hung, 30, true, The database is down: PostgreSQL at 192.168.137.201 is hung",
+    "busy-lock, 30, true, New connections to 192.168.137.201 are waiting for a lock",
+    "serving, 80, true, Clients might be unable to connect",
+    "serving-others, 150, false, bob cannot reach the database port"
+  })
+  void theAgentsObservationNamesTheCause(String server, int seconds, boolean urgent, String title)
+      throws Exception {
+    cluster.alice.define("server_observation=" + server);
+    cluster.checks(UP, "no-answer false ok");
+
+    List<AlertCluster.Sent> sent = cluster.during(seconds);
+
+    assertThat(only(sent)).startsWith(title);
+    assertThat(sent.getFirst().isUrgent()).isEqualTo(urgent);
+  }
+
+  @Test
+  void aStandbyThatCouldNotServeIsReportedUntilItCan() throws Exception {
+    String warnings = "run/futago-health/readiness.warnings";
+    cluster.bob.write(warnings, "warning\tunmet-locale\ttoday\tbob\tja_JP.UTF-8\tapp\n");
+    assertThat(only(cluster.during(80)))
+        .startsWith("bob could not serve the database: the locale ja_JP.UTF-8 (app)");
+
+    cluster.bob.write(warnings, "");
+    assertThat(only(cluster.during(40))).startsWith("Resolved: bob could not serve");
   }
 
   @Test
@@ -165,8 +193,7 @@ class NotificationTest {
         "healthy",
         "both: <status -> <failures><failure op_key=\"pgsql_monitor_1000\" node=\"alice\""
             + " exitstatus=\"not running\" call=\"50\" task=\"monitor\"/></failures><status");
-    assertThat(only(cluster.after(10, 20, 10, 60, DAY)))
-        .startsWith("pgsql: monitor on alice failed: not running.");
+    assertThat(only(cluster.after(10, 20, 10, 60, DAY))).startsWith("PostgreSQL failed on alice.");
   }
 
   @Test

@@ -27,7 +27,14 @@ class GuardPlacementTest {
   void decides(String situation, String scenario, String expected) throws IOException {
     var guard = new GuardFiles(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
     String script =
-        Stream.of("settings", "pacemaker", "network", "storage", "placement", "promotion")
+        Stream.of(
+                    "settings",
+                    "pacemaker",
+                    "clients",
+                    "network",
+                    "storage",
+                    "placement",
+                    "promotion")
                 .map(guard::script)
                 .collect(Collectors.joining())
             + Files.readString(Path.of("src/test/resources/guard/stubs.sh"))

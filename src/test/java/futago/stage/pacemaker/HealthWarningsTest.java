@@ -18,8 +18,8 @@ class HealthWarningsTest {
   private static final String CHECK =
       """
       active=true uptime=0 next_disk_check=1 session_pid=1 TIMEOUT_SECONDS=1 columns=("$@")
-      send_query() { :; }
-      await_answer() { :; }
+      ask() { :; }
+      publish_notices() { :; }
       check_warnings
       is_near_wraparound
       cat database.warnings 2>/dev/null

@@ -6,7 +6,7 @@ import futago.command.Content;
 import futago.command.FileScripts;
 import futago.command.LocalShell;
 import futago.command.Run;
-import futago.command.Template;
+import futago.command.WriteFile;
 import futago.engine.EventListener;
 import futago.engine.InstallStage;
 import futago.engine.Plan;
@@ -16,7 +16,6 @@ import futago.engine.RunOutcome;
 import futago.engine.Runner;
 import futago.engine.Step;
 import futago.engine.StepState;
-import futago.platform.Superuser;
 import futago.remote.CommandResult;
 import futago.remote.FreeLock;
 import futago.remote.LocalNode;
@@ -32,6 +31,7 @@ import futago.stage.AppliedSpec;
 import futago.stage.HostFacts;
 import futago.stage.PlanInput;
 import futago.stage.TalkFixture;
+import futago.stage.pacemaker.AgentFiles;
 import futago.text.Message;
 import futago.text.Texts;
 import java.io.IOException;
@@ -47,7 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /// A real PostgreSQL 15 in its own namespaces, on which Futago's configuration steps run. A
-/// Pacemaker stub restarts the server through the real `pg_ctl` wrapper. Needs root.
+/// Pacemaker stub restarts the server through the real resource agent. Needs root.
 final class DatabaseNode implements AutoCloseable {
   static final String DATA = "/mnt/pgsql-data/data";
 
@@ -61,11 +61,10 @@ final class DatabaseNode implements AutoCloseable {
       #!/bin/sh
       case $* in *start_opt*) ;; *) exit 0 ;; esac
       echo restart >>/run/restarts
-      cd %s && runuser -u postgres -- sh -c '
-        %s/pg_ctl stop -s -D . -m fast
-        /usr/local/lib/pg_ctl -D "$PWD" -l /run/postgresql/log start' >/dev/null
+      export OCF_RESKEY_bindir=%s OCF_RESKEY_pgdata=%s
+      /usr/local/lib/ocf/resource.d/futago/pgsql stop && /usr/local/lib/ocf/resource.d/futago/pgsql start
       """
-          .formatted(DATA, PROGRAMS);
+          .formatted(PROGRAMS, DATA);
 
   private final Process process;
   private final LocalShell shell = new LocalShell("sh", Path.of(FileScripts.SAVE_DIRECTORY));
@@ -97,22 +96,18 @@ final class DatabaseNode implements AutoCloseable {
             .start();
     assertThat(process.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
     install("/usr/local/bin/crm_resource", PACEMAKER);
-    install(
-        "/usr/local/lib/postgres-processes.sh",
-        Template.render(
-            "debian-corosync/postgres-processes.sh", Map.of("superuser", Superuser.functions())));
-    install(
-        "/usr/local/lib/pg_ctl",
-        Template.render(
-            "debian-corosync/pg_ctl.sh",
-            Map.of("program", PROGRAMS + "/pg_ctl", "fullDiskKiB", 0)));
+    for (WriteFile file : AgentFiles.files()) {
+      install(file.path().replace("/usr/", "/usr/local/"), file.content().shown());
+    }
     assertThat(apply("").outcome()).isInstanceOf(RunOutcome.Done.class);
     assertThat(restarts()).isTrue();
     sql("CREATE ROLE app LOGIN PASSWORD 'secret'; ALTER ROLE postgres PASSWORD 'secret'");
   }
 
   private void install(String path, String text) {
-    must(Run.script("cat >\"$1\" && chmod 755 \"$1\"", path).withInput(new Content.Text(text)));
+    must(
+        Run.script("mkdir -p \"${1%/*}\" && cat >\"$1\" && chmod 755 \"$1\"", path)
+            .withInput(new Content.Text(text)));
   }
 
   private CommandResult inside(Run run) {

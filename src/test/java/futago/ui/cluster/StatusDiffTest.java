@@ -55,7 +55,7 @@ class StatusDiffTest {
   @CsvSource({
     "drbd-disconnected-standby-node, drbd-syncing, DRBD resync started",
     "drbd-syncing, moved-constraints-left, DRBD resync completed",
-    "healthy, failed-monitor, pgsql: monitor failed on alice",
+    "healthy, failed-monitor, PostgreSQL failed on alice.",
     "failed-monitor, healthy, Failures cleaned up",
     "healthy, split-brain-detected, DRBD: split brain"
   })

@@ -27,11 +27,12 @@ public final class Agents {
 
   private Agents() {}
 
-  /// Installs the agents of the package `resource-agents`.
+  /// Installs the agents of the package `resource-agents`, and the program behind Futago's own.
   public static void installOn(Machine machine) {
     machine.install(path("ocf:heartbeat:Filesystem"), ResourceAgents.fileSystem());
     machine.install(path("ocf:heartbeat:IPaddr2"), ResourceAgents.address());
     machine.install(path("ocf:heartbeat:pgsql"), ResourceAgents.database());
+    machine.install(path("ocf:futago:pgsql"), ResourceAgents.database());
     machine.install(path("ocf:heartbeat:Dummy"), ResourceAgents.dummy());
   }
 

@@ -200,7 +200,8 @@ final class ResourceAgents {
   }
 
   private static int startDatabase(Call call) throws InterruptedException {
-    String pgctl = parameter(call, "pgctl");
+    String programs = parameter(call, "bindir");
+    String pgctl = programs.isEmpty() ? parameter(call, "pgctl") : programs + "/pg_ctl";
     if (call.machine().command(pgctl).isEmpty() && call.machine().files().find(pgctl).isEmpty()) {
       return missing(call, pgctl);
     }

@@ -22,6 +22,7 @@ public final class CrmCheck {
         unique_clone_address arp_interval arp_count arp_bg arp_mac preferred_lft
       ocf:heartbeat:pgsql pgctl start_opt ctl_opt psql pgdata pgdba pghost pgport monitor_user \
         monitor_password monitor_sql config pgdb logfile socketdir stop_escalate rep_mode
+      ocf:futago:pgsql bindir! pgdata! pgport start_opt
       ocf:heartbeat:Dummy state fake
       stonith:fence_ipmilan ip username password lanplus cipher ipport privlvl plug \
         pcmk_host_list pcmk_host_map

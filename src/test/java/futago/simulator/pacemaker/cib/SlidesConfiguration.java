@@ -18,6 +18,9 @@ public final class SlidesConfiguration {
   public static String debian() {
     return read("installer-resources/debian-corosync/pgsql.crm")
         .replaceAll("(?s)\\{\\{#(switches|fenced)}}.*?\\{\\{/\\1}}\n?", "")
+        // The captured screens that the simulator is compared with show this agent.
+        .replace("ocf:futago:pgsql", "ocf:heartbeat:pgsql")
+        .replace("bindir=\"{{programs}}\"", "pgctl=\"{{programs}}/pg_ctl\"")
         .replace("{{fenced}}", "false")
         .replace("{{file}}", "/etc/futago/pgsql.crm")
         .replace("{{resource}}", "pgsql")
@@ -27,8 +30,7 @@ public final class SlidesConfiguration {
         .replace("{{#nic}} nic=\"{{.}}\"{{/nic}}", " nic=\"eth0\"")
         .replace("{{prefix}}", "24")
         .replace("{{#six}} preferred_lft=\"0\"{{/six}}", "")
-        .replace("{{starter}}", "/usr/lib/postgresql/15/bin/pg_ctl")
-        .replace("{{looker}}", "/usr/lib/postgresql/15/bin/psql")
+        .replace("{{programs}}", "/usr/lib/postgresql/15/bin")
         .replace("{{data}}", "/mnt/pgsql-data/data")
         .replace("{{port}}", "5432");
   }

@@ -1,0 +1,78 @@
+# shellcheck shell=bash
+# Written by Futago, the same on both nodes. To undo: futago remove.
+# The start action. It waits for the postmaster's own report that it is ready, and not for a login.
+
+# Crash recovery can take long. This is a little less than the timeout of "op start".
+readonly START_SECONDS=3500
+# A start that fails within this time is repeated to learn the reason. After that, the server's own log has it.
+readonly EARLY_FAILURE_SECONDS=30
+readonly START_LOG=$SOCKET_DIRECTORY/futago-start.log
+
+# Arguments: the file for the server's standard error, then the command that changes the user.
+launch() {
+  # Sessions that outlived their postmaster hold the shared memory, and the PID file might be the peer's.
+  read_uptime
+  kill_server $((now + STOP_SECONDS)) && rm -f "$DATA/postmaster.pid" || return
+  "${@:2}" "$PROGRAMS/pg_ctl" start -s -w -t "$START_SECONDS" -D "$DATA" -l "$1" \
+    -o "${OCF_RESKEY_start_opt:-} -p $PORT -c unix_socket_directories=$SOCKET_DIRECTORY" </dev/null {timer}>&-
+}
+
+# runuser applies the owner's resource limits through PAM. The second attempt works without PAM.
+start_server() {
+  local began=$SECONDS without_pam=(setpriv --reuid=postgres --regid=postgres --init-groups)
+  rm -f "$START_LOG"
+  ! launch /dev/null runuser -u postgres -- || return 0
+  ((SECONDS - began < EARLY_FAILURE_SECONDS)) && launch "$START_LOG" "${without_pam[@]}" || return 1
+  # A server that logs to its standard error would fill that file system.
+  find_postmaster
+  read_uptime
+  shut_down "$IDLE_SAMPLES" $((now + SHUTDOWN_SECONDS))
+  launch /dev/null "${without_pam[@]}"
+}
+
+failure_reason() {
+  local reason
+  reason=$(as_postgres 60 sed -n 's/^.*\(FATAL\|PANIC\): *//p; s/^postgres: //p' "$START_LOG" 2>/dev/null)
+  echo "${reason:-See the PostgreSQL log for the reason}"
+}
+
+# "futago apply" keeps the previous settings until the server has started with the new ones.
+start_or_roll_back() {
+  local name
+  [ -e "$DATA/postgresql.conf.futago-previous" ] || { start_server; return; }
+  if start_server; then
+    rm -f "$DATA"/postgresql{,.auto}.conf.futago-previous
+    return 0
+  fi
+  echo "PostgreSQL does not start with its new settings: restoring the previous ones" >&2
+  as_postgres 60 touch "$START_LOG"
+  as_postgres 60 mv "$START_LOG" "$DATA/futago-rollback.log"
+  for name in "$DATA"/postgresql{.auto,}.conf; do
+    as_postgres 60 cp -p "$name" "$name.futago-rejected"
+    as_postgres 60 mv "$name.futago-previous" "$name"
+  done
+  start_server
+}
+
+disk_is_full() {
+  local blocks size
+  read -r blocks size < <(stat -f -c '%a %S' "$DATA") && ((blocks * size / 1024 < FULL_DISK_KIB))
+}
+
+start() {
+  ! postmaster_is_alive || exit "$OCF_SUCCESS"
+  require_installation
+  [ -d "$SOCKET_DIRECTORY" ] || install -d -o postgres -g postgres -m 2775 "$SOCKET_DIRECTORY"
+  if start_or_roll_back; then
+    publish serving
+    exit "$OCF_SUCCESS"
+  fi
+  if disk_is_full; then
+    # The peer's copy is just as full. futago-guard needs a moment to prevent the failover.
+    pause 10
+    fail "$OCF_ERR_GENERIC" "The data disk is full"
+  fi
+  [ ! -d "$DATA" ] || [ "$(stat -L -c %U "$DATA")" = postgres ] ||
+    fail "$OCF_ERR_GENERIC" "Directory $DATA is not writable by postgres"
+  fail "$OCF_ERR_GENERIC" "$(failure_reason)"
+}

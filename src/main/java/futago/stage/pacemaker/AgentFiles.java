@@ -1,0 +1,39 @@
+package futago.stage.pacemaker;
+
+import futago.command.FileMode;
+import futago.command.Template;
+import futago.command.WriteFile;
+import futago.platform.HealthProgram;
+import futago.platform.PostgresqlScripts;
+import futago.platform.ResourceAgent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// The files of the resource agent `ocf:futago:pgsql`.
+public final class AgentFiles {
+  private static final List<String> PARTS =
+      List.of("pgsql.xml", "processes.sh", "observe.sh", "monitor.sh", "stop.sh", "start.sh");
+
+  private AgentFiles() {}
+
+  /// Returns the files. The program comes last, so that it never runs without its parts.
+  public static List<WriteFile> files() {
+    var files = new ArrayList<WriteFile>();
+    files.add(part("superuser.sh", PostgresqlScripts.part("superuser")));
+    PARTS.forEach(name -> files.add(part(name, Template.render("agent/" + name, Map.of()))));
+    String program =
+        Template.render(
+            "agent/futago-pgsql.sh",
+            Map.of(
+                "runDirectory", ResourceAgent.RUN_DIRECTORY,
+                "healthDirectory", HealthProgram.RUN_DIRECTORY,
+                "fullDiskKiB", GuardFiles.FULL_DISK_KIB));
+    files.add(WriteFile.text(ResourceAgent.PROGRAM, program).with(FileMode.EXECUTABLE));
+    return files;
+  }
+
+  private static WriteFile part(String name, String text) {
+    return WriteFile.text(ResourceAgent.PARTS_DIRECTORY + "/" + name, text);
+  }
+}
