@@ -48,9 +48,9 @@ record ApplicationClient(UnaryOperator<List<String>> network, String address) {
         .collect(Collectors.toSet());
   }
 
-  /// Returns the name of the host that answers.
+  /// Returns the name of the host that answers, without its domain.
   String servingHost() throws Exception {
-    return query("app", "SELECT host_name()");
+    return query("app", "SELECT split_part(host_name(), '.', 1)");
   }
 
   String serverStartTime() throws Exception {

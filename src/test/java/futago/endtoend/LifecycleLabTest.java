@@ -32,6 +32,10 @@ class LifecycleLabTest {
   /// that it waits with the witness's vote.
   private static final Duration SHORT_WAIT_FOR_FENCING = Duration.ofSeconds(75);
 
+  /// Longer than the interval of DRBD's monitor, which is the longest that depends on the host
+  /// name.
+  private static final Duration EVERY_MONITOR = Duration.ofSeconds(40);
+
   @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
 
   private final RunningApplication application = CLUSTER.application();
@@ -50,9 +54,57 @@ class LifecycleLabTest {
     start = Instant.now();
   }
 
-  /// Only the fence device can power the node on again.
+  /// The login shell, the host names and the revoked catalog stay as they are for all later steps.
   @Test
   @Order(1)
+  void hardening() throws Exception {
+    int earlierAlerts = CLUSTER.alerts().size();
+    String rules = MOUNT + "/data/pg_hba.conf";
+    String reload = "kill -HUP $(head -n 1 %s/data/postmaster.pid)".formatted(MOUNT);
+    machines.run(
+        active,
+        "cd /; runuser -u postgres -- psql -Xqc 'REVOKE SELECT ON pg_stat_database FROM PUBLIC'");
+    LabMachines.inParallel(
+        CLUSTER.nodes(),
+        node ->
+            machines.run(
+                node,
+                """
+                usermod -s /usr/sbin/nologin postgres &&
+                echo %s.example.co.jp >/etc/hostname && hostname -F /etc/hostname && sync
+                """
+                    .formatted(node)));
+    machines.run(
+        active,
+        """
+        nft 'add table ip owner; add chain ip owner input { type filter hook input priority 0; }' &&
+        nft add rule ip owner input ip protocol icmp drop &&
+        sed -i '1i local all all scram-sha-256' %s && %s
+        """
+            .formatted(rules, reload));
+
+    await(
+        "both nodes have been monitored, and the owner is told",
+        RECOVERY_TIMEOUT,
+        () ->
+            Instant.now().isAfter(start.plus(EVERY_MONITOR))
+                && machines
+                    .run(active, "cat /run/futago-guard/status /run/futago-health/*.warnings")
+                    .matches("(?s).*network filtered.*local-login.*"));
+
+    assertThat(CLUSTER.futago("status").output())
+        .contains("is running on " + active, "refuses the local login", "ping targets");
+    machines.run(
+        active, "nft delete table ip owner && sed -i 1d %s && %s".formatted(rules, reload));
+    application.assertHealthyAndComplete();
+    assertThat(client.serverStartTime()).isEqualTo(serverStart);
+    assertThat(CLUSTER.alerts().stream().skip(earlierAlerts))
+        .noneMatch(alert -> alert.contains("Act now"));
+  }
+
+  /// Only the fence device can power the node on again.
+  @Test
+  @Order(2)
   void powerLoss() throws Exception {
     int earlierAlerts = CLUSTER.alerts().size();
 
@@ -77,7 +129,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(2)
+  @Order(3)
   void partition() throws Exception {
     new NetworkPartition(CLUSTER, List.of(LabProtection.values())).run();
 
@@ -85,7 +137,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   void tableRestore() throws Exception {
     String beforeTheMistake = client.query("app", "SELECT now()");
     CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
@@ -98,7 +150,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void rejectedSetting() throws Exception {
     String sharedBuffers = client.query("app", "SHOW shared_buffers");
     CLUSTER.spec().withObject("/postgresql/settings").put("shared_buffers", "900GB");
@@ -116,7 +168,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void update() throws Exception {
     String round = Long.toString(start.getEpochSecond());
     String postgresql = "postgresql-" + CLUSTER.spec().at("/postgresql/version").asString();
@@ -139,7 +191,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void grow() throws Exception {
     long before = fileSystemMiB();
     for (String node : CLUSTER.nodes()) {
@@ -161,7 +213,7 @@ class LifecycleLabTest {
 
   /// The standby dies together with its fence device. The new node must then serve all data.
   @Test
-  @Order(7)
+  @Order(8)
   void replaceNode() throws Exception {
     // Adding a machine starts every fence device, so it must come first.
     SpareMachines.Addresses addresses = machines.addSpare("carol");
@@ -186,7 +238,7 @@ class LifecycleLabTest {
 
   /// The data must stay usable by a single PostgreSQL server.
   @Test
-  @Order(8)
+  @Order(9)
   void remove() throws Exception {
     CLUSTER.succeeds("remove", "--yes");
 
