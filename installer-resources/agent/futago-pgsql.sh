@@ -11,6 +11,9 @@ readonly RUN_DIRECTORY='{{runDirectory}}' HEALTH_STATUS='{{healthDirectory}}/sta
 readonly SOCKET_DIRECTORY=/var/run/postgresql
 readonly FULL_DISK_KIB='{{fullDiskKiB}}'
 export LC_ALL=C PATH=$PATH:/usr/sbin:/sbin
+# Before version 5.1, Bash writes here-strings to temporary files, and the system disk might be full.
+TMPDIR=$RUN_DIRECTORY
+export -n TMPDIR
 
 # shellcheck source=../postgresql/superuser.sh
 . "$PARTS/superuser.sh"

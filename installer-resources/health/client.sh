@@ -58,8 +58,7 @@ concerns_only_this_login() {
 
 # A server that is starting, recovering or shutting down.
 is_not_ready() {
-  "${PSQL%/*}/pg_isready" -q -t 2 -h "$VIRTUAL_IP" -p "$PORT" -U "$ROLE" -d postgres
-  (($? != 0))
+  ! "${PSQL%/*}/pg_isready" -q -t 2 -h "$VIRTUAL_IP" -p "$PORT" -U "$ROLE" -d postgres
 }
 
 report_failure() {

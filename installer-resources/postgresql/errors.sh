@@ -130,7 +130,7 @@ directory_errors() {
   is_on logging_collector || return 0
   look_up log_directory
   [ -e "$path" ] || path=${path%/*}/
-  [ -d "$path" ] && [ -w "$path" ] || report_setting log_directory "could not open a log file in \"$value\""
+  [ -w "${path%/}/" ] || report_setting log_directory "could not open a log file in \"$value\""
 }
 
 # A reload keeps the old TLS context if the new one is invalid, so only the next start would show these.

@@ -123,6 +123,7 @@ setting_items() {
 }
 
 # A database that was dropped meanwhile needs nothing.
+# shellcheck disable=SC2034 # query reads it.
 database_items() {
   names="SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname !~ '[[:cntrl:]]'"
   query_items "$SHARED_QUERY"

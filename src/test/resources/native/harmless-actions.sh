@@ -167,6 +167,7 @@ do_sleeping_subscriber() {
 }
 undo_sleeping_subscriber() { pkill -KILL -x pg_receivewal || true; }
 
+# shellcheck disable=SC2016 # Perl's own variable.
 do_unresponsive_foreign_server() {
   is_active || return 0
   detached perl -MIO::Socket -e 'my $port = IO::Socket::INET->new(LocalPort => 5999, Listen => 5, ReuseAddr => 1); sleep 90'

@@ -85,9 +85,9 @@ final class ReplacementPlan {
     return joined(
         StepBuilder.inOrder(newNode.begin(), newNode.postgresUser(survivor.uid(), survivor.gid())),
         stageWithout("install", List.of("install.changes")),
-        StepBuilder.inOrder(checkReadiness()),
         only(CHECKS_BEFORE_LEAVING),
-        input.backedUp() ? only(BACKUP_INSTALLATION) : List.of());
+        input.backedUp() ? only(BACKUP_INSTALLATION) : List.of(),
+        StepBuilder.inOrder(checkReadiness()));
   }
 
   /// Users install extensions and locales by hand, and a new node that lacks one would fail only at

@@ -72,6 +72,13 @@ final class AdministeredCluster implements AutoCloseable {
     return tryAsClient("INSERT INTO written VALUES (now())").status() == 0;
   }
 
+  /// Empty if the client gets no answer.
+  Optional<String> serverStartTime() throws Exception {
+    return Optional.of(tryAsClient("SELECT extract(epoch FROM pg_postmaster_start_time())"))
+        .filter(result -> result.status() == 0)
+        .map(KernelNode.Result::answer);
+  }
+
   private KernelNode.Result tryAsClient(String statement) throws Exception {
     String target =
         "host=%s user=app dbname=app password=app connect_timeout=5".formatted(futago.address());

@@ -26,6 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 @ExtendWith(StopAtFirstFailure.class)
 class LifecycleLabTest {
   private static final String MOUNT = "/mnt/pgsql-data";
+  private static final String CLIENT_LINK = "$(sed -n 's/^interface //p' /run/futago-guard/status)";
   private static final int ADDED_MIB = 128;
 
   /// Less than the 90 s for which DRBD would wait for a fence device, and several times the 15 s
@@ -77,11 +78,11 @@ class LifecycleLabTest {
     machines.run(
         active,
         """
-        nft 'add table ip owner; add chain ip owner input { type filter hook input priority 0; }' &&
-        nft add rule ip owner input ip protocol icmp drop &&
-        sed -i '1i local all all scram-sha-256' %s && %s
+        tc qdisc add dev %1$s clsact &&
+        tc filter add dev %1$s ingress protocol ip flower ip_proto icmp action drop &&
+        sed -i '1i local all all scram-sha-256' %2$s && %3$s
         """
-            .formatted(rules, reload));
+            .formatted(CLIENT_LINK, rules, reload));
 
     await(
         "both nodes have been monitored, and the owner is told",
@@ -95,7 +96,8 @@ class LifecycleLabTest {
     assertThat(CLUSTER.futago("status").output())
         .contains("is running on " + active, "refuses the local login", "ping targets");
     machines.run(
-        active, "nft delete table ip owner && sed -i 1d %s && %s".formatted(rules, reload));
+        active,
+        "tc qdisc del dev %s clsact && sed -i 1d %s && %s".formatted(CLIENT_LINK, rules, reload));
     application.assertHealthyAndComplete();
     assertThat(client.serverStartTime()).isEqualTo(serverStart);
     assertThat(CLUSTER.alerts().stream().skip(earlierAlerts))

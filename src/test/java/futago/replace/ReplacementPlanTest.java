@@ -144,8 +144,8 @@ class ReplacementPlanTest {
         .containsSubsequence(
             "replace.postgres-user",
             "install.postgresql",
-            "replace.add-ons",
             "drbd.disk",
+            "replace.add-ons",
             "replace.retire",
             "replace.witness-clients",
             "replace.revoke",

@@ -184,6 +184,8 @@ class ClusterScreenshots {
           scene.choose("make-room");
         });
     view("disk-full-done", ClusterScreenshots::roomMade);
+    view("standby-unready", ClusterScreenshots::standbyLacksAnExtension);
+    view("crashed", scene -> scene.then("healthy", "failed-monitor"));
     view("measuring", ClusterScreenshots::measuring);
     view("loading", _ -> {});
     view(
@@ -214,6 +216,16 @@ class ClusterScreenshots {
         }
       }
     }
+  }
+
+  private static void standbyLacksAnExtension(Scene scene) {
+    String report = "%s: health = uptime 9\\tstate ok %s ok\\tchecked 9\\nnow 9";
+    String warning =
+        "\\nwarning\\tunmet-extension\\ttoday\\tbob"
+            + "\\t/usr/share/postgresql/15/extension/postgis.control\\tapp: postgis";
+    List<String> changes =
+        List.of(report.formatted("alice", true), report.formatted("bob", false) + warning);
+    scene.model.update(new Situation("pacemaker-2.1.5", "healthy", changes).status());
   }
 
   private static void diskFull(Scene scene) {
