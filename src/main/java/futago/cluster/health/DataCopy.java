@@ -53,6 +53,7 @@ public enum DataCopy {
       return ALONE;
     }
     return status.currentView().filter(view -> view.wouldMoveTo(node)).isPresent()
+            && !TakeoverFindings.isUnready(node, status)
         ? READY
         : NOT_READY;
   }

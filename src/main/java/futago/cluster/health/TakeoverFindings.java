@@ -48,10 +48,11 @@ public final class TakeoverFindings {
         .findFirst();
   }
 
-  /// Whether a node has reported that it could not serve the database after a failover.
-  static boolean anyNodeIsUnready(ClusterStatus status) {
+  /// Whether it is known that the node could not serve the database after a failover.
+  static boolean isUnready(String node, ClusterStatus status) {
     return ofConfiguration(status).isPresent()
-        || ClientFindings.warnings(status)
+        || status.report(node).flatMap(NodeReport::health).stream()
+            .flatMap(health -> health.warnings().stream())
             .map(HealthReport.Warning::finding)
             .anyMatch(Requirement::isUnmet);
   }

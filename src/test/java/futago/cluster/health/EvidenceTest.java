@@ -106,9 +106,11 @@ class EvidenceTest {
                 + " citext");
 
     assertThat(headline(health))
-        .contains("bob could not serve the database: an extension that is in use (app: citext)");
+        .contains(
+            "bob is not ready to serve the database: an extension that is in use (app: citext)");
     assertThat(health.healthy()).isFalse();
     assertThat(health.critical()).isFalse();
+    assertThat(health.nodes()).extracting(NodeHealth::copy).contains(DataCopy.NOT_READY);
   }
 
   @Test

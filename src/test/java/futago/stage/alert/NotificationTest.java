@@ -127,10 +127,10 @@ class NotificationTest {
     String warnings = "run/futago-health/readiness.warnings";
     cluster.bob.write(warnings, "warning\tunmet-locale\ttoday\tbob\tja_JP.UTF-8\tapp\n");
     assertThat(only(cluster.during(80)))
-        .startsWith("bob could not serve the database: the locale ja_JP.UTF-8 (app)");
+        .startsWith("bob is not ready to serve the database: the locale ja_JP.UTF-8 (app)");
 
     cluster.bob.write(warnings, "");
-    assertThat(only(cluster.during(40))).startsWith("Resolved: bob could not serve");
+    assertThat(only(cluster.during(40))).startsWith("Resolved: bob is not ready");
   }
 
   @Test
