@@ -76,28 +76,33 @@ class JudgesTest {
     return found.actions(plan.spec().act());
   }
 
-  private static WriteFile written(Plan plan, String step) {
-    return actions(plan, step).stream()
-        .filter(WriteFile.class::isInstance)
-        .map(WriteFile.class::cast)
-        .findFirst()
-        .orElseThrow();
+  /// Writes the files of a step, and returns the last one.
+  private WriteFile write(Plan plan, String step) throws Exception {
+    List<WriteFile> files =
+        actions(plan, step).stream()
+            .filter(WriteFile.class::isInstance)
+            .map(WriteFile.class::cast)
+            .toList();
+    for (WriteFile file : files) {
+      root.perform(file);
+    }
+    return files.getLast();
   }
 
   @Test
   void drbdReadsItsResourceBack() throws Exception {
     for (ClusterSpec spec : StrangeSpecs.all()) {
-      WriteFile file = written(plan(spec, "x"), "drbd.resource");
-      root.perform(file);
+      write(plan(spec, "x"), "drbd.handlers");
+      WriteFile file = write(plan(spec, "x"), "drbd.resource");
 
       JudgeRoot.Verdict said =
           root.run(
               List.of("drbdadm", "-c", file.path(), "dump", "--", spec.drbd().resource()),
-              Map.of("__DRBD_NODE__", spec.act().name()),
+              Map.of("__DRBD_NODE__", "renamed.example"),
               new byte[0]);
 
       assertThat(said.status()).as(spec + said.out() + said.error()).isZero();
-      String plain = said.out().replace("\"", "");
+      String plain = said.out().replace("\"", "").replace("_this_host ", "");
       assertThat(plain).contains("resource " + spec.drbd().resource() + " {");
       for (NodeSpec node : spec.nodes()) {
         assertThat(plain)
@@ -119,11 +124,7 @@ class JudgesTest {
   @Test
   void corosyncTakesItsConfiguration() throws Exception {
     for (ClusterSpec spec : StrangeSpecs.all()) {
-      for (Action action : actions(plan(spec, "x"), "messaging.corosync")) {
-        if (action instanceof WriteFile file) {
-          root.perform(file);
-        }
-      }
+      write(plan(spec, "x"), "messaging.corosync");
       JudgeRoot.Verdict said =
           root.run(List.of("corosync", "-t"), Map.of("JUDGE_HOST", spec.act().name()), new byte[0]);
       assertThat(said.status()).as(spec + said.out() + said.error()).isZero();
@@ -136,8 +137,7 @@ class JudgesTest {
     // Test every third spec, because crmsh takes seconds for each.
     for (int i = 0; i < specs.size(); i += 3) {
       ClusterSpec spec = specs.get(i);
-      WriteFile file = written(plan(spec, "x"), "pacemaker.configuration");
-      root.perform(file);
+      WriteFile file = write(plan(spec, "x"), "pacemaker.configuration");
       root.run("sh", "-c", "cibadmin --empty >/tmp/cib.xml");
       var cib = Map.of("CIB_file", "/tmp/cib.xml");
 

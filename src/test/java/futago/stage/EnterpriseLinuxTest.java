@@ -16,6 +16,7 @@ import futago.engine.StepState;
 import futago.platform.Platforms;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
+import futago.stage.pacemaker.AgentFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,7 +68,21 @@ class EnterpriseLinuxTest {
     assertThat(text).contains(from);
     Path resources = Files.writeString(directory.resolve("pgsql.pcs"), text.replace(from, to));
     Run load = INPUT.platform().shell().load(resources.toString());
-    return ran("export CIB_file=" + file + "; " + Shell.quote(load.argv())).error();
+    return ran("export CIB_file=" + file + "; " + withAgent(load.argv())).error();
+  }
+
+  /// pcs checks a resource against its agent, which only this command gets to see.
+  private String withAgent(List<String> command) throws Exception {
+    for (WriteFile file : AgentFiles.files()) {
+      Path copy = directory.resolve(file.path().substring(1));
+      Files.createDirectories(copy.getParent());
+      assertThat(Files.writeString(copy, file.content().shown()).toFile().setExecutable(true))
+          .isTrue();
+    }
+    String script =
+        "mount -t overlay agent -o lowerdir=%s/usr/lib/ocf:/usr/lib/ocf /usr/lib/ocf && exec %s"
+            .formatted(directory, Shell.quote(command));
+    return Shell.quote(List.of("unshare", "--mount", "sh", "-c", script));
   }
 
   /// Returns the CIB without its header, which contains version counters.
