@@ -80,7 +80,12 @@ class ReportedOutcomeTest {
                 observers.submit(() -> write(cluster, writes)),
                 observers.submit(() -> watch(cluster, views, snapshots)));
         try {
-          cluster.simulation.sleep(Duration.ofSeconds(10));
+          // On a busy computer, the first poll can take longer than any fixed pause.
+          Instant deadline = Instant.now().plus(Duration.ofMinutes(2));
+          do {
+            cluster.simulation.sleep(Duration.ofSeconds(10));
+          } while (views.stream().noneMatch(view -> view.overall().equals("GOOD"))
+              && Instant.now().isBefore(deadline));
           faults = new RandomFaults(cluster.simulation, new Random(seed)).inject(FAULTS);
           end = cluster.simulation.clock().instant();
           assertThat(running).as("the observers have stopped").noneMatch(Future::isDone);

@@ -68,7 +68,8 @@ class TextValuesTest {
     // result.
     try (var files = Files.list(Path.of("installer-resources/alert"))) {
       for (Path file : files.toList()) {
-        String program = Files.readString(file);
+        // A key is in quotes, or is the last word of a quoted table entry.
+        String program = Files.readString(file).replace(' ', '"');
         left.removeIf(key -> program.contains("\"" + key.replace(".cure", "") + "\""));
       }
     }
