@@ -59,9 +59,8 @@ postmaster_answers() {
 # Fails if waiting longer would not change the observation.
 keep_waiting() {
   sample_activity "$@"
-  read_uptime
   # A server that has just become idle gets the time to complete its samples.
-  postmaster_is_alive && ! server_is_idle && ((now < deadline + (idle_samples > 0 ? IDLE_SAMPLES : 0)))
+  postmaster_is_alive && ! server_is_idle && ((now < deadline + (idle_samples > 0 ? IDLE_SECONDS : 0)))
 }
 
 publish_busy() {
@@ -177,8 +176,7 @@ await_successor() {
 # Sets observation, and publishes it.
 observe() {
   local deadline silence
-  idle_samples=0 previous_ticks=
-  read_uptime
+  begin_sampling
   deadline=$((now + OBSERVE_SECONDS))
   while true; do
     ! is_shutting_down || await_shutdown || return

@@ -2,13 +2,15 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # The server's processes, as the kernel shows them. Nothing here connects to the server.
 
-# A server is idle after this many one-second samples in a row without activity.
-readonly IDLE_SAMPLES=8
+# A server is idle after this long without activity. An overloaded node takes fewer than one sample per second, and a
+# virtual machine that was paused has taken none.
+readonly IDLE_SECONDS=8 IDLE_SAMPLES=3
 # An idle server uses less CPU time than this between two samples, in clock ticks.
 readonly IDLE_TICKS=3
 
 postmaster=
 idle_samples=0
+idle_since=0
 previous_ticks=
 
 # Nothing is ever written to this pipe. Waiting on it needs no program.
@@ -117,15 +119,21 @@ sample_activity() {
   ((ticks - ${previous_ticks:-$ticks} < IDLE_TICKS)) || active=true
   previous_ticks=$ticks
   # A frozen postmaster accepts no connections, however busy the existing sessions are.
+  read_uptime
   if $active && ! $frozen; then
-    idle_samples=0
+    idle_samples=0 idle_since=$now
   else
     idle_samples=$((idle_samples + 1))
   fi
 }
 
+begin_sampling() {
+  read_uptime
+  idle_samples=0 idle_since=$now previous_ticks=
+}
+
 server_is_idle() {
-  ((idle_samples >= IDLE_SAMPLES))
+  ((idle_samples >= IDLE_SAMPLES && now - idle_since >= IDLE_SECONDS))
 }
 
 # Whether a process is stopped, or waits for one of the server's internal locks. Those are held for moments and are

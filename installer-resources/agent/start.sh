@@ -26,7 +26,7 @@ start_server() {
   # A server that logs to its standard error would fill that file system.
   find_postmaster
   read_uptime
-  shut_down "$IDLE_SAMPLES" $((now + SHUTDOWN_SECONDS))
+  shut_down "$IDLE_SECONDS" $((now + SHUTDOWN_SECONDS))
   launch /dev/null "${without_pam[@]}"
 }
 

@@ -49,11 +49,10 @@ shut_down() {
   kill -CONT "${pids[@]}" 2>/dev/null
   ! await_exit "$DISCONNECT_AFTER_SECONDS" || return 0
   disconnect_remaining
-  idle_samples=0
+  begin_sampling
   until await_exit 1; do
     # shellcheck disable=SC2119 # No client takes part.
     sample_activity
-    read_uptime
     ((idle_samples < $1 && now < $2)) || return 1
   done
 }
@@ -74,7 +73,7 @@ record_forced_stop() {
 }
 
 stop() {
-  local began patience=$IDLE_SAMPLES was_shutting_down
+  local began patience=$IDLE_SECONDS was_shutting_down
   read_uptime
   began=$now
   case $observation in

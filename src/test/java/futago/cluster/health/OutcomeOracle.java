@@ -43,7 +43,7 @@ public record OutcomeOracle(List<Instant> writes, Instant end) {
       return urgency.equals("now")
           && text.matches(
               "(?s)(\\[Delayed[^]]*] )?(The database (is down|was unavailable|is rejecting)|Clients"
-                  + " (cannot|might)).*");
+                  + " (cannot|might)|New connections to).*");
     }
 
     /// Returns whether the alert reports the end of an outage.
