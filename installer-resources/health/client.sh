@@ -79,7 +79,7 @@ application_admits_logins() {
   local output
   [[ ! $APPLICATION_DATABASE =~ ^(postgres|)$ ]] || return 1
   output=$(PGCONNECT_TIMEOUT=2 exec_psql "$APPLICATION_DATABASE" -c '' </dev/null) ||
-    [[ $output == *':  '* && $output != *pg_hba.conf* ]]
+    { [[ $output == *':  '* && $output != *pg_hba.conf* ]] && ! is_not_ready; }
 }
 
 # A login that waits for a lock keeps its connection slot even if it is abandoned, so it is awaited and not repeated.
@@ -203,6 +203,15 @@ repair_login() {
   fi
 }
 
+# A session can still answer while the server is being stopped, which must not split one outage into two.
+report_success() {
+  read_server
+  case $server in
+    hung | refused-shutdown) set_result no-answer "$uptime" "$server" ;;
+    *) set_result ok "$uptime" '' ;;
+  esac
+}
+
 check_client() {
   local began=$uptime
   query_server
@@ -215,7 +224,7 @@ check_client() {
       elif [ -n "$rejection" ]; then
         set_result rejected "$began" "$rejection"
       elif ! $active || check_writes; then
-        set_result ok "$uptime" ''
+        report_success
       fi
       return
       ;;
