@@ -127,7 +127,7 @@ class ResourceAgentTest {
         run(
             LOCK_CATALOG
                 + """
-                $agent monitor && $agent monitor && cut -f 2 /run/futago-pgsql/observation
+                $agent monitor && $agent monitor && cut -sf 2 /run/futago-pgsql/observation
                 pgrep -cf '^postgres: .* startup waiting'
                 """);
 
