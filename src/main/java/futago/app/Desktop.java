@@ -2,7 +2,7 @@ package futago.app;
 
 import futago.cli.context.Window;
 import futago.local.OperatingSystem;
-import futago.site.NodeConnector;
+import futago.remote.ssh.NodeConnector;
 import futago.text.Message;
 import futago.ui.frame.FutagoWindow;
 import futago.ui.frame.WindowContext;

@@ -1,6 +1,6 @@
 package futago.cli;
 
-import futago.site.FutagoVersion;
+import futago.local.FutagoVersion;
 import picocli.CommandLine.IVersionProvider;
 
 /// Provides the output of `--version`.

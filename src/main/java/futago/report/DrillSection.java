@@ -1,8 +1,8 @@
 package futago.report;
 
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillResult;
-import futago.cluster.drill.DrillText;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillResult;
+import futago.operation.drill.DrillText;
 import futago.report.ReportBlock.Bar;
 import futago.report.ReportBlock.Bars;
 import futago.report.ReportBlock.Callout;

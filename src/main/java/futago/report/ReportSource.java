@@ -1,13 +1,13 @@
 package futago.report;
 
-import futago.cluster.drill.DrillLog;
-import futago.cluster.drill.DrillResult;
 import futago.cluster.health.History;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeReport;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.cluster.reading.HistoryReader;
+import futago.operation.drill.DrillLog;
+import futago.operation.drill.DrillResult;
 import futago.platform.Platform;
 import futago.platform.Platforms;
 import futago.spec.ClusterSpec;

@@ -1,9 +1,9 @@
 package futago.report;
 
-import futago.cluster.action.SingleNodeCommands;
 import futago.command.Action;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.operation.action.SingleNodeCommands;
 import futago.platform.Platform;
 import futago.platform.ResourceNames;
 import futago.spec.ClusterSpec;

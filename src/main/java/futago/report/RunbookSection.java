@@ -2,7 +2,7 @@ package futago.report;
 
 import static futago.report.RunbookCommands.line;
 
-import futago.cluster.action.SingleNodeCommands;
+import futago.operation.action.SingleNodeCommands;
 import futago.platform.ClusterShell;
 import futago.platform.ManualCommands;
 import futago.platform.ResourceNames;

@@ -1,9 +1,9 @@
 package futago.simulator;
 
 import futago.command.Secret;
-import futago.simulated.RefusedException;
-import futago.simulated.SimulatedClient;
-import futago.simulated.SimulatedHosts;
+import futago.practice.simulation.RefusedException;
+import futago.practice.simulation.SimulatedClient;
+import futago.practice.simulation.SimulatedHosts;
 import futago.simulator.host.Host;
 import futago.simulator.host.Hosts;
 import futago.simulator.host.Release;

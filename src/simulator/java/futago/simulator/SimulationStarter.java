@@ -1,6 +1,6 @@
 package futago.simulator;
 
-import futago.simulated.SimulatedHosts;
+import futago.practice.simulation.SimulatedHosts;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 

@@ -9,7 +9,7 @@ import futago.remote.CommandResult;
 import futago.remote.OutputListener;
 import futago.remote.RemoteException;
 import futago.remote.ScriptedNode;
-import futago.site.NodeConnector;
+import futago.remote.ssh.NodeConnector;
 import futago.text.Message;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -2,10 +2,10 @@ package futago.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ReadinessCheck;
 import futago.cluster.model.Finding;
 import futago.command.Content;
 import futago.command.Run;
+import futago.operation.action.ReadinessCheck;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import futago.cluster.health.OutcomeOracle;
-import futago.lab.Lab;
+import futago.practice.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

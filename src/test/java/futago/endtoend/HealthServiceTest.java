@@ -6,7 +6,7 @@ import futago.cluster.reading.CapturedCluster;
 import futago.cluster.reading.Example;
 import futago.command.Shell;
 import futago.command.WriteFile;
-import futago.platform.HealthProgram;
+import futago.platform.program.HealthProgram;
 import futago.spec.ClusterSpec;
 import futago.spec.SpecReader;
 import futago.spec.SpecWriter;

@@ -2,10 +2,10 @@ package futago.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.lab.Lab;
-import futago.lab.LabHome;
-import futago.lab.LabSettings;
-import futago.lab.Suite;
+import futago.practice.lab.Lab;
+import futago.practice.lab.LabHome;
+import futago.practice.lab.LabSettings;
+import futago.practice.lab.Suite;
 import futago.text.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,10 +3,10 @@ package futago.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
-import futago.lab.Lab;
-import futago.lab.LabException;
-import futago.lab.LabHome;
-import futago.lab.SpareMachines;
+import futago.practice.lab.Lab;
+import futago.practice.lab.LabException;
+import futago.practice.lab.LabHome;
+import futago.practice.lab.SpareMachines;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package futago.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.lab.Suite;
+import futago.practice.lab.Suite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;

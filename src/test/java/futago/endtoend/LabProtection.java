@@ -1,6 +1,6 @@
 package futago.endtoend;
 
-import futago.lab.Lab;
+import futago.practice.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static futago.endtoend.LabCluster.await;
 import static futago.endtoend.RunningApplication.RECOVERY_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.lab.SpareMachines;
+import futago.practice.lab.SpareMachines;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

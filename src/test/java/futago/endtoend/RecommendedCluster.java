@@ -3,7 +3,7 @@ package futago.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
-import futago.lab.Lab;
+import futago.practice.lab.Lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,8 +5,8 @@ import static futago.endtoend.LabCluster.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
-import futago.lab.LabHome;
-import futago.lab.SpareMachines;
+import futago.practice.lab.LabHome;
+import futago.practice.lab.SpareMachines;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

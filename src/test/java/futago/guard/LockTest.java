@@ -2,14 +2,14 @@ package futago.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionRequest;
 import futago.engine.EventListener;
 import futago.engine.Refusal;
 import futago.engine.RunEvent;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.operation.OperationResult;
+import futago.operation.action.ActionPlan;
+import futago.operation.action.ActionRequest;
 import futago.remote.LockHolder;
 import futago.remote.NodeLock;
 import futago.remote.RemoteNode;

@@ -3,10 +3,10 @@ package futago.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.build.Golden;
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillResult;
 import futago.cluster.health.History;
 import futago.cluster.reading.CapturedCluster;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillResult;
 import futago.platform.Platforms;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;

@@ -2,15 +2,15 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionRequest;
-import futago.cluster.action.ClusterActions;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.reading.ClusterNodes;
 import futago.engine.EventListener;
 import futago.operation.OperationResult;
+import futago.operation.action.ActionPlan;
+import futago.operation.action.ActionRequest;
+import futago.operation.action.ClusterActions;
 
 /// A cluster action to interrupt with a crash.
 ///

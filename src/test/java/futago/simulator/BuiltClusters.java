@@ -1,7 +1,7 @@
 package futago.simulator;
 
-import futago.cluster.action.ActionRequest;
 import futago.cluster.model.ClusterStatus;
+import futago.operation.action.ActionRequest;
 import futago.spec.PlatformName;
 import java.util.EnumMap;
 import java.util.Map;

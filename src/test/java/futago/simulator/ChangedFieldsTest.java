@@ -2,10 +2,10 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.operation.build.Site;
+import futago.practice.simulation.SimulationAccess;
 import futago.simulator.machine.BlockDevice;
 import futago.simulator.machine.BlockDevices;
-import futago.site.SimulationAccess;
-import futago.site.Site;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 import futago.stage.AppliedSpec;

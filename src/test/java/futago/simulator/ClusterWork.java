@@ -2,13 +2,6 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionRequest;
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillEvent;
-import futago.cluster.drill.DrillOptions;
-import futago.cluster.drill.DrillPlan;
-import futago.cluster.drill.DrillResult;
 import futago.cluster.health.StatusText;
 import futago.cluster.model.Finding;
 import futago.command.Secret;
@@ -16,6 +9,13 @@ import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.guard.PairState;
 import futago.operation.OperationResult;
+import futago.operation.action.ActionPlan;
+import futago.operation.action.ActionRequest;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillEvent;
+import futago.operation.drill.DrillOptions;
+import futago.operation.drill.DrillPlan;
+import futago.operation.drill.DrillResult;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.text.Texts;

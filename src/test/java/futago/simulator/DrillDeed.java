@@ -2,17 +2,17 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillEnvironment;
-import futago.cluster.drill.DrillEvent;
-import futago.cluster.drill.DrillOptions;
-import futago.cluster.drill.DrillPlan;
-import futago.cluster.drill.DrillRefusedException;
-import futago.cluster.drill.DrillRunner;
-import futago.cluster.drill.PowerControl;
-import futago.cluster.drill.PowerException;
 import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillEnvironment;
+import futago.operation.drill.DrillEvent;
+import futago.operation.drill.DrillOptions;
+import futago.operation.drill.DrillPlan;
+import futago.operation.drill.DrillRefusedException;
+import futago.operation.drill.DrillRunner;
+import futago.operation.drill.PowerControl;
+import futago.operation.drill.PowerException;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,14 +2,14 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionRequest;
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillEvent;
-import futago.cluster.drill.DrillOptions;
-import futago.cluster.drill.DrillPlan;
-import futago.cluster.drill.DrillRefusedException;
-import futago.cluster.drill.DrillResult;
 import futago.cluster.model.ClusterStatus;
+import futago.operation.action.ActionRequest;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillEvent;
+import futago.operation.drill.DrillOptions;
+import futago.operation.drill.DrillPlan;
+import futago.operation.drill.DrillRefusedException;
+import futago.operation.drill.DrillResult;
 import futago.simulator.machine.PacketFilter;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;

@@ -2,10 +2,10 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionRequest;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.PacemakerView;
+import futago.operation.action.ActionRequest;
 import futago.platform.ClusterShell;
 import futago.platform.Platforms;
 import futago.spec.PlatformName;

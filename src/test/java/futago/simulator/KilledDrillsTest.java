@@ -2,7 +2,7 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.drill.Drill;
+import futago.operation.drill.Drill;
 import futago.spec.EachStack;
 import futago.spec.PlatformName;
 import java.util.List;

@@ -2,12 +2,12 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionRequest;
+import futago.cluster.client.ProbeConnection;
+import futago.cluster.client.ProbeException;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeCondition;
-import futago.cluster.probe.ProbeConnection;
-import futago.cluster.probe.ProbeException;
+import futago.operation.action.ActionPlan;
+import futago.operation.action.ActionRequest;
 import futago.platform.ResourceNames;
 import futago.simulator.machine.Machine;
 import futago.simulator.machine.PacketFilter;

@@ -2,14 +2,14 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.client.ProbeConnection;
+import futago.cluster.client.ProbeException;
+import futago.cluster.client.ProbeTarget;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.OutcomeOracle;
 import futago.cluster.health.PollMemory;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeReport;
-import futago.cluster.probe.ProbeConnection;
-import futago.cluster.probe.ProbeException;
-import futago.cluster.probe.ProbeTarget;
 import futago.cluster.reading.ClusterWatch;
 import futago.command.Run;
 import futago.remote.RemoteException;

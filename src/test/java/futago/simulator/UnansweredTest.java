@@ -2,13 +2,16 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionRequest;
 import futago.command.Run;
 import futago.command.Secret;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.Runner;
+import futago.operation.action.ActionPlan;
+import futago.operation.action.ActionRequest;
+import futago.operation.build.HostSurvey;
+import futago.operation.build.Site;
+import futago.practice.simulation.SimulationAccess;
 import futago.remote.CommandResult;
 import futago.remote.OutputListener;
 import futago.remote.PassingNode;
@@ -18,9 +21,6 @@ import futago.simulator.Troubles.State;
 import futago.simulator.Troubles.Trouble;
 import futago.simulator.machine.BlockDevices;
 import futago.simulator.machine.Machine;
-import futago.site.HostSurvey;
-import futago.site.SimulationAccess;
-import futago.site.Site;
 import futago.spec.PlatformName;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package futago.slide;
 
 import futago.command.Secret;
 import futago.engine.Plan;
-import futago.site.Plans;
+import futago.operation.build.Plans;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
 import futago.spec.InvalidSpecException;

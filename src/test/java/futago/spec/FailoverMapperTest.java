@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import futago.stage.alert.AlertExample;
-import futago.ui.connect.ConnectModel;
+import futago.ui.settings.ConnectModel;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

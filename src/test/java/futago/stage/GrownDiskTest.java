@@ -3,7 +3,7 @@ package futago.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.reading.Example;
-import futago.platform.StorageProgram;
+import futago.platform.program.StorageProgram;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import futago.command.Facts;
+import futago.operation.build.HostSurvey;
+import futago.operation.build.HostSurvey.UnsupportedHostException;
 import futago.platform.DrbdSeries;
 import futago.platform.DrbdTools;
 import futago.platform.SystemAutomation;
-import futago.site.HostSurvey;
-import futago.site.HostSurvey.UnsupportedHostException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -16,7 +16,7 @@ import futago.command.WaitFor;
 import futago.command.WriteFile;
 import futago.engine.Plan;
 import futago.engine.Step;
-import futago.site.Plans;
+import futago.operation.build.Plans;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.spec.NodeSpec;

@@ -16,7 +16,7 @@ import futago.command.WaitFor;
 import futago.command.WriteFile;
 import futago.engine.Plan;
 import futago.engine.Step;
-import futago.site.Plans;
+import futago.operation.build.Plans;
 import futago.spec.NodeSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;

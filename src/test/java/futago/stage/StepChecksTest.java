@@ -11,7 +11,7 @@ import futago.command.WriteFile;
 import futago.engine.Plan;
 import futago.engine.Step;
 import futago.engine.StepState;
-import futago.site.Plans;
+import futago.operation.build.Plans;
 import futago.spec.PlatformName;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package futago.stage;
 
 import futago.command.Secret;
 import futago.engine.Step;
+import futago.operation.build.Plans;
 import futago.platform.Platforms;
-import futago.site.Plans;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.spec.PlatformName;

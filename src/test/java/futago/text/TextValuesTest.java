@@ -84,8 +84,7 @@ class TextValuesTest {
     Files.writeString(
         sources.resolve("Bad.java"),
         """
-        import futago.text.Message;
-        class Bad {
+                class Bad {
           void say(boolean brief) {
             String key = brief ? "slide.seconds" : "report.drills.millis";
             Message.of(key, "39,002");

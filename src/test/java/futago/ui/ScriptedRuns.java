@@ -18,7 +18,7 @@ import futago.engine.StepState;
 import futago.remote.OutputListener.Stream;
 import futago.spec.NodeSpec;
 import futago.text.Message;
-import futago.ui.run.Runs;
+import futago.ui.build.Runs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package futago.ui;
 
 import futago.engine.Plan;
-import futago.site.Plans;
+import futago.operation.build.Plans;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
 import futago.stage.TalkFixture;

@@ -2,8 +2,8 @@ package futago.cli.ask;
 
 import futago.cli.context.Cli;
 import futago.command.Secret;
-import futago.site.BackupAccess;
-import futago.site.Site;
+import futago.operation.build.BackupAccess;
+import futago.operation.build.Site;
 import futago.stage.backup.BackupKey;
 import futago.text.Message;
 import java.util.Optional;

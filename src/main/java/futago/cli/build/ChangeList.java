@@ -1,8 +1,8 @@
 package futago.cli.build;
 
 import futago.cli.context.Cli;
+import futago.operation.build.Site;
 import futago.remote.RemoteException;
-import futago.site.Site;
 import futago.stage.Change;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,3 +1,3 @@
-/// The commands that build, restore or remove a cluster: init, schema, plan, check, apply, backup,
-/// restore, remove and demo. Start with `ApplyCommand` and `PlanRun`.
+/// The commands that describe, build or remove a cluster: init, schema, plan, check, apply, remove
+/// and demo. Start with `ApplyCommand`.
 package futago.cli.build;

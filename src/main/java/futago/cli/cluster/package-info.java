@@ -1,3 +1,3 @@
-/// The commands for a running cluster, such as status, switchover and the other actions, probe and
-/// report. Start with `StatusCommand` and `ActionSubcommands`.
+/// The commands that observe a cluster, such as status, history, probe and report. Start with
+/// `StatusCommand`.
 package futago.cli.cluster;

@@ -2,7 +2,7 @@ package futago.cli.context;
 
 import futago.local.Folders;
 import futago.local.OperatingSystem;
-import futago.site.NodeConnector;
+import futago.remote.ssh.NodeConnector;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;

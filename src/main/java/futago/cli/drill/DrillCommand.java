@@ -5,12 +5,12 @@ import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.PlatformOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.ask.TimeSpan;
-import futago.cli.build.BackupSite;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillText;
+import futago.cli.operations.BackupSite;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillText;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
 import java.io.IOException;
@@ -75,7 +75,7 @@ public final class DrillCommand implements Callable<Integer> {
       paramLabel = "TIME",
       descriptionKey = "drill-patience",
       converter = TimeSpan.class)
-  private Duration patience = futago.cluster.drill.DrillOptions.DEFAULT.timeout();
+  private Duration patience = futago.operation.drill.DrillOptions.DEFAULT.timeout();
 
   @Option(names = "--json", descriptionKey = "drill-json")
   private boolean json;

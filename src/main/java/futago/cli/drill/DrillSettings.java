@@ -1,6 +1,6 @@
 package futago.cli.drill;
 
-import futago.cluster.drill.DrillOptions;
+import futago.operation.drill.DrillOptions;
 import java.time.Duration;
 import java.util.Optional;
 

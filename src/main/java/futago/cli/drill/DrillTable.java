@@ -1,8 +1,8 @@
 package futago.cli.drill;
 
 import futago.cli.context.Cli;
-import futago.cluster.drill.DrillResult;
-import futago.cluster.drill.DrillSeries;
+import futago.operation.drill.DrillResult;
+import futago.operation.drill.DrillSeries;
 import futago.slide.TerminalLines;
 import java.util.ArrayList;
 import java.util.List;

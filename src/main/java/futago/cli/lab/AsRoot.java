@@ -2,8 +2,8 @@ package futago.cli.lab;
 
 import futago.cli.context.Cli;
 import futago.cli.context.ExitStatus;
-import futago.lab.Lab;
-import futago.lab.RootlessLab;
+import futago.practice.lab.Lab;
+import futago.practice.lab.RootlessLab;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

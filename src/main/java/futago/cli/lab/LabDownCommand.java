@@ -2,7 +2,7 @@ package futago.cli.lab;
 
 import futago.cli.context.Cli;
 import futago.cli.context.ExitStatus;
-import futago.lab.Lab;
+import futago.practice.lab.Lab;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

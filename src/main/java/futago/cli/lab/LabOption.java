@@ -1,10 +1,10 @@
 package futago.cli.lab;
 
 import futago.cli.context.Cli;
-import futago.lab.Lab;
-import futago.lab.LabException;
-import futago.lab.LabHome;
-import futago.lab.LabSettings;
+import futago.practice.lab.Lab;
+import futago.practice.lab.LabException;
+import futago.practice.lab.LabHome;
+import futago.practice.lab.LabSettings;
 import picocli.CommandLine.Option;
 
 /// The option `--name` of the practice lab's commands.

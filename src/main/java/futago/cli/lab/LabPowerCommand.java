@@ -3,7 +3,7 @@ package futago.cli.lab;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.lab.Lab;
+import futago.practice.lab.Lab;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

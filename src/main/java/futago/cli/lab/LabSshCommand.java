@@ -1,7 +1,7 @@
 package futago.cli.lab;
 
 import futago.cli.context.Cli;
-import futago.lab.Lab;
+import futago.practice.lab.Lab;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;

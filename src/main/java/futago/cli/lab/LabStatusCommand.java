@@ -2,8 +2,8 @@ package futago.cli.lab;
 
 import futago.cli.context.Cli;
 import futago.cli.context.ExitStatus;
-import futago.lab.Lab;
-import futago.lab.LabStatus;
+import futago.practice.lab.Lab;
+import futago.practice.lab.LabStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -3,7 +3,7 @@ package futago.cli.shell;
 import futago.cli.context.Cli;
 import futago.cli.context.ExitStatus;
 import futago.command.Template;
-import futago.site.FutagoVersion;
+import futago.local.FutagoVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;

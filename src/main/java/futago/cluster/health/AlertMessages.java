@@ -2,7 +2,7 @@ package futago.cluster.health;
 
 import futago.cluster.model.Alerts;
 import futago.cluster.model.Finding;
-import futago.platform.Exporter;
+import futago.platform.program.Exporter;
 import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;

@@ -2,8 +2,8 @@ package futago.cluster.health;
 
 import futago.cluster.model.Backups;
 import futago.cluster.model.Finding;
-import futago.platform.BackupCause;
-import futago.platform.BackupProgram;
+import futago.platform.program.BackupCause;
+import futago.platform.program.BackupProgram;
 import futago.text.Message;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package futago.cluster.health;
 
 import futago.cluster.model.Backups;
-import futago.platform.CorruptCopy;
+import futago.platform.program.CorruptCopy;
 import futago.text.Message;
 import java.time.Duration;
 import java.time.Instant;

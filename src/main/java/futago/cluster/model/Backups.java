@@ -1,7 +1,7 @@
 package futago.cluster.model;
 
-import futago.platform.BackupProgram;
-import futago.platform.CorruptCopy;
+import futago.platform.program.BackupProgram;
+import futago.platform.program.CorruptCopy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package futago.cluster.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import futago.platform.StorageProgram;
+import futago.platform.program.StorageProgram;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import futago.cluster.model.Alerts;
 import futago.cluster.model.Finding;
 import futago.command.Facts;
 import futago.command.Probe;
-import futago.platform.AlertProgram;
+import futago.platform.program.AlertProgram;
 import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
 import futago.text.Message;

@@ -3,7 +3,7 @@ package futago.cluster.reading;
 import futago.cluster.model.DataDisk;
 import futago.command.Probe;
 import futago.command.Shell;
-import futago.platform.StorageProgram;
+import futago.platform.program.StorageProgram;
 import futago.spec.DrbdSpec;
 import java.time.Instant;
 import java.util.Locale;

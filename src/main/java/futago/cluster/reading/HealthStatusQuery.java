@@ -6,7 +6,7 @@ import futago.cluster.model.HealthReport;
 import futago.cluster.model.Requirement;
 import futago.cluster.model.ServerState;
 import futago.command.Probe;
-import futago.platform.HealthProgram;
+import futago.platform.program.HealthProgram;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import futago.cluster.model.HistoryLogs;
 import futago.cluster.model.HistoryRecord;
 import futago.cluster.model.OutageCause;
 import futago.command.Run;
-import futago.platform.HealthProgram;
+import futago.platform.program.HealthProgram;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;

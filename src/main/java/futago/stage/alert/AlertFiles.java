@@ -4,7 +4,7 @@ import futago.command.FileMode;
 import futago.command.Shell;
 import futago.command.Template;
 import futago.command.WriteFile;
-import futago.platform.AlertProgram;
+import futago.platform.program.AlertProgram;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.text.Texts;

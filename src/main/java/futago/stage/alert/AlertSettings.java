@@ -1,12 +1,12 @@
 package futago.stage.alert;
 
 import futago.command.Shell;
-import futago.platform.AlertProgram;
-import futago.platform.BackupCause;
-import futago.platform.BackupProgram;
-import futago.platform.HealthProgram;
 import futago.platform.ManualCommands;
-import futago.platform.StorageProgram;
+import futago.platform.program.AlertProgram;
+import futago.platform.program.BackupCause;
+import futago.platform.program.BackupProgram;
+import futago.platform.program.HealthProgram;
+import futago.platform.program.StorageProgram;
 import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;

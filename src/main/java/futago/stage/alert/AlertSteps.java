@@ -8,7 +8,7 @@ import futago.command.Run;
 import futago.command.Secret;
 import futago.engine.Step;
 import futago.engine.StepState;
-import futago.platform.AlertProgram;
+import futago.platform.program.AlertProgram;
 import futago.spec.AlertChannel;
 import futago.stage.PlanInput;
 import futago.stage.ServiceConfigDigest;

@@ -3,7 +3,7 @@ package futago.stage.backup;
 import futago.command.Content;
 import futago.command.Run;
 import futago.command.Secret;
-import futago.platform.BackupProgram;
+import futago.platform.program.BackupProgram;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;

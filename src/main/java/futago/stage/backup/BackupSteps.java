@@ -6,7 +6,7 @@ import futago.command.OnlyIf;
 import futago.command.Run;
 import futago.engine.Step;
 import futago.engine.StepState;
-import futago.platform.BackupProgram;
+import futago.platform.program.BackupProgram;
 import futago.spec.ClusterSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;

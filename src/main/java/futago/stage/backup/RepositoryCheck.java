@@ -1,8 +1,8 @@
 package futago.stage.backup;
 
 import futago.command.Facts;
-import futago.platform.BackupCause;
-import futago.platform.BackupProgram;
+import futago.platform.program.BackupCause;
+import futago.platform.program.BackupProgram;
 import futago.remote.CommandResult;
 import futago.remote.ProbeRunner;
 import futago.remote.RemoteException;

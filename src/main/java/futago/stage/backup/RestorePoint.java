@@ -1,8 +1,8 @@
 package futago.stage.backup;
 
 import futago.command.Run;
-import futago.platform.BackupProgram;
-import futago.platform.CorruptCopy;
+import futago.platform.program.BackupProgram;
+import futago.platform.program.CorruptCopy;
 import futago.text.Message;
 import futago.text.TimestampParser;
 import java.time.ZoneId;

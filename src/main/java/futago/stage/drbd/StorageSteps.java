@@ -6,7 +6,7 @@ import futago.command.FileScripts;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.WriteFile;
-import futago.platform.StorageProgram;
+import futago.platform.program.StorageProgram;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import futago.stage.Witness;

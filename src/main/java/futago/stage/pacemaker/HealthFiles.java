@@ -2,10 +2,10 @@ package futago.stage.pacemaker;
 
 import futago.command.Template;
 import futago.command.WriteFile;
-import futago.platform.HealthProgram;
 import futago.platform.PostgresqlScripts;
 import futago.platform.ResourceAgent;
-import futago.platform.StorageProgram;
+import futago.platform.program.HealthProgram;
+import futago.platform.program.StorageProgram;
 import futago.spec.ClusterSpec;
 import java.util.List;
 import java.util.Map;

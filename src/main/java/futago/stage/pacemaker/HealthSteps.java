@@ -3,7 +3,7 @@ package futago.stage.pacemaker;
 import futago.command.Action;
 import futago.command.FileScripts;
 import futago.command.Run;
-import futago.platform.HealthProgram;
+import futago.platform.program.HealthProgram;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import java.util.ArrayList;

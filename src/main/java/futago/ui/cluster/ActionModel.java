@@ -1,16 +1,16 @@
 package futago.ui.cluster;
 
-import futago.cluster.action.ActionOperation;
-import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionRequest;
-import futago.cluster.action.ClusterActions;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.SplitBrainSide;
 import futago.cluster.model.Tone;
 import futago.operation.OperationResult;
 import futago.operation.Proposal;
+import futago.operation.action.ActionOperation;
+import futago.operation.action.ActionPlan;
+import futago.operation.action.ActionRequest;
+import futago.operation.action.ClusterActions;
 import futago.text.Message;
-import futago.ui.execution.OperationWorker;
+import futago.ui.plan.OperationWorker;
 import futago.ui.theme.Value;
 import java.time.Duration;
 import java.time.InstantSource;

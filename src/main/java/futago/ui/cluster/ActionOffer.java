@@ -1,7 +1,7 @@
 package futago.ui.cluster;
 
-import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionRequest;
+import futago.operation.action.ActionPlan;
+import futago.operation.action.ActionRequest;
 import futago.text.Message;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package futago.ui.cluster;
 
-import futago.cluster.action.ActionRequest;
-import futago.cluster.action.ClusterActions;
 import futago.cluster.health.StaleDataFindings;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
+import futago.operation.action.ActionRequest;
+import futago.operation.action.ClusterActions;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package futago.ui.cluster;
 
-import futago.cluster.action.ActionPlan;
 import futago.operation.OperationResult;
-import futago.ui.execution.OperationControls;
-import futago.ui.execution.OperationPanel;
-import futago.ui.execution.OperationState;
-import futago.ui.execution.PlanViews;
+import futago.operation.action.ActionPlan;
+import futago.ui.plan.OperationControls;
+import futago.ui.plan.OperationPanel;
+import futago.ui.plan.OperationState;
+import futago.ui.plan.PlanViews;
 import futago.ui.theme.Language;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package futago.ui.cluster;
 
-import futago.cluster.action.ActionPlan;
 import futago.operation.OperationResult;
+import futago.operation.action.ActionPlan;
 import java.time.Instant;
 
 /// The state of the action that the user has selected.

@@ -1,10 +1,10 @@
 package futago.ui.cluster;
 
+import futago.practice.workshop.NetworkCut;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Menus;
 import futago.ui.theme.Widgets;
-import futago.workshop.NetworkCut;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.value.ObservableValue;

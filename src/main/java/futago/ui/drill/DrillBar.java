@@ -1,6 +1,6 @@
 package futago.ui.drill;
 
-import futago.cluster.action.DiskDifferences;
+import futago.operation.action.DiskDifferences;
 import futago.ui.drill.DrillModel.State;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;

@@ -1,12 +1,12 @@
 package futago.ui.drill;
 
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillPlan;
-import futago.cluster.drill.DrillStep;
-import futago.cluster.drill.DrillText;
 import futago.cluster.model.Finding;
 import futago.command.Action;
-import futago.ui.step.CodeBlock;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillPlan;
+import futago.operation.drill.DrillStep;
+import futago.operation.drill.DrillText;
+import futago.ui.slide.CodeBlock;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.util.List;

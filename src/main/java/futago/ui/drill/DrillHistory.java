@@ -1,8 +1,8 @@
 package futago.ui.drill;
 
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillLog;
-import futago.cluster.drill.DrillResult;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillLog;
+import futago.operation.drill.DrillResult;
 import futago.ui.theme.Value;
 import java.io.IOException;
 import java.util.List;

@@ -1,16 +1,16 @@
 package futago.ui.drill;
 
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillEnvironment;
-import futago.cluster.drill.DrillLog;
-import futago.cluster.drill.DrillOptions;
-import futago.cluster.drill.DrillPlan;
-import futago.cluster.drill.DrillRefusedException;
-import futago.cluster.drill.DrillResult;
-import futago.cluster.drill.DrillRunner;
-import futago.cluster.drill.PowerControl;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillEnvironment;
+import futago.operation.drill.DrillLog;
+import futago.operation.drill.DrillOptions;
+import futago.operation.drill.DrillPlan;
+import futago.operation.drill.DrillRefusedException;
+import futago.operation.drill.DrillResult;
+import futago.operation.drill.DrillRunner;
+import futago.operation.drill.PowerControl;
 import futago.spec.ClusterSpec;
 import futago.text.AsciiNormalizer;
 import futago.ui.theme.Value;

@@ -1,7 +1,7 @@
 package futago.ui.drill;
 
-import futago.cluster.drill.DrillResult;
-import futago.cluster.drill.DrillText;
+import futago.operation.drill.DrillResult;
+import futago.operation.drill.DrillText;
 import futago.ui.drill.DrillModel.State;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;

@@ -1,6 +1,6 @@
 package futago.ui.drill;
 
-import futago.cluster.drill.DrillEvent;
+import futago.operation.drill.DrillEvent;
 import futago.text.Message;
 import futago.ui.probe.TimelineModel;
 import futago.ui.theme.Value;

@@ -1,6 +1,6 @@
 package futago.ui.drill;
 
-import futago.cluster.drill.Drill;
+import futago.operation.drill.Drill;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Menus;

@@ -1,9 +1,9 @@
 package futago.ui.frame;
 
 import futago.command.Secret;
+import futago.operation.build.AlertSecrets;
+import futago.operation.build.Site;
 import futago.remote.RemoteException;
-import futago.site.AlertSecrets;
-import futago.site.Site;
 import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
 import futago.ui.ask.SecretsForm;

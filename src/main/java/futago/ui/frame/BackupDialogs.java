@@ -2,9 +2,9 @@ package futago.ui.frame;
 
 import futago.command.Secret;
 import futago.engine.Plan;
+import futago.operation.build.BackupAccess;
+import futago.operation.build.Site;
 import futago.remote.RemoteException;
-import futago.site.BackupAccess;
-import futago.site.Site;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupInput;

@@ -2,13 +2,13 @@ package futago.ui.frame;
 
 import futago.local.Folders;
 import futago.log.DebugLog;
+import futago.operation.build.Site;
 import futago.remote.RemoteException;
 import futago.remote.ssh.SshKeys;
-import futago.site.Site;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.RepositoryCheck;
 import futago.text.Message;
-import futago.ui.connect.BackupAssistant;
+import futago.ui.settings.BackupAssistant;
 import futago.ui.theme.FileDialogs;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,13 +2,13 @@ package futago.ui.frame;
 
 import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
+import futago.operation.build.AlertSecrets;
+import futago.operation.build.ConnectFailedException;
+import futago.operation.build.HostSurvey;
+import futago.operation.build.IncompatibleSpecException;
+import futago.operation.build.Site;
 import futago.remote.RemoteException;
 import futago.remote.ssh.Credentials;
-import futago.site.AlertSecrets;
-import futago.site.ConnectFailedException;
-import futago.site.HostSurvey;
-import futago.site.IncompatibleSpecException;
-import futago.site.Site;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.spec.SpecReader;

@@ -1,7 +1,7 @@
 package futago.ui.frame;
 
 import futago.local.Folders;
-import futago.site.FutagoVersion;
+import futago.local.FutagoVersion;
 import futago.spec.PlatformName;
 import futago.ui.ask.LoginDialogs;
 import futago.ui.home.ClusterCard;

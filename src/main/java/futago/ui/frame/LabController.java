@@ -1,13 +1,13 @@
 package futago.ui.frame;
 
+import futago.practice.workshop.LabHosts;
+import futago.practice.workshop.PracticeLab;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.text.Message;
 import futago.ui.ask.LoginDialogs;
 import futago.ui.workshop.LabModel;
 import futago.ui.workshop.LabView;
-import futago.workshop.LabHosts;
-import futago.workshop.PracticeLab;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package futago.ui.frame;
 
-import futago.cluster.drill.DrillEnvironment;
-import futago.cluster.probe.RoleTarget;
+import futago.cluster.client.RoleTarget;
 import futago.cluster.reading.ClusterNodes;
-import futago.simulated.SimulatedHosts;
-import futago.site.PostgresPassword;
+import futago.operation.build.PostgresPassword;
+import futago.operation.drill.DrillEnvironment;
+import futago.practice.simulation.SimulatedHosts;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.text.Message;

@@ -1,7 +1,7 @@
 package futago.ui.frame;
 
 import futago.cluster.reading.ClusterNodes;
-import futago.site.KeyInstaller;
+import futago.operation.build.KeyInstaller;
 import futago.spec.ClusterSpec;
 import futago.ui.operations.KeyOffer;
 import futago.ui.operations.NextStepsView;

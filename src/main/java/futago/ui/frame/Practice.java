@@ -1,8 +1,8 @@
 package futago.ui.frame;
 
+import futago.practice.workshop.PracticeHosts;
 import futago.spec.ClusterSpec;
 import futago.ui.workshop.WorkshopState;
-import futago.workshop.PracticeHosts;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 

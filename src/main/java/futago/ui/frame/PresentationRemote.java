@@ -1,7 +1,7 @@
 package futago.ui.frame;
 
-import futago.ui.work.WorkModel;
-import futago.ui.work.WorkView;
+import futago.ui.build.WorkModel;
+import futago.ui.build.WorkView;
 import java.util.Optional;
 
 /// Handles the two keys of a presentation remote outside the talk, where they step through the

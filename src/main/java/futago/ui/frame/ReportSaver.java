@@ -1,11 +1,11 @@
 package futago.ui.frame;
 
 import futago.cluster.reading.ClusterNodes;
+import futago.local.FutagoVersion;
 import futago.report.Report;
 import futago.report.ReportFile;
 import futago.report.ReportSource;
 import futago.report.SessionSection;
-import futago.site.FutagoVersion;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.theme.FileDialogs;

@@ -1,7 +1,7 @@
 package futago.ui.frame;
 
+import futago.ui.build.WorkModel;
 import futago.ui.theme.Keys;
-import futago.ui.work.WorkModel;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.TextInputControl;

@@ -1,13 +1,13 @@
 package futago.ui.frame;
 
 import futago.command.Secret;
-import futago.simulated.SimulatedHosts;
-import futago.site.SimulationAccess;
-import futago.site.Site;
+import futago.operation.build.Site;
+import futago.practice.simulation.SimulatedHosts;
+import futago.practice.simulation.SimulationAccess;
+import futago.practice.workshop.Protection;
+import futago.practice.workshop.SimulatedPracticeHosts;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
-import futago.workshop.Protection;
-import futago.workshop.SimulatedPracticeHosts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package futago.ui.frame;
 
 import futago.local.Folders;
-import futago.site.NodeConnector;
+import futago.remote.ssh.NodeConnector;
 import futago.ui.theme.FileDialogs;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,10 +1,12 @@
 package futago.ui.frame;
 
-import futago.cluster.drill.DrillEnvironment;
+import futago.cluster.client.ApplicationClient;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Tone;
-import futago.cluster.probe.ApplicationClient;
 import futago.command.Secret;
+import futago.operation.drill.DrillEnvironment;
+import futago.practice.workshop.DatabaseGuestBook;
+import futago.practice.workshop.GuestBook;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.cluster.SideTab;
@@ -15,8 +17,6 @@ import futago.ui.workshop.GuestBookModel;
 import futago.ui.workshop.SqlPanel;
 import futago.ui.workshop.Workshop;
 import futago.ui.workshop.WorkshopState;
-import futago.workshop.DatabaseGuestBook;
-import futago.workshop.GuestBook;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;

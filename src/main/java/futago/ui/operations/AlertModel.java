@@ -1,8 +1,8 @@
 package futago.ui.operations;
 
-import futago.cluster.action.AlertSendResult;
 import futago.cluster.model.Alerts;
 import futago.cluster.reading.ClusterNodes;
+import futago.operation.action.AlertSendResult;
 import futago.spec.ClusterSpec;
 import futago.ui.theme.Value;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package futago.ui.operations;
 
-import futago.cluster.action.AlertSendResult;
 import futago.cluster.health.AlertMessages;
 import futago.cluster.model.Alerts;
 import futago.cluster.model.Finding;
+import futago.operation.action.AlertSendResult;
 import futago.ui.operations.AlertModel.Test;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;

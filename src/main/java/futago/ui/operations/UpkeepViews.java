@@ -1,7 +1,7 @@
 package futago.ui.operations;
 
-import futago.ui.execution.OperationModel;
-import futago.ui.execution.OperationPanel;
+import futago.ui.plan.OperationModel;
+import futago.ui.plan.OperationPanel;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import javafx.beans.value.ObservableValue;

@@ -1,3 +1,3 @@
-/// The Operations page: client connections, alerts, split-brain protection and settings. Entry
-/// points: `OperationsView`, `NextStepsView`.
+/// The Operations page: client connections, backups, alerts, split-brain protection, settings and
+/// upkeep. Entry points: `OperationsView`, `NextStepsView`.
 package futago.ui.operations;

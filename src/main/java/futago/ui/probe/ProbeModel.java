@@ -1,10 +1,10 @@
 package futago.ui.probe;
 
-import futago.cluster.probe.ProbeClock;
-import futago.cluster.probe.ProbeException;
-import futago.cluster.probe.ProbeResult;
-import futago.cluster.probe.ProbeTarget;
-import futago.cluster.probe.RowWriter;
+import futago.cluster.client.ProbeClock;
+import futago.cluster.client.ProbeException;
+import futago.cluster.client.ProbeResult;
+import futago.cluster.client.ProbeTarget;
+import futago.cluster.client.RowWriter;
 import futago.ui.theme.Value;
 import java.time.Duration;
 import java.time.InstantSource;

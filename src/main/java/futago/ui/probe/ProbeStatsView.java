@@ -1,6 +1,6 @@
 package futago.ui.probe;
 
-import futago.cluster.probe.Availability;
+import futago.cluster.client.Availability;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package futago.ui.probe;
 
-import futago.cluster.probe.Outage;
-import futago.cluster.probe.Outages;
-import futago.cluster.probe.ProbeSlot;
+import futago.cluster.client.Outage;
+import futago.cluster.client.Outages;
+import futago.cluster.client.ProbeSlot;
 import futago.ui.probe.AvailabilityTimeline.Interval;
 import futago.ui.theme.Value;
 import java.time.Duration;

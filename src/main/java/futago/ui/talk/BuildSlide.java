@@ -2,13 +2,13 @@ package futago.ui.talk;
 
 import futago.slide.Slide;
 import futago.text.Message;
-import futago.ui.run.StepStatus;
-import futago.ui.step.GistView;
+import futago.ui.build.StepStatus;
+import futago.ui.build.WorkModel;
+import futago.ui.slide.GistView;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.theme.Language;
 import futago.ui.theme.ShrinkToFit;
 import futago.ui.theme.Widgets;
-import futago.ui.work.WorkModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package futago.ui.talk;
 
-import futago.cluster.probe.ProbeResult;
+import futago.cluster.client.ProbeResult;
 import futago.ui.probe.ProbeModel;
 import futago.ui.talk.TalkPage.Concept;
 import futago.ui.talk.TalkPage.Layer;

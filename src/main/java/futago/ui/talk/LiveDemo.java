@@ -1,5 +1,8 @@
 package futago.ui.talk;
 
+import futago.practice.workshop.GuestBookState;
+import futago.practice.workshop.NetworkCut;
+import futago.practice.workshop.Situation;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import futago.ui.cluster.PracticeControls;
@@ -10,9 +13,6 @@ import futago.ui.talk.TalkPage.Live;
 import futago.ui.theme.Language;
 import futago.ui.theme.Value;
 import futago.ui.workshop.Workshop;
-import futago.workshop.GuestBookState;
-import futago.workshop.NetworkCut;
-import futago.workshop.Situation;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package futago.ui.talk;
 
 import futago.cluster.reading.ClusterNodes;
+import futago.ui.build.WorkModel;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.talk.TalkPage.Concept;
 import futago.ui.talk.TalkPage.Live;
 import futago.ui.theme.Value;
-import futago.ui.work.WorkModel;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;

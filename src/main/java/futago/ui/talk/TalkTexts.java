@@ -2,7 +2,7 @@ package futago.ui.talk;
 
 import futago.slide.Slide;
 import futago.spec.ClusterSpec;
-import futago.ui.step.SlideModel;
+import futago.ui.slide.SlideModel;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.talk.TalkPage.Concept;
 import futago.ui.talk.TalkPage.Live;

@@ -1,5 +1,10 @@
 package futago.ui.workshop;
 
+import futago.practice.workshop.Attempt;
+import futago.practice.workshop.Exercise;
+import futago.practice.workshop.ExerciseTask;
+import futago.practice.workshop.NetworkCut;
+import futago.practice.workshop.Protection;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.text.Message;
@@ -7,11 +12,6 @@ import futago.ui.cluster.PracticeControls;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import futago.workshop.Attempt;
-import futago.workshop.Exercise;
-import futago.workshop.ExerciseTask;
-import futago.workshop.NetworkCut;
-import futago.workshop.Protection;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.SimpleStringProperty;

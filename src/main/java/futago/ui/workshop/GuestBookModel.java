@@ -1,12 +1,12 @@
 package futago.ui.workshop;
 
+import futago.cluster.client.ApplicationClient;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeReport;
-import futago.cluster.probe.ApplicationClient;
 import futago.command.Secret;
+import futago.practice.workshop.GuestBook;
+import futago.practice.workshop.GuestBookState;
 import futago.ui.theme.Value;
-import futago.workshop.GuestBook;
-import futago.workshop.GuestBookState;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package futago.ui.workshop;
 
+import futago.practice.workshop.GuestBook;
+import futago.practice.workshop.GuestBookState;
 import futago.ui.theme.EqualColumns;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import futago.workshop.GuestBook;
-import futago.workshop.GuestBookState;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;

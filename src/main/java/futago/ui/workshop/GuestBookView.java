@@ -1,8 +1,8 @@
 package futago.ui.workshop;
 
+import futago.practice.workshop.GuestBook;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import futago.workshop.GuestBook;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;

@@ -1,11 +1,11 @@
 package futago.ui.workshop;
 
+import futago.practice.workshop.AlertInbox;
 import futago.remote.RemoteException;
 import futago.text.Message;
 import futago.ui.theme.Language;
 import futago.ui.theme.Value;
 import futago.ui.theme.Widgets;
-import futago.workshop.AlertInbox;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package futago.ui.workshop;
 
 import futago.log.DebugLog;
+import futago.practice.workshop.LabHosts;
+import futago.practice.workshop.LabLifecycle;
+import futago.practice.workshop.PracticeException;
 import futago.text.Message;
 import futago.ui.theme.Value;
-import futago.workshop.LabHosts;
-import futago.workshop.LabLifecycle;
-import futago.workshop.PracticeException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package futago.ui.workshop;
 
+import futago.practice.workshop.LabLifecycle;
 import futago.text.Message;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import futago.workshop.LabLifecycle;
 import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;

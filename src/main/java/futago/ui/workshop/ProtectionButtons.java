@@ -1,9 +1,9 @@
 package futago.ui.workshop;
 
+import futago.practice.workshop.Protection;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import futago.workshop.Protection;
 import java.util.List;
 import java.util.Locale;
 import javafx.beans.value.ObservableValue;

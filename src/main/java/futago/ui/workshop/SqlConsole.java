@@ -1,9 +1,9 @@
 package futago.ui.workshop;
 
-import futago.cluster.probe.ApplicationClient;
+import futago.cluster.client.ApplicationClient;
+import futago.practice.workshop.GuestBook;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import futago.workshop.GuestBook;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;

@@ -1,10 +1,10 @@
 package futago.ui.workshop;
 
 import futago.command.Secret;
+import futago.practice.workshop.GuestBook;
 import futago.spec.AccessSpec;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import futago.workshop.GuestBook;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;

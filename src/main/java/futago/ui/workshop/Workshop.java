@@ -1,16 +1,16 @@
 package futago.ui.workshop;
 
 import futago.cluster.model.ClusterStatus;
+import futago.practice.workshop.Attempt;
+import futago.practice.workshop.Exercise;
+import futago.practice.workshop.PracticeHosts;
+import futago.practice.workshop.Protection;
+import futago.practice.workshop.Situation;
 import futago.spec.Advice;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.cluster.PracticeControls;
 import futago.ui.theme.Value;
-import futago.workshop.Attempt;
-import futago.workshop.Exercise;
-import futago.workshop.PracticeHosts;
-import futago.workshop.Protection;
-import futago.workshop.Situation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

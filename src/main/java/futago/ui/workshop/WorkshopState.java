@@ -1,9 +1,9 @@
 package futago.ui.workshop;
 
+import futago.practice.workshop.Attempt;
+import futago.practice.workshop.Exercise;
+import futago.practice.workshop.GuestBookState;
 import futago.ui.theme.Value;
-import futago.workshop.Attempt;
-import futago.workshop.Exercise;
-import futago.workshop.GuestBookState;
 import java.util.Optional;
 
 /// What the user has done on a practice cluster. It outlives the cluster's views, which are

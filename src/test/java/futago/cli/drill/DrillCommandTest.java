@@ -3,7 +3,7 @@ package futago.cli.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cli.TestCli;
-import futago.cluster.drill.Drill;
+import futago.operation.drill.Drill;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,6 @@ package futago.cluster.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionRequest;
-import futago.cluster.action.ClusterActions;
 import futago.cluster.model.ClientAccess;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Tone;
@@ -12,6 +9,9 @@ import futago.cluster.reading.CapturedNode;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.Example;
 import futago.cluster.reading.Situation;
+import futago.operation.action.ActionPlan;
+import futago.operation.action.ActionRequest;
+import futago.operation.action.ClusterActions;
 import futago.remote.RemoteException;
 import futago.text.Texts;
 import java.time.InstantSource;

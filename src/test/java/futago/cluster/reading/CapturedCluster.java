@@ -1,7 +1,7 @@
 package futago.cluster.reading;
 
-import futago.cluster.action.ClusterActions;
 import futago.cluster.model.ClusterStatus;
+import futago.operation.action.ClusterActions;
 import futago.remote.CommandResult;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;

@@ -1,8 +1,8 @@
 package futago.cluster.reading;
 
-import futago.cluster.action.ActionPlan;
 import futago.cluster.model.ClusterStatus;
 import futago.command.Action;
+import futago.operation.action.ActionPlan;
 import futago.platform.Platform;
 import futago.platform.Platforms;
 import futago.spec.ClusterSpec;

@@ -7,7 +7,7 @@ import futago.command.Probe;
 import futago.engine.Plan;
 import futago.engine.Step;
 import futago.engine.StepState;
-import futago.site.Plans;
+import futago.operation.build.Plans;
 import futago.slide.EveryPlan;
 import futago.spec.PlatformName;
 import futago.stage.AlertInput;

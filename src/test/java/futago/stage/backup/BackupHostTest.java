@@ -2,7 +2,7 @@ package futago.stage.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.platform.BackupCause;
+import futago.platform.program.BackupCause;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;

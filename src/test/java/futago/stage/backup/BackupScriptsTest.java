@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.cluster.reading.BackupExample;
 import futago.command.Template;
 import futago.command.WriteFile;
-import futago.platform.BackupProgram;
+import futago.platform.program.BackupProgram;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

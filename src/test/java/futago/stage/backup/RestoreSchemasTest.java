@@ -3,7 +3,7 @@ package futago.stage.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
-import futago.platform.BackupCause;
+import futago.platform.program.BackupCause;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -1,6 +1,5 @@
 package futago.ui.cluster;
 
-import futago.cluster.action.ClusterActions;
 import futago.cluster.health.History;
 import futago.cluster.health.Incident;
 import futago.cluster.health.Look;
@@ -9,6 +8,7 @@ import futago.cluster.model.OutageCause;
 import futago.cluster.reading.CapturedCluster;
 import futago.cluster.reading.Example;
 import futago.cluster.reading.Situation;
+import futago.operation.action.ClusterActions;
 import futago.ui.Picturing;
 import futago.ui.probe.HeldDatabase;
 import futago.ui.probe.ProbeModel;

@@ -2,8 +2,6 @@ package futago.ui.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.action.ActionPlan;
-import futago.cluster.action.ActionRequest;
 import futago.cluster.health.PollMemory;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.SplitBrainSide;
@@ -11,6 +9,8 @@ import futago.cluster.model.Tone;
 import futago.cluster.reading.CapturedCluster;
 import futago.cluster.reading.Example;
 import futago.cluster.reading.Situation;
+import futago.operation.action.ActionPlan;
+import futago.operation.action.ActionRequest;
 import futago.text.Texts;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -2,15 +2,15 @@ package futago.ui.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillEnvironment;
-import futago.cluster.drill.DrillLog;
-import futago.cluster.drill.DrillOptions;
-import futago.cluster.drill.DrillPlan;
-import futago.cluster.drill.DrillResult;
+import futago.cluster.client.FakeDatabase;
 import futago.cluster.model.ClusterStatus;
-import futago.cluster.probe.FakeDatabase;
 import futago.cluster.reading.CapturedCluster;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillEnvironment;
+import futago.operation.drill.DrillLog;
+import futago.operation.drill.DrillOptions;
+import futago.operation.drill.DrillPlan;
+import futago.operation.drill.DrillResult;
 import futago.text.Message;
 import futago.ui.HeldWindow;
 import futago.ui.drill.DrillModel.State;

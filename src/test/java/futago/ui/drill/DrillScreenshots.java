@@ -1,11 +1,11 @@
 package futago.ui.drill;
 
-import futago.cluster.drill.Drill;
-import futago.cluster.drill.DrillEnvironment;
-import futago.cluster.drill.DrillLog;
-import futago.cluster.drill.DrillOptions;
-import futago.cluster.probe.FakeDatabase;
+import futago.cluster.client.FakeDatabase;
 import futago.cluster.reading.CapturedCluster;
+import futago.operation.drill.Drill;
+import futago.operation.drill.DrillEnvironment;
+import futago.operation.drill.DrillLog;
+import futago.operation.drill.DrillOptions;
 import futago.spec.ExampleSpec;
 import futago.text.Message;
 import futago.ui.Picturing;

@@ -2,9 +2,9 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.drill.Drill;
 import futago.engine.StepId;
-import futago.ui.run.StepStatus;
+import futago.operation.drill.Drill;
+import futago.ui.build.StepStatus;
 import java.util.ArrayList;
 import java.util.HashSet;
 import javafx.scene.input.KeyCode;

@@ -1,8 +1,8 @@
 package futago.ui.frame;
 
+import futago.practice.workshop.SimulatedPracticeHosts;
 import futago.simulator.Simulation;
 import futago.spec.PlatformName;
-import futago.workshop.SimulatedPracticeHosts;
 import java.time.Duration;
 
 /// Opens two simulated nodes in a window and builds a cluster on them.

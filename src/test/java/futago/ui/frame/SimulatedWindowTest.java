@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import futago.operation.build.PostgresPassword;
 import futago.simulator.SimulatedCluster;
-import futago.site.PostgresPassword;
 import futago.spec.PlatformName;
 import java.nio.file.Path;
 import java.time.Duration;

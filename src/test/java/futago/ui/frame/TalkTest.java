@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.spec.PlatformName;
 import futago.ui.CutOff;
-import futago.ui.run.StepStatus;
+import futago.ui.build.StepStatus;
 import futago.ui.theme.Language;
 import futago.ui.theme.Theme;
 import java.time.Duration;

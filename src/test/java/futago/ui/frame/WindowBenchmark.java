@@ -11,7 +11,7 @@ import futago.remote.OutputListener;
 import futago.spec.PlatformName;
 import futago.ui.ScriptedRuns;
 import futago.ui.UiFixture;
-import futago.ui.run.Runs;
+import futago.ui.build.Runs;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;

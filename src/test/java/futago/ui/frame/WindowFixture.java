@@ -6,7 +6,7 @@ import futago.engine.StepId;
 import futago.spec.SpecWriter;
 import futago.ui.ScriptedRuns;
 import futago.ui.UiFixture;
-import futago.ui.run.StepStatus;
+import futago.ui.build.StepStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

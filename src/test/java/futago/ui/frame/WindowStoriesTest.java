@@ -6,7 +6,7 @@ import futago.remote.RemoteNode;
 import futago.simulator.Cases;
 import futago.spec.NodeSpec;
 import futago.text.Message;
-import futago.ui.run.StepStatus;
+import futago.ui.build.StepStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

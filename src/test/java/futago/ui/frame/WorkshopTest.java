@@ -2,8 +2,8 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.practice.workshop.Exercise;
 import futago.spec.PlatformName;
-import futago.workshop.Exercise;
 import java.nio.file.Files;
 import java.time.Duration;
 import javafx.scene.input.KeyCode;

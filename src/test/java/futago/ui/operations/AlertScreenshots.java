@@ -1,7 +1,7 @@
 package futago.ui.operations;
 
-import futago.cluster.action.AlertSendResult;
 import futago.cluster.reading.AlertStatusQuery;
+import futago.operation.action.AlertSendResult;
 import futago.spec.ClusterSpec;
 import futago.stage.alert.AlertExample;
 import futago.text.Message;

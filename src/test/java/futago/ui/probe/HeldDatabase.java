@@ -1,10 +1,10 @@
 package futago.ui.probe;
 
-import futago.cluster.probe.FakeDatabase;
-import futago.cluster.probe.ProbeClock;
-import futago.cluster.probe.ProbeConnection;
-import futago.cluster.probe.ProbeException;
-import futago.cluster.probe.ProbeTarget;
+import futago.cluster.client.FakeDatabase;
+import futago.cluster.client.ProbeClock;
+import futago.cluster.client.ProbeConnection;
+import futago.cluster.client.ProbeException;
+import futago.cluster.client.ProbeTarget;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package futago.ui.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.probe.ProbeSlot;
+import futago.cluster.client.ProbeSlot;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.junit.jupiter.api.Test;

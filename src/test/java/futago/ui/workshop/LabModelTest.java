@@ -2,9 +2,9 @@ package futago.ui.workshop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.practice.workshop.LabHosts;
+import futago.practice.workshop.LabLifecycle;
 import futago.text.Message;
-import futago.workshop.LabHosts;
-import futago.workshop.LabLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,0 +1,40 @@
+package futago.cli.operations;
+
+import futago.cli.context.Cli;
+import futago.cli.plan.Consent;
+import futago.cli.plan.OperationOptions;
+import futago.cli.plan.OperationRunner;
+import futago.operation.replace.ReplaceNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `futago replace-node`: replaces the node that was edited in `cluster.json` with a new host.
+@Command
+public final class ReplaceNodeCommand implements Callable<Integer> {
+  private final Cli cli;
+
+  @Mixin private final OperationOptions options = new OperationOptions();
+
+  @Option(names = "--confirm", paramLabel = "OLD-NODE", descriptionKey = "replace-confirm")
+  private Optional<String> confirm = Optional.empty();
+
+  @Option(names = "--erase", paramLabel = "NODE:DEVICE", descriptionKey = "replace-erase")
+  private List<String> erase = List.of();
+
+  public ReplaceNodeCommand(Cli cli) {
+    this.cli = cli;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    try (var runner = new OperationRunner(cli, options.file().read(cli), options)) {
+      return runner.run(
+          new ReplaceNode(cli.context().home(), Set.copyOf(erase)), Consent.typed(confirm));
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package futago.cli.operations;
+
+import futago.cli.ask.Confirmation;
+import futago.cli.context.Cli;
+import futago.cli.context.CliFailure;
+import futago.cli.context.ExitStatus;
+import futago.cli.plan.Consent;
+import futago.cli.plan.OperationOptions;
+import futago.cli.plan.OperationRunner;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.SplitBrainSide;
+import futago.cluster.model.StaleData;
+import futago.cluster.reading.SplitBrainSideReader;
+import futago.operation.ClusterContext;
+import futago.operation.Proposal;
+import futago.operation.action.ActionOperation;
+import futago.operation.action.ActionRequest;
+import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The dialog of the commands that discard one node's data. It shows what each node has and
+/// requires typing a node name, because "yes" is too easy to answer.
+///
+/// @param isEligible whether a node with the given proposal can be chosen
+record SideChoice(
+    Cli cli,
+    Questions questions,
+    Function<String, ActionRequest> request,
+    Predicate<Proposal> isEligible) {
+  /// The message keys of the dialog.
+  ///
+  /// @param name the prompt for one of the eligible nodes
+  /// @param unnamed the error if no node is given
+  /// @param confirm the final confirmation, after the commands have been shown
+  record Questions(String name, String unnamed, String confirm) {}
+
+  /// Lets the user choose a node and executes the request for it.
+  ///
+  /// @param named the node given on the command line
+  /// @return the exit status
+  int execute(OperationOptions options, Optional<String> named) throws Exception {
+    ClusterSpec spec = options.file().read(cli);
+    try (var runner = new OperationRunner(cli, spec, options)) {
+      ClusterContext cluster = runner.cluster();
+      ClusterStatus status = cluster.status();
+      List<String> both = spec.nodes().stream().map(NodeSpec::name).toList();
+      String names =
+          both.stream()
+              .filter(node -> isEligible.test(actionOn(node).propose(cluster, status)))
+              .collect(Collectors.joining(", "));
+      if (names.isEmpty()) {
+        ActionOperation declined =
+            actionOn(
+                named
+                    .filter(both::contains)
+                    .or(() -> status.oldData().map(StaleData::node))
+                    .orElse(spec.act().name()));
+        return runner.run(declined.name(), declined.propose(cluster, status), Consent.yes(false));
+      }
+      show(runner, new SplitBrainSideReader(spec, cluster.nodes()).read());
+      String node = named.isPresent() ? named.get() : ask(names);
+      // A name given as an argument counts as confirmation. A user who was prompted for the name
+      // has not seen the commands yet, so ask again.
+      Consent consent =
+          named.isPresent()
+              ? Consent.yes(true)
+              : (_, _) -> Confirmation.require(cli, cli.text(questions.confirm(), node));
+      return runner.showingCommands().run(actionOn(node), consent);
+    }
+  }
+
+  private ActionOperation actionOn(String node) {
+    return new ActionOperation(request.apply(node));
+  }
+
+  private void show(OperationRunner runner, List<SplitBrainSide> sides) {
+    for (SplitBrainSide side : sides) {
+      runner.print(side.node());
+      Stream.concat(
+              side.lines(cli.context().clock().getZone()).stream(), side.identifiers().stream())
+          .forEach(line -> runner.print("  " + cli.texts().format(line)));
+    }
+  }
+
+  private String ask(String names) throws CliFailure {
+    return cli.context()
+        .prompter()
+        .flatMap(prompter -> prompter.line(cli.text(questions.name(), names) + " "))
+        .map(String::strip)
+        .filter(typed -> !typed.isEmpty())
+        .orElseThrow(() -> new CliFailure(ExitStatus.REFUSED, questions.unnamed(), names));
+  }
+}

@@ -1,0 +1,2 @@
+/// Shows, confirms and runs any operation on the command line. Start with `OperationRunner`.
+package futago.cli.plan;

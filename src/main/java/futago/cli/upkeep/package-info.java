@@ -1,2 +1,0 @@
-/// The commands that keep a cluster in service over the years: `update` and `grow`.
-package futago.cli.upkeep;

@@ -1,3 +1,0 @@
-/// Enlarges the data disk online ([GrowDisk]). The scripts in `installer-resources/grow` do the
-/// work on the nodes.
-package futago.grow;

@@ -1,0 +1,153 @@
+package futago.operation.action;
+
+import futago.cluster.health.ClientFindings;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.engine.Guard;
+import futago.engine.InstallStage;
+import futago.engine.Plan;
+import futago.engine.Step;
+import futago.operation.ClusterContext;
+import futago.operation.Operation;
+import futago.operation.Proposal;
+import futago.spec.NodeSpec;
+import futago.stage.StepBuilder;
+import futago.text.Message;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A cluster action as an operation: one step for each node's commands, and a final step that
+/// checks the outcome.
+public record ActionOperation(ActionRequest request) implements Operation {
+  private static final String STAGE = "action";
+
+  /// How long a guard waits for the cluster to settle.
+  private static final Duration SETTLE = Duration.ofSeconds(30);
+
+  @Override
+  public String name() {
+    return switch (request) {
+      case ActionRequest.Switchover _ -> "switchover";
+      case ActionRequest.Standby standby -> "standby " + standby.node();
+      case ActionRequest.Online online -> "online " + online.node();
+      case ActionRequest.Cleanup _ -> "cleanup";
+      case ActionRequest.Maintenance maintenance ->
+          maintenance.on() ? "maintenance on" : "maintenance off";
+      case ActionRequest.Reconnect _ -> "reconnect";
+      case ActionRequest.MakeRoom _ -> "make-room";
+      case ActionRequest.Repair repair -> "repair " + repair.victim();
+      case ActionRequest.ServeOldData serve -> "serve-old-data " + serve.node();
+    };
+  }
+
+  @Override
+  public Proposal propose(ClusterContext cluster) throws InterruptedException {
+    ClusterStatus status = cluster.status();
+    if (Planner.plan(cluster.spec(), request, status) instanceof ActionPlan.Ready ready) {
+      for (ActionPlan.Work work : ready.work()) {
+        Optional<ReadinessCheck> check = readinessCheck(cluster, work);
+        Optional<Finding> obstacle = check.isPresent() ? check.get().obstacle() : Optional.empty();
+        if (obstacle.isPresent()) {
+          return new Proposal.Refused(obstacle.get(), false);
+        }
+      }
+    }
+    return propose(cluster, status);
+  }
+
+  /// Makes the proposal for a status that has been read already. Contacts no node.
+  public Proposal propose(ClusterContext cluster, ClusterStatus status) {
+    return switch (Planner.plan(cluster.spec(), request, status)) {
+      case ActionPlan.Refused refused -> new Proposal.Refused(refused.why(), refused.retryable());
+      case ActionPlan.NothingToDo nothing -> new Proposal.NothingToDo(nothing.message());
+      case ActionPlan.Ready ready ->
+          ready.differences().refusing(proposal(cluster, ready, status.groupOn()));
+    };
+  }
+
+  /// Converts a planned action. The plan locks only the nodes that run commands, so the other node
+  /// may be absent.
+  ///
+  /// @param active the active node, if known; it only determines the badges on the slides
+  static Proposal.Ready proposal(
+      ClusterContext cluster, ActionPlan.Ready action, Optional<String> active) {
+    var freeSpace = new FreeSpaceOutput();
+    boolean makesRoom = action.request() instanceof ActionRequest.MakeRoom;
+    Guard stillAsConfirmed =
+        cluster.refusingGuard(SETTLE, new ConfirmedAction(cluster.spec(), action)::refusal);
+    var steps = new ArrayList<Step>();
+    for (ActionPlan.Work work : action.work()) {
+      StepBuilder step =
+          StepBuilder.of(STAGE + "." + work.step(), cluster.node(work.node()))
+              .always()
+              .runs(work.commands())
+              .readBy(makesRoom ? freeSpace : readerOf(work, action));
+      if (steps.isEmpty()) {
+        step.guardedBy(stillAsConfirmed);
+      }
+      readinessCheck(cluster, work).ifPresent(step::guardedBy);
+      steps.add(step);
+    }
+    List<NodeSpec> nodes =
+        action.work().stream().map(work -> cluster.node(work.node())).distinct().toList();
+    var outcome = new OutcomeGuard(cluster, action);
+    steps.add(StepBuilder.of(STAGE + ".check").on(nodes.getFirst()).always().guardedBy(outcome));
+    NodeSpec act = active.map(cluster::node).orElse(cluster.spec().act());
+    var plan = new Plan(cluster.spec(), act, List.of(new InstallStage(STAGE, steps)), nodes);
+    return Proposal.ready(plan, List.of(action.expectation()))
+        .concluding(
+            () ->
+                Stream.concat(
+                        outcome.summary(),
+                        makesRoom ? freeSpace.report().stream() : Stream.<Message>empty())
+                    .toList());
+  }
+
+  private static Optional<ReadinessCheck> readinessCheck(
+      ClusterContext cluster, ActionPlan.Work work) {
+    return work.handover()
+        .map(move -> new ReadinessCheck(cluster, move.programs(), work.node(), move.target()));
+  }
+
+  private static ClusterOutput readerOf(ActionPlan.Work work, ActionPlan.Ready action) {
+    return work.step().equals("move")
+        ? new MoveOutput(action.groupWillBeOn().orElseThrow())
+        : new ClusterOutput();
+  }
+
+  /// Judges the action by the cluster status, and remembers that status for the summary.
+  private static final class OutcomeGuard implements Guard {
+    private final ClusterContext cluster;
+    private final ActionPlan.Ready action;
+    private volatile ClusterStatus after;
+
+    OutcomeGuard(ClusterContext cluster, ActionPlan.Ready action) {
+      this.cluster = cluster;
+      this.action = action;
+    }
+
+    @Override
+    public Optional<Guard.Objection> evaluate() throws InterruptedException {
+      after = cluster.status();
+      Optional<Finding> clients = ActionVerdict.clientFailure(action, after);
+      return ActionVerdict.unmetPostcondition(action, after)
+          .or(() -> clients)
+          .map(why -> new Guard.Objection(why.what(), why.cure(), clients.isPresent()));
+    }
+
+    /// The client checks need a moment to notice a database that has just started.
+    @Override
+    public Duration patience() {
+      return Duration.ofSeconds(30);
+    }
+
+    Stream<Message> summary() {
+      return Stream.concat(
+          Stream.of(ActionVerdict.summary(action.request(), after)),
+          ClientFindings.ofForcedStops(after).map(Finding::what));
+    }
+  }
+}

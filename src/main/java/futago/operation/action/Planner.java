@@ -1,0 +1,260 @@
+package futago.operation.action;
+
+import futago.cluster.health.StaleDataFindings;
+import futago.cluster.model.ClusterResource;
+import futago.cluster.model.ClusterResource.Primitive;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.DrbdFenceConstraint;
+import futago.cluster.model.FailedAction;
+import futago.cluster.model.NodeCondition;
+import futago.cluster.model.NodeState;
+import futago.cluster.model.PacemakerView;
+import futago.cluster.model.Role;
+import futago.cluster.model.Service;
+import futago.command.Action;
+import futago.operation.action.ActionPlan.NothingToDo;
+import futago.operation.action.ActionPlan.Ready;
+import futago.operation.action.ActionPlan.Work;
+import futago.operation.action.ActionRequest.Cleanup;
+import futago.operation.action.ActionRequest.Maintenance;
+import futago.operation.action.ActionRequest.MakeRoom;
+import futago.operation.action.ActionRequest.Online;
+import futago.operation.action.ActionRequest.Reconnect;
+import futago.operation.action.ActionRequest.Repair;
+import futago.operation.action.ActionRequest.ServeOldData;
+import futago.operation.action.ActionRequest.Standby;
+import futago.operation.action.ActionRequest.Switchover;
+import futago.platform.ClusterShell;
+import futago.spec.ClusterSpec;
+import futago.text.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Plans a request against a cluster status. Contacts no node.
+record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands commands) {
+  static ActionPlan plan(ClusterSpec spec, ActionRequest request, ClusterStatus status) {
+    var planner =
+        new Planner(status, new Preconditions(spec, status), ActionCommands.of(spec, status));
+    try {
+      return planner.plan(request);
+    } catch (ActionRefusedException e) {
+      return e.refused();
+    }
+  }
+
+  private ActionPlan plan(ActionRequest request) throws ActionRefusedException {
+    var drbd = new DrbdPlanner(status, preconditions, commands);
+    return switch (request) {
+      case Switchover switchover -> switchover(switchover);
+      case Standby standby -> standby(standby);
+      case Online online -> online(online);
+      case Cleanup cleanup -> cleanup(cleanup);
+      case Maintenance maintenance -> maintenance(maintenance);
+      case Reconnect reconnect -> drbd.reconnect(reconnect);
+      case MakeRoom room -> new FreeSpacePlanner(status, preconditions, commands).makeRoom(room);
+      case Repair repair -> drbd.repair(repair);
+      case ServeOldData serve ->
+          new ServeOldDataPlanner(status, preconditions, commands).serve(serve);
+    };
+  }
+
+  private ActionPlan switchover(Switchover request) throws ActionRefusedException {
+    if (request.to().isPresent()) {
+      preconditions.peerOf(request.to().get());
+    }
+    PacemakerView view = preconditions.requireQuorate();
+    String from = preconditions.requireActiveNode(view);
+    String to = request.to().isPresent() ? request.to().get() : preconditions.peerOf(from);
+    if (to.equals(from)) {
+      return new NothingToDo(Message.of("cluster.nothing.already-there", to));
+    }
+    preconditions.requireFailoverReady(view, to);
+    return new Ready(
+        request,
+        view.service().builtByFutago()
+            ? Message.of("cluster.expect.switchover", from, to)
+            : Message.of("cluster.expect.switchover-foreign", from, to, view.service().group()),
+        move(view, from, to),
+        Optional.of(to),
+        DiskDifferences.of(status));
+  }
+
+  private List<Work> move(PacemakerView view, String from, String to) {
+    Work move = new Work("move", view.seenFrom(), List.of(commands.move(view.service(), to)));
+    if (!view.service().builtByFutago()) {
+      // The paths of PostgreSQL's programs are unknown.
+      return List.of(move);
+    }
+    var handover = new ActionPlan.Handover(to, commands.programs());
+    return List.of(
+        new Work("checkpoint", from, List.of(commands.checkpoint()), Optional.of(handover)), move);
+  }
+
+  private ActionPlan standby(Standby request) throws ActionRefusedException {
+    String peer = preconditions.peerOf(request.node());
+    PacemakerView view = preconditions.requireQuorate();
+    if (!view.service().hasDatabase()) {
+      throw preconditions.foreignClusterRefusal();
+    }
+    NodeState node = preconditions.node(view, request.node());
+    if (node.standby()) {
+      return new NothingToDo(Message.of("cluster.nothing.already-standby", node.name()));
+    }
+    if (!node.online()) {
+      throw new ActionRefusedException(
+          "cluster.refused.not-online", node.name(), node.condition().label());
+    }
+    boolean moves = status.groupOn().equals(Optional.of(node.name()));
+    var work = new ArrayList<Work>();
+    if (moves) {
+      preconditions.requireFailoverReady(view, peer);
+      // Switch over first: the database could not return to a node that is in standby mode.
+      work.addAll(move(view, node.name(), peer));
+    }
+    work.addAll(
+        work(
+            "standby",
+            view,
+            commands.shell().standby(node.name()),
+            commands.shell().waitUntilIdle()));
+    return new Ready(
+        request,
+        moves
+            ? Message.of("cluster.expect.standby-moves", node.name(), peer)
+            : Message.of("cluster.expect.standby", node.name()),
+        work,
+        moves ? Optional.of(peer) : status.groupOn(),
+        DiskDifferences.of(status));
+  }
+
+  private ActionPlan online(Online request) throws ActionRefusedException {
+    preconditions.peerOf(request.node());
+    PacemakerView view = preconditions.requireRunning();
+    NodeState node = preconditions.node(view, request.node());
+    if (node.condition() == NodeCondition.ONLINE) {
+      return new NothingToDo(Message.of("cluster.nothing.already-online", node.name()));
+    }
+    if (!node.standby()) {
+      throw new ActionRefusedException(
+          "cluster.refused.not-standby", node.name(), node.condition().label());
+    }
+    return new Ready(
+        request,
+        Message.of("cluster.expect.online", node.name()),
+        work(
+            "online", view, commands.shell().online(node.name()), commands.shell().waitUntilIdle()),
+        Optional.empty());
+  }
+
+  private ActionPlan cleanup(Cleanup request) throws ActionRefusedException {
+    PacemakerView view = preconditions.requireRunning();
+    if (request.resource().isPresent() && !names(view).contains(request.resource().get())) {
+      throw new ActionRefusedException(
+          "cluster.refused.unknown-resource",
+          request.resource().get(),
+          String.join(", ", names(view)));
+    }
+    List<String> resources =
+        request.resource().isPresent() ? List.of(request.resource().get()) : affected(view);
+    Optional<DrbdFenceConstraint> fence = StaleDataFindings.leftOver(status);
+    if (resources.isEmpty() && fence.isEmpty()) {
+      return reprobe(request, view);
+    }
+    ClusterShell shell = commands.shell();
+    var actions = new ArrayList<Action>();
+    fence.ifPresent(left -> actions.add(commands.ifInSync(List.of(left.remove()))));
+    for (String resource : resources) {
+      actions.addAll(
+          view.service().builtByFutago() ? shell.cleanup(resource) : shell.cleanupFailed(resource));
+    }
+    actions.add(shell.waitUntilIdle());
+    return new Ready(
+        request,
+        resources.isEmpty()
+            ? Message.of("cluster.expect.unfence", fence.orElseThrow().id())
+            : Message.of("cluster.expect.cleanup", String.join(", ", resources)),
+        List.of(new Work("cleanup", view.seenFrom(), actions)),
+        Optional.empty());
+  }
+
+  /// Plans a reprobe, because Pacemaker can believe that a dead resource is running. Futago does
+  /// not know what depends on the resources of a cluster that it did not build, and leaves them
+  /// alone while clients are served.
+  private ActionPlan reprobe(Cleanup request, PacemakerView view) {
+    Service service = view.service();
+    String resource = service.group().isEmpty() ? service.database() : service.group();
+    boolean wanted = service.builtByFutago() || status.clientAccess().isFailing();
+    if (!wanted || view.primitives(service.database()).findAny().isEmpty()) {
+      return new NothingToDo(Message.of("cluster.nothing.to-clean"));
+    }
+    var actions = new ArrayList<Action>(commands.shell().cleanup(resource));
+    actions.add(commands.shell().waitUntilIdle());
+    return new Ready(
+        request,
+        Message.of("cluster.expect.reprobe", resource),
+        List.of(new Work("cleanup", view.seenFrom(), actions)),
+        Optional.empty());
+  }
+
+  private ActionPlan maintenance(Maintenance request) throws ActionRefusedException {
+    PacemakerView view = preconditions.requireRunning();
+    if (view.maintenanceMode() == request.on()) {
+      return new NothingToDo(
+          Message.of(
+              request.on()
+                  ? "cluster.nothing.already-maintenance"
+                  : "cluster.nothing.no-maintenance"));
+    }
+    return new Ready(
+        request,
+        Message.of(request.on() ? "cluster.expect.maintenance" : "cluster.expect.maintenance-off"),
+        work(
+            "maintenance",
+            view,
+            commands.shell().maintenance(request.on()),
+            commands.shell().waitUntilIdle()),
+        request.on() ? status.groupOn() : Optional.empty());
+  }
+
+  private static List<Work> work(String step, PacemakerView view, Action... commands) {
+    return List.of(new Work(step, view.seenFrom(), List.of(commands)));
+  }
+
+  /// Returns all valid resource names, both top-level and primitive.
+  private static List<String> names(PacemakerView view) {
+    return Stream.concat(
+            view.resources().stream().map(ClusterResource::id),
+            view.primitives().map(Primitive::id))
+        .distinct()
+        .toList();
+  }
+
+  /// Returns the top-level resources that have failed or are unexpectedly stopped.
+  private static List<String> affected(PacemakerView view) {
+    var failed =
+        view.failedActions().stream().map(FailedAction::resource).collect(Collectors.toSet());
+    return view.resources().stream()
+        .filter(
+            resource ->
+                resource
+                        .primitives()
+                        .anyMatch(
+                            each -> failed.contains(each.id()) || each.failed() || each.blocked())
+                    || isDown(resource))
+        .map(ClusterResource::id)
+        .toList();
+  }
+
+  private static boolean isDown(ClusterResource resource) {
+    return switch (resource) {
+      // A single instance can be stopped just because its node is offline.
+      case ClusterResource.Clone clone ->
+          clone.primitives().noneMatch(each -> each.role().runs() || each.wantedStopped());
+      case ClusterResource.Group group -> group.members().stream().anyMatch(Planner::isDown);
+      case Primitive primitive -> primitive.role() == Role.STOPPED && !primitive.wantedStopped();
+    };
+  }
+}

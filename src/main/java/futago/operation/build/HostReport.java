@@ -1,0 +1,57 @@
+package futago.operation.build;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// The result of inspecting a host, for a user who is about to build a cluster on it.
+///
+/// @param node the node's name in the spec
+/// @param hostName the output of `uname -n`
+/// @param system the operating system's own display name
+/// @param supported whether Futago supports the operating system
+/// @param root whether commands run as root
+/// @param memoryMib the memory in MiB; 0 if unknown
+/// @param disks the disks, partitions and logical volumes
+/// @param interfaces the network interfaces that have an address; a dual-stack interface is listed
+///   twice
+/// @param clockAhead how far the host's clock is ahead of the local one; negative if it is behind
+/// @param installed the cluster and database packages that are already installed
+public record HostReport(
+    String node,
+    String hostName,
+    String system,
+    boolean supported,
+    boolean root,
+    long memoryMib,
+    List<Disk> disks,
+    List<Interface> interfaces,
+    Duration clockAhead,
+    List<String> installed) {
+  public HostReport {
+    disks = List.copyOf(disks);
+    interfaces = List.copyOf(interfaces);
+    installed = List.copyOf(installed);
+  }
+
+  /// A block device.
+  ///
+  /// @param path the device path, such as `/dev/sdb1`
+  /// @param bytes the size
+  /// @param content the detected signature, such as `ext4`; empty if none was recognized
+  /// @param mount the mount point; empty if not mounted
+  /// @param partitioned whether the device has partitions
+  public record Disk(
+      String path,
+      long bytes,
+      Optional<String> content,
+      Optional<String> mount,
+      boolean partitioned) {}
+
+  /// A network interface.
+  ///
+  /// @param name the interface name, such as `eth0`
+  /// @param address its first IPv4 or first IPv6 address
+  /// @param prefix the network prefix length
+  public record Interface(String name, String address, int prefix) {}
+}

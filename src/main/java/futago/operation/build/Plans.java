@@ -1,0 +1,110 @@
+package futago.operation.build;
+
+import futago.engine.InstallStage;
+import futago.engine.Plan;
+import futago.engine.Step;
+import futago.stage.ChangeReview;
+import futago.stage.PlanInput;
+import futago.stage.StepBuilder;
+import futago.stage.alert.AlertSteps;
+import futago.stage.alert.Exporters;
+import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupSteps;
+import futago.stage.drbd.DrbdSteps;
+import futago.stage.drbd.RemoveResource;
+import futago.stage.install.InstallSteps;
+import futago.stage.install.PackagingRemoval;
+import futago.stage.install.TalkPackages;
+import futago.stage.messaging.CorosyncSteps;
+import futago.stage.messaging.HeartbeatSteps;
+import futago.stage.messaging.MembershipRemoval;
+import futago.stage.ossettings.SettingsSteps;
+import futago.stage.pacemaker.GuardSteps;
+import futago.stage.pacemaker.HealthSteps;
+import futago.stage.pacemaker.PacemakerSteps;
+import futago.stage.postgresql.PostgresqlSteps;
+import futago.stage.verify.VerifySteps;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Builds the installation plan, with seven stages in the order of the 2014 talk, and the uninstall
+/// plan. Each stage's class lists the order of its steps at the top. From DRBD on, the stages are
+/// the same for Corosync and Heartbeat, and the steps get any differences from the platform's
+/// traits.
+public final class Plans {
+  private Plans() {}
+
+  /// Returns the installation plan, from the first package to the last verification. It uses
+  /// Corosync on current platforms. On the platform of the 2014 talk, it uses Heartbeat and follows
+  /// the slides from the first `yum` on.
+  public static Plan installation(PlanInput input) {
+    return installation(input, BackupInput.unchecked(input.spec()));
+  }
+
+  /// Returns the installation plan, with backup and alert stages if those features are to be set up
+  /// or removed.
+  public static Plan installation(PlanInput input, BackupInput backups) {
+    var stages = new ArrayList<>(coreStages(input));
+    if (input.spec().backup().isPresent()) {
+      stages.add(new InstallStage("backup", new BackupSteps(input, backups).inOrder()));
+    } else if (input.backedUp()) {
+      stages.add(new InstallStage("backup", List.of(BackupSteps.disable(input.spec()))));
+    }
+    List<Step> alerts = new AlertSteps(input).inOrder();
+    if (!alerts.isEmpty()) {
+      stages.add(new InstallStage("alert", alerts));
+    }
+    return new Plan(input.spec(), input.act(), stages);
+  }
+
+  private static List<InstallStage> coreStages(PlanInput input) {
+    boolean corosync = input.platform().name().hasCorosync();
+    var settings = new SettingsSteps(input);
+    List<Step> drbd = new DrbdSteps(input).inOrder();
+    var install =
+        new ArrayList<>(
+            corosync ? new InstallSteps(input).inOrder(drbd) : new TalkPackages(input).inOrder());
+    new ChangeReview(input).step().ifPresent(install::addFirst);
+    var pacemaker = new ArrayList<>(new PacemakerSteps(input).inOrder());
+    var postgresql = new PostgresqlSteps(input);
+    pacemaker.addAll(postgresql.afterStart());
+    pacemaker.addAll(StepBuilder.inOrder(settings.closeOldPorts()));
+    return List.of(
+        new InstallStage("install", install),
+        new InstallStage("ossettings", corosync ? settings.inOrder() : settings.inOrderOfTalk()),
+        corosync
+            ? new InstallStage("messaging", new CorosyncSteps(input).inOrder())
+            : new InstallStage("heartbeat", new HeartbeatSteps(input).inOrder()),
+        new InstallStage("drbd", drbd),
+        new InstallStage("postgresql", postgresql.inOrder()),
+        new InstallStage("pacemaker", pacemaker),
+        new InstallStage("verify", new VerifySteps(input).inOrder()));
+  }
+
+  /// Returns the uninstall plan. It keeps the packages, and keeps the data unless `eraseData` is
+  /// set.
+  public static Plan removal(PlanInput input, boolean eraseData) {
+    boolean corosync = input.platform().name().hasCorosync();
+    var pacemaker = new PacemakerSteps(input);
+    var settings = new SettingsSteps(input);
+    List<Step> steps =
+        StepBuilder.inOrder(
+            new AlertSteps(input).removal(),
+            new Exporters(input).removal("remove.exporters"),
+            BackupSteps.removal().plannedIf(input.backedUp()),
+            new HealthSteps(input).removal(),
+            new GuardSteps(input).removal(),
+            pacemaker.disableFencing(),
+            pacemaker.stopStandby(),
+            pacemaker.stopActive(),
+            pacemaker.deleteSecrets(),
+            MembershipRemoval.leaveWitness(input),
+            MembershipRemoval.removeFromWitness(input),
+            pacemaker.deleteConfiguration(),
+            corosync ? MembershipRemoval.corosync(input) : MembershipRemoval.heartbeat(input),
+            RemoveResource.step(input, eraseData),
+            corosync ? settings.undo() : settings.undoOfTalk(),
+            corosync ? PackagingRemoval.step() : PackagingRemoval.stepOfTalk());
+    return new Plan(input.spec(), input.act(), List.of(new InstallStage("remove", steps)));
+  }
+}

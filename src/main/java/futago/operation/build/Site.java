@@ -1,0 +1,161 @@
+package futago.operation.build;
+
+import futago.command.Secret;
+import futago.engine.Plan;
+import futago.operation.ClusterContext;
+import futago.platform.Platform;
+import futago.remote.RemoteException;
+import futago.remote.RemoteNode;
+import futago.remote.ssh.Credentials;
+import futago.remote.ssh.HostKeyPolicy;
+import futago.remote.ssh.NodeConnector;
+import futago.spec.ClusterSpec;
+import futago.spec.InvalidSpecException;
+import futago.spec.PlatformRules;
+import futago.stage.AlertInput;
+import futago.stage.Change;
+import futago.stage.ChangeReview;
+import futago.stage.PlanInput;
+import futago.stage.backup.BackupInput;
+import futago.stage.postgresql.Parameters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// The connected and inspected hosts of a cluster, for which plans can be built.
+///
+/// @param connections the connections to the hosts
+/// @param survey the result of the initial inspection
+/// @param platform the platform of both nodes
+/// @param alerts the secrets that {@link AlertSecrets} resolved
+public record Site(
+    Connections connections, HostSurvey survey, Platform platform, Map<String, Secret> alerts)
+    implements AutoCloseable {
+  Site(Connections connections, HostSurvey survey, Platform platform) {
+    this(connections, survey, platform, Map.of());
+  }
+
+  /// Returns a copy whose plans deploy these alert secrets to the nodes.
+  public Site withAlerts(Map<String, Secret> secrets) {
+    return new Site(connections, survey, platform, secrets);
+  }
+
+  /// Connects to the hosts and inspects them.
+  ///
+  /// @param credentials supplies passwords; called from several threads
+  /// @param hostKeys decides on unknown host keys; called from several threads
+  /// @throws ConnectFailedException if a connection cannot be established
+  /// @throws RemoteException if a connection breaks
+  /// @throws HostSurvey.UnsupportedHostException if no cluster can be built on the hosts
+  /// @throws IncompatibleSpecException if the spec does not fit the hosts' platform
+  public static Site open(
+      NodeConnector connector, ClusterSpec spec, Credentials credentials, HostKeyPolicy hostKeys)
+      throws ConnectFailedException,
+          RemoteException,
+          InterruptedException,
+          HostSurvey.UnsupportedHostException,
+          IncompatibleSpecException {
+    Connections connections = Connections.open(connector, spec, credentials, hostKeys);
+    try {
+      return inspect(spec, connections);
+    } catch (IncompatibleSpecException
+        | RemoteException
+        | InterruptedException
+        | HostSurvey.UnsupportedHostException
+        | RuntimeException e) {
+      connections.close();
+      throw e;
+    }
+  }
+
+  /// Inspects the hosts of an operation's cluster. The connections remain open if the site is
+  /// closed.
+  ///
+  /// @throws RemoteException if a node cannot be reached
+  /// @throws HostSurvey.UnsupportedHostException if no cluster can be built on the hosts
+  /// @throws IncompatibleSpecException if the spec does not fit the hosts' platform
+  public static Site of(ClusterContext cluster)
+      throws RemoteException,
+          InterruptedException,
+          HostSurvey.UnsupportedHostException,
+          IncompatibleSpecException {
+    return inspect(cluster.spec(), new Connections(cluster.hosts()));
+  }
+
+  private static Site inspect(ClusterSpec spec, Connections connections)
+      throws RemoteException,
+          InterruptedException,
+          HostSurvey.UnsupportedHostException,
+          IncompatibleSpecException {
+    HostSurvey survey = HostSurvey.take(spec, connections.nodes());
+    Platform platform = survey.platform();
+    requireFit(spec, platform);
+    return new Site(connections, survey, platform);
+  }
+
+  private static void requireFit(ClusterSpec spec, Platform platform)
+      throws IncompatibleSpecException {
+    try {
+      PlatformRules.requireCompatible(spec, platform.name());
+    } catch (InvalidSpecException e) {
+      throw new IncompatibleSpecException(platform.name(), e);
+    }
+  }
+
+  /// Returns the connections by host name.
+  public Map<String, RemoteNode> nodes() {
+    return connections.nodes();
+  }
+
+  /// Returns the plan that builds the cluster on these hosts.
+  public Plan installation(Secret postgres) {
+    return installation(postgres, Map.of());
+  }
+
+  /// Returns the installation plan with new fence device passwords.
+  public Plan installation(Secret postgres, Map<String, Secret> fenceSecrets) {
+    return installation(postgres, fenceSecrets, BackupInput.unchecked(survey.spec()));
+  }
+
+  /// Returns the installation plan with the backup input that {@link BackupAccess} resolved.
+  public Plan installation(Secret postgres, Map<String, Secret> fenceSecrets, BackupInput backups) {
+    PlanInput input = input(PlanInput.Secrets.fresh(postgres).withFenceDevices(fenceSecrets));
+    return new ChangeReview(input).refusal().orElseGet(() -> Plans.installation(input, backups));
+  }
+
+  /// Returns the differences between `cluster.json` and the running cluster; empty if there is no
+  /// cluster, or if a node is to be replaced, which an installation does not do.
+  public List<Change> changes() throws RemoteException, InterruptedException {
+    PlanInput input = input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN));
+    if (input.replacesNode()) {
+      return List.of();
+    }
+    var changes = new ArrayList<>(input.changes().all());
+    changes.addAll(new Parameters(input).changesOn(nodes().get(input.act().name())));
+    return changes;
+  }
+
+  /// Returns the uninstall plan.
+  public Plan removal(boolean eraseData) {
+    return Plans.removal(input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN)), eraseData);
+  }
+
+  /// Returns the input from which the steps for these hosts are built.
+  public PlanInput input(PlanInput.Secrets secrets) {
+    return new PlanInput(
+        survey.spec(),
+        survey.act(),
+        platform,
+        secrets,
+        survey.fenced(),
+        survey.witnessed(),
+        survey.backedUp(),
+        new AlertInput(alerts, survey.alerting(), survey.exporting()),
+        survey.hostFacts());
+  }
+
+  @Override
+  public void close() {
+    connections.close();
+  }
+}

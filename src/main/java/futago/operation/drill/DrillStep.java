@@ -1,0 +1,41 @@
+package futago.operation.drill;
+
+import futago.command.Action;
+import futago.operation.action.ActionPlan;
+import java.util.List;
+
+/// One step of a drill. Steps are data so that they can be shown before they run.
+public sealed interface DrillStep {
+  /// Run commands on a node.
+  ///
+  /// @param node the node name
+  /// @param actions the commands, in order
+  /// @param mayDisconnect whether a lost connection is expected, because the node might be down
+  ///   already or the commands take it down
+  record Commands(String node, List<Action> actions, boolean mayDisconnect) implements DrillStep {
+    public Commands {
+      actions = List.copyOf(actions);
+    }
+  }
+
+  /// Perform a switchover.
+  ///
+  /// @param plan the planned switchover
+  record Move(ActionPlan.Ready plan) implements DrillStep {}
+
+  /// Wait until the client can write again.
+  record AwaitService() implements DrillStep {}
+
+  /// Wait until the node has rows that its peer lacks, and the cluster has marked the peer as
+  /// stale.
+  record AwaitAhead(String node) implements DrillStep {}
+
+  /// Power a node off through the power control.
+  record PowerOff(String node) implements DrillStep {}
+
+  /// Power a node on through the power control.
+  record PowerOn(String node) implements DrillStep {}
+
+  /// Ask the user to power a node on.
+  record AskPowerOn(String node) implements DrillStep {}
+}

@@ -1,0 +1,162 @@
+package futago.operation.grow;
+
+import futago.cluster.health.StorageFindings;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.DrbdConnection;
+import futago.cluster.model.Finding;
+import futago.cluster.model.NodeReport;
+import futago.command.Action;
+import futago.command.Content;
+import futago.command.Run;
+import futago.command.Template;
+import futago.command.WaitFor;
+import futago.engine.Step;
+import futago.engine.Target;
+import futago.operation.ClusterContext;
+import futago.operation.Proposal;
+import futago.platform.ResourceNames;
+import futago.platform.program.StorageProgram;
+import futago.spec.DiskSpec;
+import futago.spec.NodeSpec;
+import futago.spec.SpecFields;
+import futago.stage.AppliedSpec;
+import futago.stage.StepBuilder;
+import futago.text.Message;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The steps that grow the data disk, from the bottom layer to the top.
+///
+/// @param node the node that has mounted the data disk, or will
+record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) {
+  private static final Duration SETTLE = Duration.ofMinutes(1);
+
+  /// Includes an hour of crash recovery.
+  private static final Duration TIMEOUT = Duration.ofHours(2);
+
+  /// The file system grows before the copy has finished, so that a full disk does not have to wait
+  /// for it.
+  List<Step> inOrder(DiskSpace space) {
+    boolean growsDrbd = space.addedBytes() > 0;
+    String resource = cluster.spec().drbd().resource();
+    Message keepsMounted = Message.of("growth.brief.mounted");
+    return Stream.concat(
+            space.nodes().stream()
+                .filter(_ -> growsDrbd)
+                .flatMap(disk -> extendImage(disk).stream()),
+            StepBuilder.inOrder(
+                resizing("grow.drbd", true)
+                    .plannedIf(growsDrbd)
+                    .runs(
+                        call("resize-drbd").withBrief(keepsMounted, "drbdadm resize " + resource)),
+                StepBuilder.of("grow.metadata")
+                    .on(Target.BOTH)
+                    .always()
+                    .runs(
+                        program
+                            .callAnywhere("record-metadata-location", resource)
+                            .withBrief(
+                                Message.of("growth.brief.metadata"),
+                                "drbdsetup check-resize " + cluster.spec().drbd().minor())),
+                resizing("grow.file-system", false)
+                    .runs(
+                        call("resize-file-system")
+                            .withBrief(
+                                keepsMounted, "resize2fs " + cluster.spec().drbd().device())),
+                resizing("grow.postgresql", false)
+                    .runs(
+                        call("start-postgresql")
+                            .withBrief(
+                                Message.of("growth.brief.start"),
+                                "crm_resource --cleanup --resource " + ResourceNames.GROUP)),
+                StepBuilder.of("grow.resync").on(node).always().runs(resynchronized()))
+                .stream())
+        .toList();
+  }
+
+  /// Returns why the node cannot resize now.
+  ///
+  /// @param drbd whether DRBD itself is resized, which also needs the peer
+  static Optional<Proposal.Refused> againstResizing(
+      ClusterStatus status, NodeSpec node, boolean drbd) {
+    if (status.splitBrain()) {
+      return Optional.of(Proposal.refused("cluster.refused.split-brain"));
+    }
+    if (status.groupOn().filter(active -> !active.equals(node.name())).isPresent()) {
+      return Optional.of(Proposal.refused("growth.refused.moved", status.groupOn().get()));
+    }
+    if (!drbd) {
+      return Optional.empty();
+    }
+    if (status
+        .report(node.name())
+        .flatMap(NodeReport::drbd)
+        .filter(device -> device.isSameOnBoth() && device.connection() == DrbdConnection.CONNECTED)
+        .isEmpty()) {
+      return Optional.of(new Proposal.Refused(Finding.of("growth.refused.not-in-sync"), true));
+    }
+    // The copy also overwrites the blocks that differ. A repair comes first, unless the full disk
+    // is more urgent.
+    return StorageFindings.unrepairedDifferences(status)
+        .filter(_ -> status.groupOn().isPresent() && !StorageFindings.isFull(status))
+        .map(why -> new Proposal.Refused(why, false));
+  }
+
+  private StepBuilder resizing(String id, boolean drbd) {
+    return StepBuilder.of(id)
+        .on(node)
+        .always()
+        .guardedBy(cluster.refusingGuard(SETTLE, status -> againstResizing(status, node, drbd)));
+  }
+
+  /// Extends a disk image. Both nodes record the new size, or `apply` would reject it as a change.
+  private Optional<Step> extendImage(NodeDisk disk) {
+    NodeSpec owner = cluster.node(disk.node());
+    if (!(cluster.spec().diskOf(owner) instanceof DiskSpec.Image image)) {
+      return Optional.empty();
+    }
+    String field = "nodes[%d].disk".formatted(cluster.spec().nodes().indexOf(owner));
+    Run record =
+        Run.script(
+                Template.render("grow/record.sh", Map.of()),
+                AppliedSpec.RECORD,
+                field,
+                SpecFields.of(cluster.spec()).get(field))
+            .withBrief(Message.of("growth.brief.record"), "editor " + AppliedSpec.RECORD);
+    List<Action> extend =
+        List.of(
+            Run.asRoot("fallocate", "--length", Long.toString(disk.target()), image.image())
+                .within(TIMEOUT),
+            Run.asRoot("sync", image.image()),
+            Run.asRoot("losetup", "--set-capacity", DiskSpec.LOOP),
+            record);
+    return Optional.of(
+        StepBuilder.of("grow.image", owner)
+            .on(Target.BOTH)
+            .always()
+            .runs(each -> each.equals(owner) ? extend : List.of(record)));
+  }
+
+  private WaitFor resynchronized() {
+    String resource = cluster.spec().drbd().resource();
+    return WaitFor.until(
+        Message.of("stage.wait.up-to-date"),
+        Run.script(
+                "cat /proc/drbd; drbdsetup status \"$1\"; [ \"$(drbdadm dstate \"$1\")\" ="
+                    + " UpToDate/UpToDate ]",
+                resource)
+            .withBrief(Message.of("cluster.brief.replication"), "drbdadm dstate " + resource),
+        Duration.ofDays(7));
+  }
+
+  private Run call(String verb) {
+    Run storage = program.callAnywhere(verb, cluster.spec().peerOf(node).name());
+    return storage
+        .withInput(
+            new Content.Text(Template.render("grow/grow.sh", Map.of()) + storage.input().shown()))
+        .within(TIMEOUT);
+  }
+}

@@ -1,0 +1,223 @@
+package futago.operation.replace;
+
+import futago.cluster.model.Finding;
+import futago.command.Probe;
+import futago.command.Secret;
+import futago.command.Shell;
+import futago.command.UnansweredProbeException;
+import futago.engine.Plan;
+import futago.operation.ClusterContext;
+import futago.operation.Operation;
+import futago.operation.Proposal;
+import futago.operation.SecretResolver;
+import futago.operation.build.AlertSecrets;
+import futago.operation.build.BackupAccess;
+import futago.operation.build.FencingSecrets;
+import futago.operation.build.HostSurvey;
+import futago.operation.build.IncompatibleSpecException;
+import futago.operation.build.PostgresPassword;
+import futago.operation.build.Site;
+import futago.remote.RemoteException;
+import futago.spec.DiskSpec;
+import futago.spec.NodeSpec;
+import futago.stage.Change;
+import futago.stage.CommonProbes;
+import futago.stage.PlanInput;
+import futago.stage.Replacement;
+import futago.stage.backup.BackupInput;
+import futago.text.Message;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Replaces the node that was edited in `cluster.json`, or whose host was reinstalled.
+///
+/// @param home the directory that `~` expands to
+/// @param erase the confirmation tokens for what may be overwritten on the new host
+public record ReplaceNode(Path home, Set<String> erase) implements Operation {
+  /// The survivor has the backup secrets, so the user is never asked for them.
+  private static final BackupAccess.UserPrompt NO_PROMPT =
+      new BackupAccess.UserPrompt() {
+        @Override
+        public Optional<Secret> secret(Message question) {
+          return Optional.empty();
+        }
+
+        @Override
+        public boolean confirmSaved(Secret key) {
+          return false;
+        }
+      };
+
+  @Override
+  public String name() {
+    return "replace-node";
+  }
+
+  @Override
+  public Proposal propose(ClusterContext cluster) throws RemoteException, InterruptedException {
+    try {
+      Site site = Site.of(cluster);
+      if (!site.platform().name().hasCorosync()) {
+        return Proposal.refused("replacement.heartbeat");
+      }
+      Optional<Replacement> replacement = site.survey().hostFacts().replacement();
+      if (replacement.isPresent()) {
+        return propose(cluster, site, replacement.get());
+      }
+      return CommonProbes.isManaged(site.survey().facts())
+          ? new Proposal.NothingToDo(Message.of("replacement.nothing"))
+          : Proposal.refused("replacement.no-cluster");
+    } catch (HostSurvey.UnsupportedHostException e) {
+      return refused(new Finding(e.userMessage(), Message.of("replacement.same-system")));
+    } catch (IncompatibleSpecException e) {
+      return Proposal.refused("replacement.incompatible", e.platform().id());
+    } catch (UnansweredProbeException e) {
+      return refused(new Finding(e.userMessage(), Message.of("remote.untold.cure")));
+    }
+  }
+
+  private Proposal propose(ClusterContext cluster, Site site, Replacement replacement)
+      throws RemoteException, InterruptedException {
+    PlanInput.Secrets keys = PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN);
+    Probe state = Survivor.probe(site.input(keys), replacement.survivor());
+    Survivor survivor =
+        Survivor.parse(cluster.probe(replacement.survivor(), List.of(state)).text(state));
+    var obstacles =
+        new ArrayList<>(
+            new Obstacles(site.input(keys), survivor, diskBytes(cluster, replacement.newcomer()))
+                .all());
+    if (ReplacementPlan.retiresOldNode(replacement, survivor) && obstacles.isEmpty()) {
+      loginFailure(cluster, replacement).ifPresent(obstacles::add);
+    }
+    if (!obstacles.isEmpty()) {
+      return refused(obstacles);
+    }
+
+    Map<String, String> environment = cluster.secrets().environment();
+    var fencePasswords = new HashMap<String, Secret>();
+    Optional<Finding> noPassword = resolveFencePasswords(cluster, site, fencePasswords);
+    if (noPassword.isPresent()) {
+      return refused(noPassword.get());
+    }
+    PlanInput input =
+        site.withAlerts(new AlertSecrets(site, environment).fresh())
+            .input(keys.withFenceDevices(fencePasswords));
+    BackupInput backups =
+        input.backedUp()
+            ? new BackupAccess(site, environment, home).resolve(NO_PROMPT)
+            : BackupInput.unchecked(input.spec());
+    Plan plan = new ReplacementPlan(cluster, input, backups, survivor).build();
+    return ready(plan, input, survivor);
+  }
+
+  private Proposal ready(Plan plan, PlanInput input, Survivor survivor) {
+    Replacement replacement = input.hosts().replacement().orElseThrow();
+    String old = replacement.old().name();
+    String newcomer = replacement.newcomer().name();
+    var announcement = new ArrayList<Message>();
+    announcement.add(
+        Message.of(
+            "replacement.announce",
+            old,
+            replacement.old().address(),
+            newcomer,
+            replacement.newcomer().address(),
+            replacement.survivor().name(),
+            survivor.diskBytes() >> 20));
+    if (replacement.hasReached(Replacement.Progress.BEGUN)) {
+      announcement.add(Message.of("replacement.announce.resume"));
+    }
+    if (!replacement.hasReached(Replacement.Progress.DETACHED)) {
+      announcement.add(
+          Message.of(
+              survivor.hasPeer() ? "replacement.announce.running" : "replacement.announce.gone",
+              old));
+      survivor.divergenceFrom(replacement).map(Finding::what).ifPresent(announcement::add);
+    }
+    return Proposal.ready(plan, announcement)
+        .confirmedByTyping(old, Message.of("replacement.confirm", old))
+        .overwriting(erase)
+        .concluding(() -> List.of(Message.of("replacement.done", newcomer, old)))
+        .advising(List.of(Message.of("replacement.unfinished")));
+  }
+
+  private static Optional<Long> diskBytes(ClusterContext cluster, NodeSpec node)
+      throws RemoteException, InterruptedException {
+    DiskSpec disk = cluster.spec().diskOf(node);
+    if (disk instanceof DiskSpec.Image image) {
+      return Optional.of((long) image.sizeMiB() << 20);
+    }
+    Probe size =
+        Probe.text(
+            "disk-size",
+            "\\d{0,18}",
+            "[ ! -b %1$s ] || blockdev --getsize64 %1$s".formatted(Shell.quote(disk.backing())));
+    return Optional.of(cluster.probe(node, List.of(size)).text(size))
+        .filter(bytes -> !bytes.isEmpty())
+        .map(Long::valueOf);
+  }
+
+  private static Optional<Finding> loginFailure(ClusterContext cluster, Replacement replacement)
+      throws InterruptedException {
+    NodeSpec old = OldNodeSteps.host(replacement);
+    cluster.nodes().add(old);
+    try {
+      cluster.probe(old, List.of(CommonProbes.isRoot()));
+      return Optional.empty();
+    } catch (RemoteException e) {
+      return Optional.of(
+          Finding.of("replacement.no-login", replacement.old().name(), e.userMessage()));
+    }
+  }
+
+  /// Each node stores the password of its peer's fence device, so the survivor's was lost with the
+  /// old node.
+  ///
+  /// @param passwords receives the passwords, by node name
+  /// @return why a password is unavailable
+  private static Optional<Finding> resolveFencePasswords(
+      ClusterContext cluster, Site site, Map<String, Secret> passwords)
+      throws InterruptedException {
+    Map<String, Secret> given = FencingSecrets.given(site, cluster.secrets().environment());
+    for (NodeSpec node : cluster.spec().nodes()) {
+      Optional<Secret> known = Optional.ofNullable(given.get(node.name()));
+      if (known.isEmpty() && !site.survey().fenceDevicesWithoutSecret().contains(node)) {
+        continue;
+      }
+      Message question = Message.of("replacement.ask.fence-password", node.name());
+      var need = new SecretResolver.Need(List.of(), known, question, FencingSecrets::validate);
+      switch (cluster.secrets().resolve(need)) {
+        case SecretResolver.Found found -> passwords.put(node.name(), found.secret());
+        case SecretResolver.Invalid _, SecretResolver.Missing _ -> {
+          return Optional.of(
+              Finding.of("replacement.no-fence-password", node.name(), FencingSecrets.VARIABLE));
+        }
+      }
+    }
+    return passwords.values().stream()
+        .flatMap(password -> FencingSecrets.validate(password).stream())
+        .findFirst()
+        .map(
+            problem ->
+                new Finding(
+                    problem,
+                    Message.of("replacement.bad-fence-password", FencingSecrets.VARIABLE)));
+  }
+
+  private static Proposal refused(Finding why) {
+    return new Proposal.Refused(why, false);
+  }
+
+  /// Refuses with all obstacles, followed by all of their remedies.
+  private static Proposal refused(List<Finding> obstacles) {
+    return refused(
+        new Finding(
+            Change.joined(obstacles.stream().map(Finding::what).toList()).orElseThrow(),
+            Change.joined(obstacles.stream().map(Finding::cure).toList()).orElseThrow()));
+  }
+}

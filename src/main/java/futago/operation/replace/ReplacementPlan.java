@@ -1,0 +1,205 @@
+package futago.operation.replace;
+
+import futago.cluster.health.ClusterHealth;
+import futago.engine.Guard;
+import futago.engine.InstallStage;
+import futago.engine.Plan;
+import futago.engine.Step;
+import futago.operation.ClusterContext;
+import futago.operation.action.ReadinessCheck;
+import futago.operation.build.Plans;
+import futago.stage.PlanInput;
+import futago.stage.Replacement;
+import futago.stage.StepBuilder;
+import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupSteps;
+import futago.stage.messaging.CorosyncSteps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Arranges the installation's steps, and a few more, into the plan that replaces a node.
+///
+/// The installation starts the cluster software first and DRBD second. Here, Pacemaker already has
+/// its resources and starts them as soon as the new node joins, so the join comes last. No step
+/// that could restart PostgreSQL is included.
+final class ReplacementPlan {
+  /// The time for the client checks to pass and for DRBD's fencing constraint to go.
+  private static final Duration SETTLING = Duration.ofMinutes(5);
+
+  private static final List<String> CHECKS_BEFORE_LEAVING =
+      List.of("ossettings.switch", "drbd.disk");
+
+  /// The new node can take over as soon as it joins, and must be able to archive WAL by then.
+  private static final List<String> BACKUP_INSTALLATION =
+      List.of(
+          "backup.place",
+          "backup.pgbackrest",
+          "backup.program",
+          "backup.secrets",
+          "backup.host-key");
+
+  private final ClusterContext cluster;
+  private final PlanInput input;
+  private final Replacement replacement;
+  private final Survivor survivor;
+  private final List<Step> installation;
+  private final NewNodeSteps newNode;
+
+  ReplacementPlan(ClusterContext cluster, PlanInput input, BackupInput backups, Survivor survivor) {
+    this.cluster = cluster;
+    this.input = input;
+    this.replacement = input.hosts().replacement().orElseThrow();
+    this.survivor = survivor;
+    this.installation = Plans.installation(input, backups).steps();
+    this.newNode = new NewNodeSteps(input, replacement);
+  }
+
+  /// Whether the old node is still a member of the cluster, and has to be stopped.
+  static boolean retiresOldNode(Replacement replacement, Survivor survivor) {
+    return survivor.hasPeer() && !replacement.hasReached(Replacement.Progress.DETACHED);
+  }
+
+  Plan build() {
+    List<InstallStage> stages =
+        Stream.of(
+                new InstallStage("install", prepare()),
+                new InstallStage("replace", removeOldNode()),
+                new InstallStage("ossettings", settings()),
+                new InstallStage("drbd", replicate()),
+                new InstallStage("messaging", join()),
+                new InstallStage("pacemaker", loadResources()),
+                new InstallStage(
+                    "backup", input.backedUp() ? only(List.of("backup.timer")) : List.of()),
+                new InstallStage("alert", alerts()),
+                new InstallStage("verify", verify()))
+            .filter(stage -> !stage.steps().isEmpty())
+            .toList();
+    return new Plan(input.spec(), input.act(), stages);
+  }
+
+  /// Everything that is slow or likely to fail, while a running old node still protects the data.
+  private List<Step> prepare() {
+    return joined(
+        StepBuilder.inOrder(newNode.begin(), newNode.postgresUser(survivor.uid(), survivor.gid())),
+        stageWithout("install", List.of("install.changes")),
+        only(CHECKS_BEFORE_LEAVING),
+        input.backedUp() ? only(BACKUP_INSTALLATION) : List.of(),
+        StepBuilder.inOrder(checkReadiness()));
+  }
+
+  /// Users install extensions and locales by hand, and a new node that lacks one would fail only at
+  /// the next failover.
+  private StepBuilder checkReadiness() {
+    String programs = input.platform().postgresqlPrograms(input.spec().postgresql().version());
+    return StepBuilder.of("replace.add-ons")
+        .plannedIf(survivor.serving())
+        .on(replacement.newcomer())
+        .always()
+        .guardedBy(
+            new ReadinessCheck(
+                cluster, programs, replacement.survivor().name(), replacement.newcomer().name()));
+  }
+
+  private List<Step> removeOldNode() {
+    var oldNode = new OldNodeSteps(input, replacement);
+    var mayLeave =
+        new SurvivorGuard(cluster, input, now -> now.objectionToLeaving(input.spec(), replacement));
+    var hasLeft =
+        new SurvivorGuard(
+            cluster, input, now -> now.objectionToDetaching(input.spec(), replacement));
+    return StepBuilder.inOrder(
+        oldNode.retire().plannedIf(retiresOldNode(replacement, survivor)).guardedBy(mayLeave),
+        oldNode.awaitLeavingWitness(),
+        oldNode.revokeCertificate().guardedBy(hasLeft),
+        oldNode.detach().guardedBy(hasLeft));
+  }
+
+  /// These steps close the survivor's firewall to the old node, so they come after its removal.
+  private List<Step> settings() {
+    return joined(
+        stageWithout("ossettings", CHECKS_BEFORE_LEAVING), only(List.of("postgresql.clients")));
+  }
+
+  /// The new shared secret locks the old node out. The survivor must use it before the new node
+  /// waits for the connection.
+  private List<Step> replicate() {
+    return only(
+        List.of(
+            "drbd.handlers",
+            "drbd.usage-count",
+            "drbd.resync",
+            "drbd.key",
+            "drbd.resource",
+            "drbd.mount-point",
+            "drbd.adjust",
+            "drbd.start",
+            "drbd.reconnect",
+            "drbd.storage"));
+  }
+
+  private List<Step> join() {
+    return joined(
+        only(List.of("pacemaker.configuration")),
+        List.of(newNode.addressInterface(), newNode.clearCib()),
+        stageWithout("messaging", List.of("messaging.start", "messaging.witness-vote")),
+        List.of(new CorosyncSteps(input).admitNewcomer(replacement.survivor())),
+        only(List.of("messaging.start", "messaging.witness-vote")));
+  }
+
+  private List<Step> loadResources() {
+    return only(
+        List.of(
+            "pacemaker.load",
+            "pacemaker.guard",
+            "pacemaker.guard-service",
+            "pacemaker.health",
+            "pacemaker.health-service"));
+  }
+
+  private List<Step> alerts() {
+    return stageWithout("alert", List.of("alert.off", "alert.no-exporters"));
+  }
+
+  private List<Step> verify() {
+    Guard healthy =
+        cluster.guard(
+            SETTLING,
+            status ->
+                Optional.of(ClusterHealth.of(status))
+                    .filter(health -> !health.healthy())
+                    .map(health -> health.findings().getFirst()));
+    return joined(
+        stageWithout("verify", List.of("verify.switchover", "verify.switch-back")),
+        List.of(StepBuilder.of("replace.healthy").always().guardedBy(healthy)),
+        // The result of the last test restore was on the standby, which might be the old node.
+        StepBuilder.inOrder(BackupSteps.marker(input)),
+        only(List.of("backup.first-drill")),
+        newNode.finish());
+  }
+
+  /// Returns these installation steps in the given order. The installation omits those that the
+  /// cluster does not need.
+  private List<Step> only(List<String> ids) {
+    return ids.stream()
+        .flatMap(id -> installation.stream().filter(step -> step.id().value().equals(id)))
+        .toList();
+  }
+
+  private List<Step> stageWithout(String stage, List<String> ids) {
+    return installation.stream()
+        .filter(step -> step.id().stage().equals(stage) && !ids.contains(step.id().value()))
+        .toList();
+  }
+
+  @SafeVarargs
+  private static List<Step> joined(List<Step>... parts) {
+    var steps = new ArrayList<Step>();
+    for (List<Step> part : parts) {
+      steps.addAll(part);
+    }
+    return steps;
+  }
+}

@@ -1,0 +1,67 @@
+package futago.operation.update;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.command.Run;
+import futago.operation.ClusterContext;
+import futago.operation.NodeSurvey;
+import futago.remote.RemoteException;
+import futago.spec.NodeSpec;
+import futago.spec.PlatformName;
+import java.util.List;
+import java.util.Optional;
+
+/// What is pending on both nodes, in the spec's order.
+public record PendingUpdates(List<NodeUpdates> nodes) {
+  public PendingUpdates {
+    nodes = List.copyOf(nodes);
+  }
+
+  /// Returns why Futago cannot update this cluster at all; empty if it can.
+  public static Optional<Finding> unsupported(ClusterStatus status) {
+    Optional<Finding> unreachable =
+        status.nodes().stream()
+            .filter(report -> !report.answered())
+            .flatMap(report -> report.trouble().stream())
+            .findFirst();
+    if (unreachable.isPresent() || status.isManagedWithCorosync()) {
+      return unreachable;
+    }
+    return Optional.of(
+        Finding.of(
+            status.platform().equals(Optional.of(PlatformName.EL6_HEARTBEAT))
+                ? "updates.refused.centos6"
+                : "updates.refused.foreign"));
+  }
+
+  /// Refreshes the package lists on both nodes and reads what is pending. Installs nothing.
+  ///
+  /// @param status a status that is not {@link #unsupported}
+  public static PendingUpdates read(ClusterContext cluster, ClusterStatus status)
+      throws RemoteException, InterruptedException {
+    UpdateScript script = UpdateScript.of(cluster.spec(), status);
+    return survey(cluster, script, script.survey());
+  }
+
+  /// Reads what is pending without refreshing the package lists.
+  static PendingUpdates readCached(ClusterContext cluster, UpdateScript script)
+      throws RemoteException, InterruptedException {
+    return survey(cluster, script, script.surveyCached());
+  }
+
+  private static PendingUpdates survey(ClusterContext cluster, UpdateScript script, Run survey)
+      throws RemoteException, InterruptedException {
+    return new PendingUpdates(
+        NodeSurvey.run(cluster, _ -> survey, "updates.survey-failed").entrySet().stream()
+            .map(
+                output ->
+                    NodeUpdates.parse(
+                        output.getKey().name(), output.getValue(), script.hasRepositoryHost()))
+            .toList());
+  }
+
+  /// Returns what is pending on a node.
+  public NodeUpdates of(NodeSpec node) {
+    return nodes.stream().filter(each -> each.node().equals(node.name())).findFirst().orElseThrow();
+  }
+}

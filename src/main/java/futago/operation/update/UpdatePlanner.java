@@ -1,0 +1,194 @@
+package futago.operation.update;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.cluster.model.NodeState;
+import futago.engine.InstallStage;
+import futago.engine.Plan;
+import futago.engine.Step;
+import futago.operation.Proposal;
+import futago.operation.action.ActionGuards;
+import futago.operation.action.ActionRequest;
+import futago.platform.DrbdSeries;
+import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import futago.text.Message;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Decides which steps of a rolling update are left. Contacts no node.
+///
+/// @param warnings lines to show before the confirmation
+record UpdatePlanner(
+    UpdateSteps steps, ClusterStatus status, PendingUpdates pending, List<Message> warnings) {
+
+  Proposal propose() {
+    if (pending.nodes().stream()
+        .flatMap(node -> node.packages().stream())
+        .anyMatch(PackageUpdate::startsReleaseUpgrade)) {
+      return Proposal.refused("updates.refused.release");
+    }
+    Optional<NodeSpec> standby = standby();
+    if (standby.isEmpty()) {
+      return new Proposal.Refused(Finding.of("updates.refused.no-database"), true);
+    }
+    NodeSpec first = standby.get();
+    List<Step> all = plan(first);
+    if (all.isEmpty()) {
+      return new Proposal.NothingToDo(
+          joined(Stream.concat(Stream.of(Message.of("updates.nothing")), notes()).toList()));
+    }
+    Optional<Proposal.Refused> refusal = refusal(first);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    Proposal.Ready ready = ready(first, all);
+    boolean takesNodeOut = pending.of(first).needsMaintenance() && !isTakenOut(first);
+    return takesNodeOut || switchesOver(first) ? steps.differences().refusing(ready) : ready;
+  }
+
+  /// Returns the node to update first. If the database is down, only an unfinished update can
+  /// continue: the peer might be waiting for that node.
+  private Optional<NodeSpec> standby() {
+    Predicate<NodeSpec> isStandby =
+        status.groupOn().isPresent()
+            ? node -> !node.name().equals(status.groupOn().get())
+            : this::isTakenOut;
+    return spec().nodes().stream().filter(isStandby).findFirst();
+  }
+
+  /// Whether an earlier run has put the node in standby mode.
+  private boolean isTakenOut(NodeSpec node) {
+    return pending.of(node).inProgress() && isInStandbyMode(node);
+  }
+
+  private boolean isInStandbyMode(NodeSpec node) {
+    return status
+        .pacemaker()
+        .flatMap(view -> view.node(node.name()))
+        .filter(NodeState::standby)
+        .isPresent();
+  }
+
+  private Optional<Proposal.Refused> refusal(NodeSpec first) {
+    if (isTakenOut(first) || !(pending.of(first).needsMaintenance() || switchesOver(first))) {
+      return Optional.empty();
+    }
+    if (isInStandbyMode(first)) {
+      return Optional.of(Proposal.refused("cluster.refused.standby", first.name()));
+    }
+    Optional<Proposal.Refused> cannotTakeOver =
+        switchesOver(first) && !pending.of(first).inProgress()
+            ? ActionGuards.refusal(
+                spec(), new ActionRequest.Switchover(Optional.of(first.name())), status)
+            : Optional.empty();
+    var guards = new UpdateGuards(spec(), status);
+    return cannotTakeOver
+        .or(() -> guards.againstLeaving(first).map(why -> new Proposal.Refused(why, false)))
+        // Without the write check, the update would stop only after the standby has been changed.
+        .or(() -> guards.unverifiedWrites().map(why -> new Proposal.Refused(why, true)));
+  }
+
+  private boolean switchesOver(NodeSpec first) {
+    return pending.of(spec().peerOf(first)).needsMaintenance();
+  }
+
+  private List<Step> plan(NodeSpec first) {
+    NodeSpec second = spec().peerOf(first);
+    var all = new ArrayList<Step>();
+    List<NodeSpec> behindRepository = intactNodes(NodeUpdates::canUpdatePgBackRest);
+    if (!behindRepository.isEmpty()) {
+      all.add(steps.pgBackRest(behindRepository));
+    }
+    List<NodeSpec> downloading = intactNodes(node -> !node.packages().isEmpty());
+    if (!downloading.isEmpty()) {
+      all.add(steps.download(downloading));
+    }
+    all.addAll(update(first));
+    if (switchesOver(first)) {
+      all.addAll(steps.switchover(second, first));
+      all.addAll(update(second));
+    } else if (pending.of(second).inProgress()) {
+      // A failover has made this node active before its update was marked as finished.
+      all.add(steps.verify(second));
+    }
+    return all;
+  }
+
+  /// The package manager of an interrupted node does nothing else until the installation step has
+  /// repaired it.
+  private List<NodeSpec> intactNodes(Predicate<NodeUpdates> wanted) {
+    return spec().nodes().stream()
+        .filter(node -> !pending.of(node).interrupted() && wanted.test(pending.of(node)))
+        .toList();
+  }
+
+  private List<Step> update(NodeSpec node) {
+    NodeUpdates updates = pending.of(node);
+    if (!updates.needsMaintenance()) {
+      return updates.inProgress() ? steps.rejoin(node) : List.of();
+    }
+    return Stream.of(
+            isTakenOut(node) ? List.<Step>of() : steps.leave(node),
+            steps.install(node, drbdSeries()),
+            steps.rejoin(node))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /// Prefers the active node's module, because the other node might have booted a wrong one.
+  private String drbdSeries() {
+    return pending.nodes().stream()
+        .sorted(Comparator.comparing(NodeUpdates::inProgress))
+        .flatMap(node -> node.drbdSeries().stream())
+        .findFirst()
+        .orElseGet(() -> steps.script().platform().drbd().series() == DrbdSeries.NINE ? "9" : "8");
+  }
+
+  private Proposal.Ready ready(NodeSpec first, List<Step> all) {
+    NodeSpec second = spec().peerOf(first);
+    var announcement = new ArrayList<>(warnings);
+    pending.nodes().forEach(node -> announcement.add(node.summary()));
+    notes().forEach(announcement::add);
+    announcement.add(
+        switchesOver(first)
+            ? Message.of("updates.expect.switchover", second.name(), first.name())
+            : Message.of("updates.expect.no-downtime", second.name()));
+    if (pending.of(first).needsMaintenance() || switchesOver(first)) {
+      announcement.add(Message.of("updates.expect.no-redundancy"));
+    }
+    var conclusion =
+        new ArrayList<>(
+            List.of(Message.of("updates.done", (switchesOver(first) ? first : second).name())));
+    if (pending.nodes().stream()
+        .flatMap(node -> node.packages().stream())
+        .anyMatch(each -> each.name().matches("postgresql-?[0-9]+(-server)?"))) {
+      conclusion.add(Message.of("updates.done.release-notes"));
+    }
+    return Proposal.ready(
+            new Plan(spec(), second, List.of(new InstallStage("update", all))), announcement)
+        .concluding(() -> conclusion)
+        .advising(
+            List.of(
+                Message.of("updates.advice.continue"),
+                Message.of("updates.advice.go-back", steps.script().rollbackCommand())));
+  }
+
+  private Stream<Message> notes() {
+    return pending.nodes().stream().flatMap(node -> node.notes().stream());
+  }
+
+  private static Message joined(List<Message> lines) {
+    return lines.stream()
+        .reduce((above, below) -> Message.of("updates.lines", above, below))
+        .orElseThrow();
+  }
+
+  private ClusterSpec spec() {
+    return steps.cluster().spec();
+  }
+}

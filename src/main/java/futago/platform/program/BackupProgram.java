@@ -1,0 +1,123 @@
+package futago.platform.program;
+
+import futago.command.Run;
+import futago.text.Message;
+import futago.text.TimestampParser;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Paths, invocation and output parsing of `futago-backup`, the node program that creates and
+/// restores backups (`installer-resources/backup`).
+public final class BackupProgram {
+  public static final String PATH = "/usr/local/sbin/futago-backup";
+  public static final String SETTINGS = "/etc/futago-backup";
+
+  /// The directory on the node's local disk for restored copies and the last restore drill's
+  /// result.
+  public static final String STATE_DIRECTORY = "/var/lib/futago-backup";
+
+  /// The age at which the last backup is overdue: one day, plus time to create the next backup.
+  public static final Duration MAX_BACKUP_AGE = Duration.ofHours(36);
+
+  /// The delay at which WAL archiving is overdue: more than twice the timeout for one segment.
+  public static final Duration MAX_ARCHIVE_DELAY = Duration.ofMinutes(5);
+
+  private static final String ERROR_PREFIX = "futago-backup: ";
+  private static final String RESULT = "result: ";
+  private static final String WAITING = RESULT + "waiting-for-";
+
+  /// The program's result codes. Each has the message key `backups.said.CODE`.
+  static final Set<String> RESULTS =
+      Set.of(
+          "made",
+          "holes",
+          "proven",
+          "indexes-checked",
+          "indexes-unchecked",
+          "fallback",
+          "from-corrupt",
+          "short",
+          "until",
+          "restored",
+          "rows",
+          "counted",
+          "unlogged",
+          "large-objects",
+          "unpublished",
+          "published",
+          "subscriptions",
+          "detached",
+          "key-not-valid",
+          "default-tablespace",
+          "unfinished-dropped",
+          "file-skipped",
+          "library-missing",
+          "settings-not-inherited",
+          "setting-disabled",
+          "setting-added",
+          "not-checked",
+          "more-not-checked",
+          "corruption-kept",
+          "view-not-refreshed",
+          "replaced");
+
+  private BackupProgram() {}
+
+  /// Returns a command that runs the program, with a timeout long enough for a large database and a
+  /// slow repository.
+  public static Run call(String... arguments) {
+    return Run.asRoot(Stream.concat(Stream.of(PATH), Stream.of(arguments)).toList())
+        .within(Duration.ofHours(24));
+  }
+
+  /// Extracts the program's last error message from its standard error.
+  public static Optional<String> errorMessage(String error) {
+    return error
+        .lines()
+        .filter(line -> line.startsWith(ERROR_PREFIX))
+        .reduce((_, last) -> last)
+        .map(line -> line.substring(ERROR_PREFIX.length()));
+  }
+
+  /// Returns what the program is waiting for, if the output line reports a wait.
+  public static Optional<Message> waitMessage(String line) {
+    return switch (line) {
+      case WAITING + "backup" -> Optional.of(Message.of("backups.waits.backup"));
+      case WAITING + "restore" -> Optional.of(Message.of("backups.waits.restore"));
+      default -> Optional.empty();
+    };
+  }
+
+  /// Parses a result line, which consists of a code and its values, separated by tabs.
+  public static Optional<Message> result(String line) {
+    if (!line.startsWith(RESULT)) {
+      return Optional.empty();
+    }
+    List<String> fields = List.of(line.substring(RESULT.length()).split("\t", -1));
+    String code = fields.getFirst();
+    if (!RESULTS.contains(code)) {
+      return Optional.empty();
+    }
+    String value = fields.size() > 1 ? fields.get(1) : "";
+    String detail = fields.size() > 2 ? fields.get(2) : "";
+    return Optional.of(
+        switch (code) {
+          case "fallback" -> Message.of("backups.said.fallback", value, detail);
+          case "rows" -> Message.of("backups.said.rows", value, detail, fields.get(3));
+          case "counted" -> Message.of("backups.said.counted", value, detail, fields.get(3));
+          case "not-checked" -> Message.of("backups.said.not-checked", value, detail);
+          case "setting-disabled" -> Message.of("backups.said.setting-disabled", value, detail);
+          case "view-not-refreshed" -> Message.of("backups.said.view-not-refreshed", value, detail);
+          case "until" ->
+              Message.of(
+                  "backups.said.until",
+                  TimestampParser.localAndUtc(Instant.parse(value), ZoneId.systemDefault()));
+          default -> Message.of("backups.said." + code, value);
+        });
+  }
+}

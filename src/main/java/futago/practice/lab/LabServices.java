@@ -1,0 +1,29 @@
+package futago.practice.lab;
+
+import futago.command.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/// The backup server and the alert inbox on a lab's third machine.
+record LabServices(LabSettings settings, LabFiles files, SshAccess ssh) {
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+  /// Sets up both services on the running machine, and writes the spec that uses them.
+  Path setUp() throws LabException, IOException, InterruptedException {
+    String script =
+        Shell.quote(
+            List.of(
+                "sh",
+                "-c",
+                Resources.read("services.sh"),
+                "services",
+                Lab.INBOX,
+                settings.suite().codename()));
+    LocalCommand.require(TIMEOUT, ssh.command(LabNode.witness(settings), List.of(script)));
+    String spec = new ClusterJson(settings, files, SshPorts.of(files)).withServices();
+    Resources.write(files.servicesJson(), spec, "rw-r--r--");
+    return files.servicesJson();
+  }
+}

@@ -1,0 +1,34 @@
+package futago.practice.lab;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/// The Debian releases that a lab can run.
+public enum Suite {
+  /// Debian 12.
+  BOOKWORM("15"),
+  /// Debian 13.
+  TRIXIE("17");
+
+  private final String postgresqlVersion;
+
+  Suite(String postgresqlVersion) {
+    this.postgresqlVersion = postgresqlVersion;
+  }
+
+  /// Returns the release's code name, as spelled in the package repository.
+  public String codename() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /// Returns the major version of PostgreSQL in this release.
+  public String postgresqlVersion() {
+    return postgresqlVersion;
+  }
+
+  /// Returns the release with this code name, if a lab can run it.
+  public static Optional<Suite> of(String codename) {
+    return Arrays.stream(values()).filter(suite -> suite.codename().equals(codename)).findFirst();
+  }
+}

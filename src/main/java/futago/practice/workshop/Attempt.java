@@ -1,0 +1,56 @@
+package futago.practice.workshop;
+
+import futago.text.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The user's progress in one exercise.
+///
+/// @param prediction the index of the user's choice
+/// @param milestones the situation in which each finished task was done
+public record Attempt(Exercise exercise, int prediction, List<Situation> milestones) {
+  public Attempt {
+    milestones = List.copyOf(milestones);
+  }
+
+  public static Attempt begin(Exercise exercise, int prediction) {
+    return new Attempt(exercise, prediction, List.of());
+  }
+
+  /// The current task; empty once the exercise is finished.
+  public Optional<ExerciseTask> task() {
+    return exercise.tasks().stream().skip(milestones.size()).findFirst();
+  }
+
+  /// Returns the progress after an observation.
+  public Attempt after(Situation now) {
+    var reached = new ArrayList<>(milestones);
+    while (reached.size() < exercise.tasks().size() && isDone(reached, now)) {
+      reached.add(now);
+    }
+    return reached.size() == milestones.size() ? this : new Attempt(exercise, prediction, reached);
+  }
+
+  private boolean isDone(List<Situation> reached, Situation now) {
+    ExerciseTask task = exercise.tasks().get(reached.size());
+    return reached.isEmpty()
+        ? task.isDone(now, now, now)
+        : task.isDone(reached.getFirst(), reached.getLast(), now);
+  }
+
+  /// The node that was active when the exercise began.
+  public Optional<String> firstServer() {
+    return milestones.stream().findFirst().flatMap(Situation::server);
+  }
+
+  /// The choice that came true. The exercise must be finished.
+  public int outcome() {
+    return exercise.outcome(milestones.getFirst(), milestones.getLast());
+  }
+
+  /// What happened. The exercise must be finished.
+  public Message explanation() {
+    return exercise.explanation(milestones.getFirst(), milestones.getLast());
+  }
+}

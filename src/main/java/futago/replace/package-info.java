@@ -1,3 +1,0 @@
-/// Replaces a node of a running cluster with a new host. The plan consists mostly of the
-/// installation's steps, in an order that never stops the database.
-package futago.replace;

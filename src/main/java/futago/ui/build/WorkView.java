@@ -1,0 +1,144 @@
+package futago.ui.build;
+
+import futago.engine.RunOutcome;
+import futago.engine.StepId;
+import futago.text.Message;
+import futago.ui.slide.SlideView;
+import futago.ui.theme.FileDialogs;
+import futago.ui.theme.Language;
+import futago.ui.theme.Scrolling;
+import futago.ui.theme.Widgets;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/// The installation page: stage list, slide, node panes, and the buttons at the bottom. In
+/// presentation mode the stage list becomes a single line.
+public final class WorkView extends BorderPane {
+
+  /// The slide's fixed share of the height.
+  private static final double SLIDE_SHARE = 0.54;
+
+  /// The slide's share in presentation mode, and after a failure or conflict.
+  private static final double LARGE_SHARE = 0.66;
+
+  private final WorkModel model;
+  private final RunButtons buttons;
+  private final Label outdated;
+
+  /// The parts of the window that the page uses.
+  ///
+  /// @param files prompts for the file to save output to
+  /// @param presenting whether presentation mode is on
+  /// @param explain shows the explanation of the selected stage
+  /// @param form opens the cluster's form; empty if it has none
+  /// @param clock the nodes' clock
+  /// @param introNote a note to show once, on the first slide
+  public record Context(
+      FileDialogs files,
+      ObservableValue<Boolean> presenting,
+      Runnable explain,
+      Optional<FormOpener> form,
+      InstantSource clock,
+      Optional<Message> introNote) {}
+
+  public WorkView(WorkModel model, Language language, Context context) {
+    this.model = model;
+    RunModel run = model.run();
+    ObservableValue<Boolean> presenting = context.presenting();
+    ObservableValue<Boolean> notPresenting = presenting.map(shown -> !shown);
+    var slide = new SlideView(model.slides(), language, model::turn, context.explain());
+    new Notices(model, language, slide, this::title, context);
+    buttons =
+        new RunButtons(model, language, context.form().map(form -> () -> form.open("", List.of())));
+    run.phase().addListener((_, _, phase) -> focus(phase, slide));
+    var panes = new HBox(12);
+    for (NodePaneModel pane : run.panes()) {
+      var view =
+          Widgets.growWidth(
+              new NodePaneView(pane, language, context.files(), notPresenting, this::title));
+      view.setPrefSize(100, 0);
+      panes.getChildren().add(view);
+    }
+    outdated =
+        Widgets.wrappingLabel(
+            language.bind("ui.run.outdated"), "#outdated", "fencing", "fencing-text");
+    outdated(false);
+    VBox centre =
+        Widgets.styled(new VBox(10, outdated, slide, Widgets.growHeight(panes), buttons), "work");
+    centre.setMinSize(0, 0);
+    slide
+        .prefHeightProperty()
+        .bind(
+            Bindings.createDoubleBinding(
+                () -> centre.getHeight() * share(presenting.getValue()),
+                centre.heightProperty(),
+                run.outcome(),
+                presenting));
+    setCenter(centre);
+    var rail = new StageListView(model.slides(), run, language, model::select);
+    setLeft(
+        Widgets.showWhen(
+            Widgets.styled(
+                new VBox(
+                    new ProgressView(run, language, context.clock()), Widgets.growHeight(rail)),
+                "rail-side"),
+            notPresenting));
+    HBox line =
+        Widgets.row(
+            8,
+            new StageLine(model.slides(), run, language),
+            Widgets.spacer(),
+            new ProgressView(run, language, context.clock()));
+    setTop(Widgets.showWhen(Widgets.styled(line, "stage-line"), presenting));
+    setMinSize(0, 0);
+  }
+
+  private double share(boolean presented) {
+    return switch (model.run().outcome().get().orElse(null)) {
+      case RunOutcome.Failed _, RunOutcome.Refused _ -> LARGE_SHARE;
+      case null, default -> presented ? LARGE_SHARE : SLIDE_SHARE;
+    };
+  }
+
+  /// Shows or hides the warning that the form or the file has changed since the plan was built.
+  public void outdated(boolean now) {
+    Widgets.setShown(outdated, now);
+  }
+
+  /// Focuses the main run button.
+  public void focus() {
+    buttons.focus();
+  }
+
+  /// Scrolls down a slide that does not fit.
+  ///
+  /// @return whether there was more to show
+  public boolean pageDown() {
+    return lookup(".slide-scroll") instanceof ScrollPane pane && Scrolling.down(pane);
+  }
+
+  /// Moves the focus explicitly, because a disabled button loses it to an arbitrary control. It
+  /// goes to the slide during a run, and afterward to the control that continues.
+  private void focus(RunModel.Phase phase, SlideView slide) {
+    switch (phase) {
+      case RUNNING -> slide.focus();
+      case IDLE ->
+          Optional.ofNullable(lookup("#conflict-word"))
+              .ifPresentOrElse(Node::requestFocus, buttons::focus);
+      case LOOKING, STOPPING -> {}
+    }
+  }
+
+  private String title(StepId step) {
+    return model.slides().slides().get(model.slides().indexOf(step)).title();
+  }
+}

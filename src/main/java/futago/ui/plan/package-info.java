@@ -1,0 +1,2 @@
+/// Runs and shows any operation in the GUI. Start with `OperationModel` and `OperationPanel`.
+package futago.ui.plan;

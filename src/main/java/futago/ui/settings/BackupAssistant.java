@@ -1,0 +1,31 @@
+package futago.ui.settings;
+
+import futago.spec.ClusterSpec;
+import futago.text.Message;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// What the backup section of the form needs from outside the form.
+public interface BackupAssistant {
+  /// An SSH key for the repository.
+  ///
+  /// @param publicKey the line to add to `authorized_keys` on the server
+  record Key(Path file, String publicKey) {}
+
+  /// The result of testing a repository.
+  record TestResult(boolean usable, List<Message> messages) {}
+
+  /// Creates the cluster's key, or returns the one that was created earlier.
+  Key createKey(String cluster) throws IOException;
+
+  /// Prompts for an existing private key; empty if the user cancels.
+  Optional<Path> chooseKey();
+
+  /// Tests the repository from both hosts in the background.
+  ///
+  /// @param done receives the result on the JavaFX thread
+  void test(ClusterSpec spec, Consumer<TestResult> done);
+}

@@ -1,0 +1,268 @@
+package futago.ui.settings;
+
+import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
+import futago.spec.SshSpec;
+import futago.text.Message;
+import futago.ui.theme.Value;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The form's input and its validation problems. Use on the JavaFX thread only.
+public final class ConnectModel {
+  private final Map<FormField, StringProperty> typed = new LinkedHashMap<>();
+  private final ObjectProperty<DiskKind> diskKind =
+      new SimpleObjectProperty<>(this, "diskKind", DiskKind.DEVICE);
+  private final Value<Map<String, List<Message>>> problems = new Value<>(Map.of());
+  private final Value<Optional<ClusterSpec>> spec = new Value<>(Optional.empty());
+  private final List<Value<NodeCheck>> checks =
+      List.of(new Value<>(new NodeCheck.None()), new Value<>(new NodeCheck.None()));
+  private final List<FenceDeviceInput> fenceDevices;
+  private final Set<FormField> touched = new HashSet<>();
+  private final Value<ObjectNode> draftJson = new Value<>(Draft.empty().withoutSecrets());
+  private final AlertFields alerts = new AlertFields();
+  private Draft base = Draft.empty();
+  private boolean strict;
+  private boolean loading;
+
+  /// The type of DRBD's backing storage.
+  enum DiskKind {
+    /// A block device on each host.
+    DEVICE("ui.connect.disk.device"),
+    /// An image file on a loop device, with the same path on both hosts. For evaluation.
+    IMAGE("ui.connect.disk.image");
+
+    private final String title;
+
+    DiskKind(String title) {
+      this.title = title;
+    }
+
+    /// The message key of the label.
+    String title() {
+      return title;
+    }
+  }
+
+  /// Creates a form with default values.
+  public ConnectModel() {
+    Draft.FIELDS.forEach(this::add);
+    FormField.FENCING_FIELDS.forEach(this::add);
+    fenceDevices =
+        List.of(new FenceDeviceInput(0, typed::get), new FenceDeviceInput(1, typed::get));
+    diskKind.addListener((_, _, _) -> check());
+    check();
+  }
+
+  private void add(FormField field) {
+    var text = new SimpleStringProperty(this, field.path(), field.preset());
+    typed.put(field, text);
+    text.addListener(
+        (_, _, _) -> {
+          if (!loading) {
+            touched.add(field);
+            check();
+          }
+        });
+  }
+
+  /// Fills the form from a spec.
+  public void load(ClusterSpec opened) {
+    load(Draft.of(opened));
+  }
+
+  /// Fills the form from a saved draft, which might be incomplete.
+  public void load(ObjectNode json) {
+    load(Draft.of(json));
+  }
+
+  private void load(Draft opened) {
+    base = opened.withPerNodeDisks();
+    loading = true;
+    alerts.clear();
+    Draft.FIELDS.forEach(field -> text(field).set(base.at(field).orElse("")));
+    for (int node = 0; node < 2; node++) {
+      fenceDevices.get(node).load(base.fenceDevice(node));
+      // Clear a redundant SSH host, or it would still point to the old machine after the address
+      // changes.
+      StringProperty host = text(FormField.login(node).host());
+      if (host.get().equals(text(FormField.nodeAddress(node)).get())) {
+        host.set("");
+      }
+    }
+    diskKind.set(base.at(FormField.IMAGE).isPresent() ? DiskKind.IMAGE : DiskKind.DEVICE);
+    loading = false;
+    touched.clear();
+    checks.forEach(check -> check.set(new NodeCheck.None()));
+    check();
+  }
+
+  /// The text of a field.
+  StringProperty text(FormField field) {
+    return typed.get(field);
+  }
+
+  ObjectProperty<DiskKind> diskKind() {
+    return diskKind;
+  }
+
+  /// The kind of a node's fence device.
+  ReadOnlyObjectProperty<FenceDeviceKind> fenceDeviceKind(int node) {
+    return fenceDevices.get(node).kind();
+  }
+
+  /// Selects the kind of a node's fence device. Both nodes usually have the same kind, so the
+  /// second follows the first until they differ.
+  void choose(int node, FenceDeviceKind kind) {
+    loading = true;
+    if (node == 0 && fenceDeviceKind(1).get().equals(fenceDeviceKind(0).get())) {
+      fenceDevices.get(1).choose(kind);
+    }
+    fenceDevices.get(node).choose(kind);
+    loading = false;
+    check();
+  }
+
+  /// The problems to display, by field path. An empty field is not flagged until the user visits it
+  /// or submits the form.
+  ReadOnlyObjectProperty<Map<String, List<Message>>> problems() {
+    return problems;
+  }
+
+  /// The spec that the form describes; empty while it is invalid.
+  public ReadOnlyObjectProperty<Optional<ClusterSpec>> spec() {
+    return spec;
+  }
+
+  /// The input in the format of `cluster.json`, without secrets and possibly incomplete.
+  public ObservableValue<ObjectNode> draftJson() {
+    return draftJson;
+  }
+
+  /// The state of a node's connection test.
+  ReadOnlyObjectProperty<NodeCheck> check(int node) {
+    return checks.get(node);
+  }
+
+  void checked(int node, NodeCheck check) {
+    checks.get(node).set(check);
+    check();
+  }
+
+  /// Returns the text to display in a field, with any secret removed.
+  String mask(FormField field, String typed) {
+    String shown = alerts.mask(field, typed);
+    if (!shown.equals(typed)) {
+      // A new URL on the same server leaves the displayed text unchanged, so no listener would
+      // validate it.
+      check();
+    }
+    return shown;
+  }
+
+  /// Marks a field as visited, which enables its validation messages.
+  void visited(FormField field) {
+    text(field).set(mask(field, text(field).get()));
+    if (touched.add(field)) {
+      check();
+    }
+  }
+
+  /// Displays all problems from now on, including those of unvisited fields.
+  ///
+  /// @return the first field with a problem
+  Optional<FormField> validateAll() {
+    strict = true;
+    check();
+    return typed.keySet().stream()
+        .filter(field -> problems.get().containsKey(field.path()))
+        .findFirst();
+  }
+
+  /// Returns the problems that belong to no field of the form.
+  List<Message> problemsWithoutField() {
+    Set<String> known = typed.keySet().stream().map(FormField::path).collect(Collectors.toSet());
+    return problems.get().entrySet().stream()
+        .filter(entry -> !known.contains(entry.getKey()))
+        .flatMap(
+            entry ->
+                entry.getValue().stream()
+                    .map(message -> Message.of("ui.open.problem", entry.getKey(), message)))
+        .toList();
+  }
+
+  /// Returns a node spec for logging in, if the fields needed for that are valid. The disk can
+  /// still be missing, because the user picks it from the test result.
+  Optional<NodeSpec> login(int node) {
+    Pattern needed =
+        Pattern.compile("nodes\\[" + node + "]\\.(name|address|ssh\\.(host|port|user|identity))");
+    if (draft().read().problems().stream().anyMatch(it -> needed.matcher(it.path()).matches())) {
+      return Optional.empty();
+    }
+    String address = value(FormField.nodeAddress(node)).orElseThrow();
+    FormField.Login login = FormField.login(node);
+    return Optional.of(
+        new NodeSpec(
+            value(FormField.nodeName(node)).orElseThrow(),
+            address,
+            value(FormField.nodeInterface(node)).orElse(""),
+            new SshSpec(
+                value(login.host()).orElse(address),
+                value(login.port()).map(Integer::valueOf),
+                value(login.user()),
+                value(login.identity()),
+                base.jump(node),
+                typed.get(login.sudo()).get().equals("true")),
+            Optional.empty()));
+  }
+
+  private Optional<String> value(FormField field) {
+    return Optional.of(typed.get(field).get().strip()).filter(text -> !text.isEmpty());
+  }
+
+  private Draft draft() {
+    Set<FormField> hidden =
+        diskKind.get() == DiskKind.IMAGE
+            ? Set.of(FormField.nodeDisk(0), FormField.nodeDisk(1))
+            : Set.of(FormField.IMAGE, FormField.IMAGE_SIZE);
+    Map<FormField, String> values =
+        Draft.FIELDS.stream()
+            .filter(field -> !hidden.contains(field))
+            .collect(
+                Collectors.toMap(field -> field, field -> alerts.unmask(field, text(field).get())));
+    return base.with(values, fenceDevices.stream().map(FenceDeviceInput::draft).toList());
+  }
+
+  private void check() {
+    if (loading) {
+      return;
+    }
+    Draft.ParseResult reading = draft().read();
+    spec.set(reading.spec());
+    draftJson.set(draft().withoutSecrets());
+    var shown = new LinkedHashMap<>(new FieldProblems(this, fenceDevices).of(reading.problems()));
+    shown.keySet().removeIf(path -> !shouldShow(path));
+    problems.set(Map.copyOf(shown));
+  }
+
+  private boolean shouldShow(String path) {
+    return strict
+        || typed.entrySet().stream()
+            .filter(entry -> entry.getKey().path().equals(path))
+            .allMatch(
+                entry -> touched.contains(entry.getKey()) || !entry.getValue().get().isBlank());
+  }
+}

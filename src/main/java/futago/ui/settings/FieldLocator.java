@@ -1,0 +1,67 @@
+package futago.ui.settings;
+
+import futago.text.Message;
+import java.util.Optional;
+
+/// Finds the form field that a conflict, failure or advice message refers to.
+public final class FieldLocator {
+
+  private FieldLocator() {}
+
+  /// Whether the message refers to a field.
+  public static boolean refersToField(Message message) {
+    return fieldFor(message, 0, false).isPresent();
+  }
+
+  /// @param node the index of the node that the message is about
+  /// @param image whether DRBD uses an image file instead of a disk
+  static Optional<FormField> fieldFor(Message message, int node, boolean image) {
+    return Optional.ofNullable(
+        switch (message.key()) {
+          case "stage.conflict.disk",
+              "stage.conflict.disk-used",
+              "stage.conflict.disk-small",
+              "stage.conflict.disk-same",
+              "stage.conflict.disk-sizes",
+              "stage.conflict.file-system" ->
+              image ? FormField.IMAGE : FormField.nodeDisk(node);
+          case "stage.conflict.image-room" -> FormField.IMAGE_SIZE;
+          case "stage.conflict.mount-point" -> FormField.DRBD_MOUNT;
+          case "stage.conflict.port-blocked" -> FormField.DRBD_PORT;
+          case "stage.conflict.interface" -> FormField.nodeInterface(node);
+          case "stage.conflict.address" -> FormField.nodeAddress(node);
+          case "stage.conflict.second-interface", "spec.advice.add-link" ->
+              FormField.linkInterface(node);
+          case "stage.conflict.second-address", "stage.conflict.one-network" ->
+              FormField.linkAddress(node);
+          case "stage.conflict.client-network", "stage.conflict.cloud" -> FormField.ADDRESS;
+          case "stage.conflict.database-elsewhere" -> FormField.PORT;
+          case "stage.conflict.witness-name" -> FormField.NAME;
+          case "stage.conflict.witness-silent", "stage.conflict.witness-system" ->
+              FormField.WITNESS;
+          case "stage.conflict.same-switch",
+              "stage.conflict.no-fence-agent",
+              "diagnosis.fence-option",
+              "diagnosis.switch-off",
+              "diagnosis.switch-swapped",
+              "diagnosis.switch-silent",
+              "diagnosis.switch-plug",
+              "diagnosis.switch-login",
+              "diagnosis.switch-state",
+              "spec.advice.add-switch",
+              "spec.advice.add-switch-or-witness" ->
+              FormField.fenceAgent(node);
+          case "ui.care.no-backup",
+              "backups.place",
+              "backups.locked",
+              "backups.small",
+              "backups.found",
+              "backups.other-version",
+              "backups.unwanted",
+              "backups.version.sftp" ->
+              FormField.BACKUP;
+          case "ui.care.no-alerts", "alerts.unwanted", "alerts.no-smtp" -> AlertFields.MAIL;
+          default -> null;
+        });
+  }
+}

@@ -1,0 +1,126 @@
+package futago.ui.settings;
+
+import futago.text.Message;
+import futago.ui.theme.Language;
+import futago.ui.theme.Widgets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.VPos;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.VBox;
+
+/// The shared context of the form's sections. Creates the field views and keeps them for later
+/// lookup.
+record Form(ConnectModel model, Language language, List<FieldView> fields) {
+  private static final int NARROW = 30;
+
+  Form(ConnectModel model, Language language) {
+    this(model, language, new ArrayList<>());
+  }
+
+  /// Creates a text field.
+  FieldView field(FormField field) {
+    return field(field, language.bind(field.name()));
+  }
+
+  /// Creates a text field with a changing label.
+  FieldView field(FormField field, ObservableValue<String> name) {
+    var view = new FieldView(this, field, name);
+    fields.add(view);
+    return view;
+  }
+
+  /// Creates a check box for a boolean field.
+  CheckBox flag(FormField field) {
+    CheckBox box = Widgets.styled(new CheckBox(), field.id());
+    box.textProperty().bind(language.bind(field.name()));
+    var flag = model.text(field);
+    box.setSelected(flag.get().equals("true"));
+    box.selectedProperty().addListener((_, _, now) -> flag.set(now.toString()));
+    flag.addListener((_, _, now) -> box.setSelected(now.equals("true")));
+    return box;
+  }
+
+  /// Creates the SSH fields of a host.
+  VBox login(FormField.Login login) {
+    return new VBox(
+        10,
+        grid(List.of(50, 22, 28), login.host(), login.port(), login.user()),
+        field(login.identity()),
+        flag(login.sudo()));
+  }
+
+  /// Creates a label that shows a host's name as it is typed.
+  Label host(int node, String style) {
+    var typed = model.text(FormField.nodeName(node));
+    String otherwise = node == 0 ? "ui.connect.first" : "ui.connect.second";
+    return Widgets.label(
+        language.bindText(
+            () -> typed.get().isBlank() ? language.format(otherwise) : typed.get().strip(), typed),
+        style);
+  }
+
+  static VBox card(Node... parts) {
+    return Widgets.styled(new VBox(10, parts), "card", "form-card");
+  }
+
+  /// Lays out fields in rows, with column widths in percent. The validation message of a narrow
+  /// field spans its entire row, because it would otherwise wrap after every word.
+  VBox grid(List<Integer> widths, FormField... cells) {
+    var rows = new VBox(10);
+    for (int first = 0; first < cells.length; first += widths.size()) {
+      int after = Math.min(first + widths.size(), cells.length);
+      rows.getChildren().add(row(widths, List.of(cells).subList(first, after)));
+    }
+    return rows;
+  }
+
+  private VBox row(List<Integer> widths, List<FormField> cells) {
+    var grid = new GridPane(12, 10);
+    var row = new VBox(3, grid);
+    for (int width : widths) {
+      var column = new ColumnConstraints();
+      column.setPercentWidth(width);
+      grid.getColumnConstraints().add(column);
+    }
+    for (int i = 0; i < cells.size(); i++) {
+      FieldView cell = field(cells.get(i));
+      GridPane.setValignment(cell, VPos.TOP);
+      grid.add(cell, i, 0);
+      if (widths.get(i) < NARROW) {
+        row.getChildren().add(cell.detachProblemLabel());
+      }
+    }
+    return row;
+  }
+
+  /// Shows a field only while the condition is true.
+  void showWhen(FormField field, ObservableValue<Boolean> when) {
+    fields.stream()
+        .filter(view -> view.field().equals(field))
+        .forEach(it -> Widgets.showWhen(it, when));
+  }
+
+  void focus(FormField field) {
+    fields.stream().filter(view -> view.field().equals(field)).forEach(FieldView::focus);
+  }
+
+  /// Focuses the field that a message refers to, and shows the message there.
+  ///
+  /// @param node the name of the node that the message is about
+  void focusFieldFor(String node, Message message) {
+    int place = model.text(FormField.nodeName(1)).get().strip().equals(node) ? 1 : 0;
+    Optional<FormField> target =
+        FieldLocator.fieldFor(
+            message, place, model.diskKind().get() == ConnectModel.DiskKind.IMAGE);
+    fields.stream()
+        .filter(view -> target.equals(Optional.of(view.field())))
+        .forEach(view -> view.focusWithHint(message));
+  }
+}

@@ -1,2 +1,0 @@
-/// Practice clusters, simulated or in the lab, with their guest book and exercises.
-package futago.workshop;
