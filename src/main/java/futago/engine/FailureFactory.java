@@ -100,7 +100,7 @@ record FailureFactory(Masker masker, Diagnosis diagnosis) {
 
   /// Builds a failure that has its own explanation instead of command output.
   StepFailedException explained(
-      StepId step, String node, Optional<Action> action, Message what, Message cure) {
+      StepId step, String node, Optional<Action> action, Message what, Message remedy) {
     return new StepFailedException(
         new StepFailure(
             step,
@@ -110,7 +110,7 @@ record FailureFactory(Masker masker, Diagnosis diagnosis) {
             "",
             "",
             masker.message(what),
-            masker.message(cure)));
+            masker.message(remedy)));
   }
 
   /// Builds the failure for a node whose state could not be probed.

@@ -11,15 +11,15 @@ public interface Guard {
   /// Evaluates the condition on fresh information.
   ///
   /// @return why the step must not start; empty if it can
-  Optional<Objection> evaluate() throws InterruptedException;
+  Optional<Obstacle> evaluate() throws InterruptedException;
 
-  /// Returns how long the run waits for a retryable objection to clear.
-  Duration patience();
+  /// Returns how long the run waits for a retryable obstacle to clear.
+  Duration timeout();
 
   /// The reason why a step must not start.
   ///
   /// @param what the problem
-  /// @param cure what the user should do
+  /// @param remedy what the user should do
   /// @param retryable whether the problem might clear without intervention
-  record Objection(Message what, Message cure, boolean retryable) {}
+  record Obstacle(Message what, Message remedy, boolean retryable) {}
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record Plan(
     ClusterSpec spec,
     NodeSpec act,
-    List<InstallStage> stages,
+    List<Stage> stages,
     List<NodeSpec> nodes,
     Optional<String> operation) {
   public Plan {
@@ -27,17 +27,17 @@ public record Plan(
   }
 
   /// Creates a plan for the given nodes.
-  public Plan(ClusterSpec spec, NodeSpec act, List<InstallStage> stages, List<NodeSpec> nodes) {
+  public Plan(ClusterSpec spec, NodeSpec act, List<Stage> stages, List<NodeSpec> nodes) {
     this(spec, act, stages, nodes, Optional.empty());
   }
 
   /// Creates a plan for both nodes.
-  public Plan(ClusterSpec spec, NodeSpec act, List<InstallStage> stages) {
+  public Plan(ClusterSpec spec, NodeSpec act, List<Stage> stages) {
     this(spec, act, stages, spec.nodes());
   }
 
   /// Creates a plan whose active node is the one that the spec designates.
-  public Plan(ClusterSpec spec, List<InstallStage> stages) {
+  public Plan(ClusterSpec spec, List<Stage> stages) {
     this(spec, spec.act(), stages);
   }
 

@@ -107,7 +107,7 @@ record Rebooter(StepId step, MeteredNode remote, RunContext context, BooleanSupp
     }
   }
 
-  private StepFailedException failure(Reboot reboot, Message what, Message cure) {
-    return context.failures().explained(step, remote.name(), Optional.of(reboot), what, cure);
+  private StepFailedException failure(Reboot reboot, Message what, Message remedy) {
+    return context.failures().explained(step, remote.name(), Optional.of(reboot), what, remedy);
   }
 }

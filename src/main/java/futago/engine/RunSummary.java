@@ -1,5 +1,6 @@
 package futago.engine;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 
 /// The statistics of a run.
@@ -9,7 +10,7 @@ import java.time.Duration;
 /// @param failed the number of steps that failed
 /// @param changes the number of actions that changed something, counted per node
 /// @param roundTrips the number of commands of any kind sent to the nodes
-/// @param whole the total duration
+/// @param duration the total duration
 /// @param remote the time during which at least one node was running a command or being waited for
 public record RunSummary(
     int satisfied,
@@ -17,5 +18,5 @@ public record RunSummary(
     int failed,
     int changes,
     int roundTrips,
-    Duration whole,
+    @JsonProperty("whole") Duration duration,
     Duration remote) {}

@@ -1,5 +1,6 @@
 package futago.engine;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import futago.text.Message;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ import java.util.Optional;
 /// @param error the complete standard error
 /// @param output the last lines of standard output
 /// @param what the error message for the user
-/// @param cure the suggested remedy
+/// @param remedy the suggested remedy
 public record StepFailure(
     StepId step,
     String node,
@@ -22,7 +23,7 @@ public record StepFailure(
     String error,
     String output,
     Message what,
-    Message cure) {
+    @JsonProperty("cure") Message remedy) {
   /// Whether the command did not run to completion, for example because the connection was lost.
   public boolean isConnectionFailure() {
     // A wait that timed out and a failed reboot can lack a status too, but the engine words those.
@@ -30,7 +31,7 @@ public record StepFailure(
   }
 
   /// Returns a copy with another message and remedy.
-  public StepFailure explainedAs(Message otherWhat, Message otherCure) {
-    return new StepFailure(step, node, action, status, error, output, otherWhat, otherCure);
+  public StepFailure explainedAs(Message otherWhat, Message otherRemedy) {
+    return new StepFailure(step, node, action, status, error, output, otherWhat, otherRemedy);
   }
 }

@@ -104,26 +104,26 @@ public record ClusterContext(
 
   /// Creates a guard that judges the current status, and waits for as long as there is a problem.
   ///
-  /// @param patience how long to wait; zero checks once
+  /// @param timeout how long to wait; zero checks once
   /// @param problem returns why the step must not start, or empty if it can
-  public Guard guard(Duration patience, Function<ClusterStatus, Optional<Finding>> problem) {
+  public Guard guard(Duration timeout, Function<ClusterStatus, Optional<Finding>> problem) {
     return refusingGuard(
-        patience, status -> problem.apply(status).map(why -> new Proposal.Refused(why, true)));
+        timeout, status -> problem.apply(status).map(why -> new Proposal.Refused(why, true)));
   }
 
   /// Creates a guard that judges the current status, and waits only for retryable refusals.
   public Guard refusingGuard(
-      Duration patience, Function<ClusterStatus, Optional<Proposal.Refused>> refusal) {
-    return new StatusGuard(this, patience, refusal);
+      Duration timeout, Function<ClusterStatus, Optional<Proposal.Refused>> refusal) {
+    return new StatusGuard(this, timeout, refusal);
   }
 
   /// Asks an operation for its proposal, and retries for as long as the refusal is retryable.
   ///
-  /// @param patience how long to retry; zero means a single attempt
+  /// @param timeout how long to retry; zero means a single attempt
   /// @param onRetry receives each distinct reason that is being waited out
-  public Proposal propose(Operation operation, Duration patience, Consumer<Finding> onRetry)
+  public Proposal propose(Operation operation, Duration timeout, Consumer<Finding> onRetry)
       throws RemoteException, InterruptedException {
-    Instant end = clock.instant().plus(patience);
+    Instant end = clock.instant().plus(timeout);
     var reported = new HashSet<Finding>();
     while (true) {
       boolean lastChance = !clock.instant().isBefore(end);
@@ -140,16 +140,16 @@ public record ClusterContext(
 
   private record StatusGuard(
       ClusterContext cluster,
-      Duration patience,
+      Duration timeout,
       Function<ClusterStatus, Optional<Proposal.Refused>> refusal)
       implements Guard {
     @Override
-    public Optional<Guard.Objection> evaluate() throws InterruptedException {
+    public Optional<Guard.Obstacle> evaluate() throws InterruptedException {
       return refusal
           .apply(cluster.status())
           .map(
               found ->
-                  new Guard.Objection(found.why().what(), found.why().cure(), found.retryable()));
+                  new Guard.Obstacle(found.why().what(), found.why().remedy(), found.retryable()));
     }
   }
 

@@ -53,7 +53,7 @@ public sealed interface OperationResult {
   /// @throws InterruptedException if the run was canceled
   static OperationResult of(RunOutcome outcome, Proposal.Ready proposal, ClusterContext cluster)
       throws InterruptedException {
-    Duration took = outcome.summary().whole();
+    Duration took = outcome.summary().duration();
     return switch (outcome) {
       case RunOutcome.Done _ -> {
         List<Message> lines = proposal.conclusion().describe();
@@ -99,6 +99,6 @@ public sealed interface OperationResult {
 
   /// Returns the first reason for a failure.
   static Finding reasonFor(RunOutcome.Failed failed) {
-    return new Finding(failed.failures().getFirst().what(), failed.failures().getFirst().cure());
+    return new Finding(failed.failures().getFirst().what(), failed.failures().getFirst().remedy());
   }
 }

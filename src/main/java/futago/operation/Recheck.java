@@ -26,10 +26,10 @@ public final class Recheck {
   }
 
   /// Returns why the confirmed proposal must not run; empty if the current one is the same.
-  public static Optional<Finding> objection(Proposal.Ready confirmed, Proposal current) {
+  public static Optional<Finding> obstacle(Proposal.Ready confirmed, Proposal current) {
     return switch (current) {
       case Proposal.Refused refused -> Optional.of(refused.why());
-      case Proposal.Overridable refused -> objection(confirmed, refused.anyway());
+      case Proposal.Overridable refused -> obstacle(confirmed, refused.anyway());
       case Proposal.Ready ready when Outline.of(ready).equals(Outline.of(confirmed)) ->
           Optional.empty();
       case Proposal.Ready _, Proposal.NothingToDo _ -> Optional.of(Finding.of("operation.changed"));

@@ -7,8 +7,10 @@ import futago.command.OnlyIf;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.command.Template;
 import futago.text.Message;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /// The firewall of RHEL and CentOS up to 6: `/etc/sysconfig/iptables`, which is loaded at boot. As
@@ -127,32 +129,18 @@ record IptablesFile(String chain) implements Firewall {
         "firewall",
         "",
         "iptables \\(.*\\)",
-        """
-        %s
-        for p in %s; do
-          port=${p%%:*}
-          echo "$rules" | grep -Eq "ACCEPT .* ${p##*:} .* ${port%%:*} dpt:${port#*:}( |\\$)"
-          case $? in 0) ;; 1) echo "iptables ($p)"; exit 1 ;; *) exit 2 ;; esac
-        done
-        # In the file may be what an older version opened to everybody, or nothing yet.
-        [ -e %3$s ] || exit 0
-        end='
-        '
-        kept=$end inside=
-        while read -r line; do
-          case $inside$line in
-            '# futago %4$s begin') inside=+ ;;
-            '+# futago %4$s end') inside= ;;
-            +*) kept=$kept${line#-A }$end ;;
-          esac
-        done <%3$s
-        [ "$kept" = "$end"%5$s"$end" ] || { echo "iptables (at the next boot)"; exit 1; }
-        """
-            .formatted(
+        Template.render(
+            "scripts/iptables-state.sh",
+            Map.of(
+                "status",
                 STATUS.formatted(0),
+                "ports",
                 wanted,
+                "file",
                 RULES,
+                "block",
                 BLOCK,
-                Shell.quote(String.join("\n", rules(ruleSet)))));
+                "rules",
+                Shell.quote(String.join("\n", rules(ruleSet))))));
   }
 }

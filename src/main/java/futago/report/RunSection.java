@@ -150,6 +150,6 @@ final class RunSection {
             step(failure.step(), texts),
             failure.node(),
             texts.of(failure.what())),
-        texts.of(failure.cure()) + (failure.error().isBlank() ? "" : "\n" + failure.error()));
+        texts.of(failure.remedy()) + (failure.error().isBlank() ? "" : "\n" + failure.error()));
   }
 }

@@ -97,7 +97,7 @@ final class StateSection {
   private static List<Callout> attention(ClusterHealth health, ReportTexts texts) {
     Emphasis tone = Emphasis.of(health.headline().tone());
     return Stream.concat(Stream.of(health.headline().summary()), health.headline().rest().stream())
-        .map(finding -> new Callout(tone, texts.of(finding.what()), texts.of(finding.cure())))
+        .map(finding -> new Callout(tone, texts.of(finding.what()), texts.of(finding.remedy())))
         .toList();
   }
 

@@ -8,8 +8,8 @@ import futago.command.Reboot;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.spec.NodeSpec;
 import futago.text.Texts;
@@ -35,7 +35,7 @@ public record PlanJson(Plan plan, Texts texts) {
     ArrayNode nodes = json.putArray("nodes");
     plan.hosts().forEach(node -> name(nodes.addObject(), node));
     ArrayNode stages = json.putArray("stages");
-    for (InstallStage stage : plan.stages()) {
+    for (Stage stage : plan.stages()) {
       ObjectNode chapter =
           stages.addObject().put("name", stage.name()).put("title", Slides.title(stage, texts));
       ArrayNode steps = chapter.putArray("steps");

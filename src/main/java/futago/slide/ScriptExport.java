@@ -1,7 +1,7 @@
 package futago.slide;
 
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.local.PrivateFiles;
 import futago.spec.NodeSpec;
 import futago.text.Texts;
@@ -57,7 +57,7 @@ public final class ScriptExport {
     files.put(readMe, "");
     var script = new StageScript(plan, texts);
     for (int number = 1; number <= plan.stages().size(); number++) {
-      InstallStage stage = plan.stages().get(number - 1);
+      Stage stage = plan.stages().get(number - 1);
       var together = new ArrayList<Path>();
       for (NodeSpec node : plan.hostsOf(stage.steps())) {
         Path file = directory.resolve(number + "-" + stage.name() + "-" + node.name() + ".sh");

@@ -1,8 +1,8 @@
 package futago.slide;
 
 import futago.command.Action;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.spec.NodeSpec;
 import futago.text.Message;
@@ -28,7 +28,7 @@ public final class Slides {
     var slides = new Slides(plan, texts);
     var all = new ArrayList<Slide>();
     for (int stage = 1; stage <= plan.stages().size(); stage++) {
-      InstallStage chapter = plan.stages().get(stage - 1);
+      Stage chapter = plan.stages().get(stage - 1);
       for (int number = 1; number <= chapter.steps().size(); number++) {
         all.add(slides.slide(stage, chapter, number));
       }
@@ -47,11 +47,11 @@ public final class Slides {
   }
 
   /// Returns a stage's title.
-  public static String title(InstallStage stage, Texts texts) {
+  public static String title(Stage stage, Texts texts) {
     return texts.format(Message.of("stage." + stage.name() + ".title"));
   }
 
-  private Slide slide(int stageNumber, InstallStage stage, int number) {
+  private Slide slide(int stageNumber, Stage stage, int number) {
     Step step = stage.steps().get(number - 1);
     return new Slide(
         step.id(),

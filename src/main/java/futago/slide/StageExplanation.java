@@ -1,6 +1,6 @@
 package futago.slide;
 
-import futago.engine.InstallStage;
+import futago.engine.Stage;
 import futago.spec.ClusterSpec;
 import futago.text.Explanations;
 import java.util.Locale;
@@ -15,7 +15,7 @@ public final class StageExplanation {
   /// Returns the explanation of a stage.
   ///
   /// @return the Markdown text; empty if there is no explanation
-  public static Optional<String> of(InstallStage stage, ClusterSpec spec, Locale locale) {
+  public static Optional<String> of(Stage stage, ClusterSpec spec, Locale locale) {
     return Explanations.markdown(stage.name(), locale, values(spec));
   }
 

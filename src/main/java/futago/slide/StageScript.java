@@ -3,8 +3,8 @@ package futago.slide;
 import futago.command.Action;
 import futago.command.Shell;
 import futago.command.ShellScript;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.Target;
 import futago.spec.IpFamily;
@@ -33,7 +33,7 @@ final class StageScript {
   /// Returns the script of a stage for a host.
   ///
   /// @param number the 1-based position of the stage in the plan
-  String of(int number, InstallStage stage, NodeSpec node) {
+  String of(int number, Stage stage, NodeSpec node) {
     var lines = new ArrayList<String>();
     String title = Slides.title(stage, texts);
     String badge = Badge.of(plan, node).toString();

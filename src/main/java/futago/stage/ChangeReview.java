@@ -3,8 +3,8 @@ package futago.stage;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.StepState;
 import futago.spec.NodeSpec;
@@ -21,7 +21,7 @@ public record ChangeReview(PlanInput input) {
     return input
         .hosts()
         .replacement()
-        .map(found -> new InstallStage("install", List.of(refusal(found))))
+        .map(found -> new Stage("install", List.of(refusal(found))))
         .map(stage -> new Plan(input.spec(), input.act(), List.of(stage)));
   }
 

@@ -12,8 +12,8 @@ import futago.cli.plan.OperationRunner;
 import futago.cli.progress.Style;
 import futago.cluster.reading.Example;
 import futago.command.Run;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.StepState;
 import futago.operation.ClusterContext;
@@ -57,7 +57,7 @@ class ChangesDuringPromptTest {
 
     @Override
     public Proposal propose(ClusterContext cluster) {
-      var stage = new InstallStage("action", List.of(step.get()));
+      var stage = new Stage("action", List.of(step.get()));
       return Proposal.ready(new Plan(cluster.spec(), List.of(stage)), List.of())
           .overwriting(Set.of("bob:/dev/sdb"));
     }

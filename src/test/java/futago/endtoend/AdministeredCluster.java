@@ -27,7 +27,7 @@ final class AdministeredCluster implements AutoCloseable {
     futago = new Futago(hosts, ExampleSpec.template(PlatformName.DEBIAN_COROSYNC));
     try {
       futago.build();
-      futago.awaitWhole();
+      futago.awaitHealthy();
       futago.sql("CREATE ROLE app LOGIN PASSWORD 'app'");
       futago.sql("CREATE DATABASE app OWNER app");
       asClient("CREATE TABLE written (at timestamptz)");
@@ -109,14 +109,14 @@ final class AdministeredCluster implements AutoCloseable {
 
   /// Waits until both hosts' checks succeed without a warning.
   void awaitAllClear() throws Exception {
-    futago.awaitWhole();
+    futago.awaitHealthy();
     awaitReport("(?s)^(?!.*warning\t)(.*state ok .*network reachable){2}");
   }
 
   void awaitReport(String pattern) throws Exception {
     var wanted = Pattern.compile(pattern);
     try {
-      futago.awaited(
+      futago.awaitCondition(
           pattern,
           () -> {
             // The application keeps connecting meanwhile.

@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -38,25 +38,25 @@ class AlertLabTest {
       {"prometheus": "192.168.137.9", "alerts": [{"mail": "nosudo@post.test", "by": "smtp://192.168.137.9", "user": "futago"},
         {"webhook": "%s"}, {"alive": "http://192.168.137.9/..."}],
       """
-          .formatted(LabPost.HOOK);
+          .formatted(LabAlertReceiver.HOOK);
   private static final Map<String, String> SECRETS =
       Map.of(
           "FUTAGO_ALERT_1",
-          LabPost.PASSWORD,
+          LabAlertReceiver.PASSWORD,
           "FUTAGO_ALERT_3",
           "http://192.168.137.9/alive/canary-T1");
 
   private static LabCluster cluster;
-  private static LabLooks looks;
+  private static LabInspector inspector;
   private static LabNas nas;
-  private static LabPost post;
+  private static LabAlertReceiver post;
 
   @BeforeAll
-  static void labIsUp() throws Exception {
+  static void startLab() throws Exception {
     cluster = new LabCluster(GIVEN.orElse("alerts"));
-    looks = new LabLooks(cluster);
+    inspector = new LabInspector(cluster);
     nas = new LabNas(cluster);
-    post = new LabPost(cluster);
+    post = new LabAlertReceiver(cluster);
     if (GIVEN.isEmpty()) {
       cluster.lab().down(false);
       cluster.lab().up();
@@ -64,7 +64,7 @@ class AlertLabTest {
   }
 
   @AfterAll
-  static void labIsDown() throws Exception {
+  static void removeLab() throws Exception {
     if (GIVEN.isEmpty()) {
       cluster.lab().down(false);
     }
@@ -72,7 +72,7 @@ class AlertLabTest {
 
   @Test
   @Order(1)
-  void applySetsThemUp() throws Exception {
+  void applySetsUpAlerts() throws Exception {
     nas.setUp();
     nas.futago(0, "apply", "--until", "backup");
     post.setUp();
@@ -94,16 +94,16 @@ class AlertLabTest {
           {"102:9664", "ha_cluster_pacemaker_nodes"},
           {"201:9187", "pg_up 1"}
         }) {
-      cluster.mustOn(
+      cluster.runOrFail(
           "bob", "curl -s 192.168.137.%s/metrics | grep '^%s'".formatted(exporter[0], exporter[1]));
     }
   }
 
   @Test
   @Order(2)
-  void theStandbyLosesItsPower() throws Exception {
-    String standby = TwoHosts.peerOf(looks.active());
-    isTold(
+  void theStandbyLosesPower() throws Exception {
+    String standby = TwoHosts.peerOf(inspector.active());
+    assertAlertAndResolution(
         () -> cluster.lab().powerOff(standby),
         () -> cluster.lab().powerOn(standby),
         standby + " is not a member",
@@ -113,9 +113,9 @@ class AlertLabTest {
 
   @Test
   @Order(3)
-  void theActiveNodeDoes() throws Exception {
-    String active = looks.active();
-    isTold(
+  void theActiveNodeLosesPower() throws Exception {
+    String active = inspector.active();
+    assertAlertAndResolution(
         () -> cluster.lab().powerOff(active),
         () -> cluster.lab().powerOn(active),
         active + " is not a member",
@@ -124,36 +124,36 @@ class AlertLabTest {
 
   @Test
   @Order(4)
-  void theReplicationIsCut() throws Exception {
-    isTold(
+  void theReplicationLinkIsCut() throws Exception {
+    assertAlertAndResolution(
         () ->
-            cluster.mustOnBoth(
-                Drops.begin("ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788")),
-        () -> cluster.mustOnBoth(Drops.END),
+            cluster.runOnBothOrFail(
+                PacketDrops.begin("ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788")),
+        () -> cluster.runOnBothOrFail(PacketDrops.END),
         "is not connected to its peer");
   }
 
   @Test
   @Order(5)
   void theDiskFillsUp() throws Exception {
-    String active = looks.active();
-    isTold(
+    String active = inspector.active();
+    assertAlertAndResolution(
         () ->
-            cluster.mustOn(
+            cluster.runOrFail(
                 active,
                 "cd /mnt/pgsql-data; fallocate -l $(($(stat -f -c '(%a-(%b-%f+%a)/10)*%S' .)))"
                     + " filler"),
         () -> {
           assertThat(futago(Map.of(), 1, "status", "--check")).contains("WARNING", "% full");
-          cluster.mustOn(active, "rm /mnt/pgsql-data/filler");
+          cluster.runOrFail(active, "rm /mnt/pgsql-data/filler");
         },
         "The disk /mnt/pgsql-data on " + active);
   }
 
   @Test
   @Order(6)
-  void theRepositoryIsTakenAway() throws Exception {
-    isTold(
+  void theRepositoryBecomesUnavailable() throws Exception {
+    assertAlertAndResolution(
         () -> nas.run(nas.bySftp() ? "mv /srv/nas/pg /srv/nas/away" : "systemctl stop nfs-server"),
         () -> nas.run(nas.bySftp() ? "mv /srv/nas/away /srv/nas/pg" : "systemctl start nfs-server"),
         " since ",
@@ -162,9 +162,9 @@ class AlertLabTest {
 
   @Test
   @Order(7)
-  void tenSwitchoversWhileTheMailServerIsAway() throws Exception {
+  void tenSwitchoversWhileTheMailServerIsDown() throws Exception {
     post.empty();
-    cluster.mustOn("witness", "postfix stop");
+    cluster.runOrFail("witness", "postfix stop");
     Instant back =
         Instant.now().plus(Duration.parse(System.getProperty("futago.lab.away", "PT0S")));
     for (int time = 0; time < 10; time++) {
@@ -172,10 +172,10 @@ class AlertLabTest {
     }
     hasSettled();
     List<String> moves =
-        post.hooks().stream()
+        post.webhookMessages().stream()
             .filter(text -> !text.matches("(?s)\\w+ has been unable to deliver .*"))
             .toList();
-    say(moves.size() + " messages:\n" + String.join("\n---\n", moves));
+    log(moves.size() + " messages:\n" + String.join("\n---\n", moves));
     assertThat(moves).hasSizeBetween(1, 10);
     assertThat(futago(Map.of(), 1, "alerts")).contains("the server cannot be reached");
     await(
@@ -183,7 +183,7 @@ class AlertLabTest {
         LONG.plus(Duration.between(Instant.now(), back).abs()),
         () -> Instant.now().isAfter(back));
     assertThat(post.mails()).isEmpty();
-    cluster.mustOn("witness", "postfix start");
+    cluster.runOrFail("witness", "postfix start");
     await(
         "all mails have come",
         LONG,
@@ -191,27 +191,27 @@ class AlertLabTest {
             post.mails().stream()
                 .map(mail -> mail.replaceFirst("^\\[Delayed by \\d+ min] ", ""))
                 .toList()
-                .containsAll(post.hooks()));
+                .containsAll(post.webhookMessages()));
     assertThat(post.mails()).doesNotHaveDuplicates();
   }
 
   @Test
   @Order(8)
-  void theSystemIsLookedAtAndASignOfLifeHasComeAllAlong() throws Exception {
-    cluster.mustOn(
+  void theSystemIsCheckedAndHeartbeatsArrivedThroughout() throws Exception {
+    cluster.runOrFail(
         "bob",
         "touch /run/reboot-required && futago-alert look system && grep '^updates:waiting'"
             + " /run/futago-alert/system.found");
     assertThat(futago(Map.of(), 0, "status"))
         .contains("bob has updates that take effect only after a reboot");
-    cluster.mustOn("witness", "[ $(wc -l </var/log/nginx/alive.log) -gt 8 ]");
-    cluster.mustOnBoth(
+    cluster.runOrFail("witness", "[ $(wc -l </var/log/nginx/alive.log) -gt 8 ]");
+    cluster.runOnBothOrFail(
         "! journalctl --no-pager | grep -e canary- -e 'post canary' -e 'futago-alert.*line [0-9]'");
   }
 
   @Test
   @Order(9)
-  void removeTakesAllOfItAway() throws Exception {
+  void removeDeletesTheAlertSetup() throws Exception {
     futago(Map.of(), 0, "remove", "--yes");
     for (String node : List.of("alice", "bob")) {
       assertThat(
@@ -228,22 +228,28 @@ class AlertLabTest {
     }
   }
 
-  private interface Deed {
+  private interface LabAction {
     void run() throws Exception;
   }
 
   /// Injects a fault and fixes it, expecting one alert and one resolution on each channel.
-  private static void isTold(Deed harm, Deed cure, String... words) throws Exception {
+  private static void assertAlertAndResolution(LabAction inject, LabAction repair, String... words)
+      throws Exception {
     hasSettled();
     post.empty();
-    harm.run();
-    await("it is told", LONG, () -> !post.hooks().isEmpty() && !post.mails().isEmpty());
-    cure.run();
-    looks.awaitWhole(LONG);
+    inject.run();
+    await("it is told", LONG, () -> !post.webhookMessages().isEmpty() && !post.mails().isEmpty());
+    repair.run();
+    inspector.awaitHealthy(LONG);
     await("it is told as mended", LONG, () -> post.mails().getLast().startsWith("Resolved"));
     hasSettled();
-    say(String.join("\n---\n", post.mails()));
-    assertThat(post.mails()).hasSize(2).isEqualTo(post.hooks()).first().asString().contains(words);
+    log(String.join("\n---\n", post.mails()));
+    assertThat(post.mails())
+        .hasSize(2)
+        .isEqualTo(post.webhookMessages())
+        .first()
+        .asString()
+        .contains(words);
   }
 
   /// Waits until neither node has an open problem or a pending event. Channel failures are ignored.

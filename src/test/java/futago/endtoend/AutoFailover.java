@@ -57,7 +57,7 @@ final class AutoFailover implements Contender {
   }
 
   @Override
-  public boolean isWhole() throws Exception {
+  public boolean isHealthy() throws Exception {
     String state = state();
     return state.matches("(?s).*\\| +primary +\\| +primary.*")
         && state.matches("(?s).*\\| +secondary +\\| +secondary.*");

@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -37,14 +37,14 @@ class BackupLabTest {
           .replace("$", "\\$");
 
   private static LabCluster cluster;
-  private static LabLooks looks;
+  private static LabInspector inspector;
   private static LabNas nas;
   private Optional<ClientRun> client = Optional.empty();
 
   @BeforeAll
-  static void labIsUp() throws Exception {
+  static void startLab() throws Exception {
     cluster = new LabCluster(GIVEN.orElse("backups"));
-    looks = new LabLooks(cluster);
+    inspector = new LabInspector(cluster);
     nas = new LabNas(cluster);
     if (GIVEN.isEmpty()) {
       cluster.lab().down(false);
@@ -53,15 +53,15 @@ class BackupLabTest {
   }
 
   @AfterEach
-  void clientEnds() throws Exception {
+  void stopClient() throws Exception {
     if (client.isPresent()) {
       client.get().close();
-      say("the client waited " + client.get().longestGapMillis() + " ms at most");
+      log("the client waited " + client.get().longestGapMillis() + " ms at most");
     }
   }
 
   @AfterAll
-  static void labIsDown() throws Exception {
+  static void removeLab() throws Exception {
     if (GIVEN.isEmpty()) {
       cluster.lab().down(false);
     }
@@ -69,7 +69,7 @@ class BackupLabTest {
 
   @Test
   @Order(1)
-  void applySetsThemUp() throws Exception {
+  void applySetsUpBackups() throws Exception {
     nas.setUp();
     assertThat(nas.futago(LabNas.KEY, "/srv/nas/typo", 3, "apply", "--from", "backup"))
         .contains("On alice, the repository directory or its files are missing", "On bob, ");
@@ -80,122 +80,122 @@ class BackupLabTest {
 
   @Test
   @Order(2)
-  void aDroppedTableComesBack() throws Exception {
-    ClientRun writer = writing();
+  void aDroppedTableIsRestored() throws Exception {
+    ClientRun writer = startWriting();
     String rows = orders();
-    String before = moment();
-    looks.sql("UPDATE orders SET what = NULL");
-    looks.sql("DROP TABLE orders");
+    String before = recoveryTarget();
+    inspector.sql("UPDATE orders SET what = NULL");
+    inspector.sql("DROP TABLE orders");
     assertThat(
             nas.futago(0, "restore", "--to", before, "--table", "orders", "--table", "client_rows"))
         .contains("Restored as public.orders.", "Restored as public.client_rows_2");
-    assertThat(looks.sql(ORDERS)).isEqualTo(rows);
-    looks.nothingIsLost(writer);
+    assertThat(inspector.sql(ORDERS)).isEqualTo(rows);
+    inspector.assertNothingIsLost(writer);
   }
 
   @Test
   @Order(3)
-  void theDrillNoticesChangedBytes() throws Exception {
+  void theDrillDetectsACorruptBackup() throws Exception {
     nas.futago(0, "backup", "--full");
     nas.run(
         "cd \"$(ls -d %s/backup/pgha/*F | tail -n 1)\" && printf damaged | dd of=bundle/1 bs=1 seek=200000 conv=notrunc"
             .formatted(LabNas.DIRECTORY));
     assertThat(nas.futago(1, "drill", "restore")).contains("the backup is damaged");
-    says("the backup is damaged");
+    assertReported("the backup is damaged");
     assertThat(nas.futago(0, "backup")).containsPattern("Created backup \\S+F\\.");
     // Start the service as its timer would.
-    cluster.mustOn(TwoHosts.peerOf(looks.active()), "systemctl start futago-backup.service");
+    cluster.runOrFail(TwoHosts.peerOf(inspector.active()), "systemctl start futago-backup.service");
     nas.futago(0, "backups");
   }
 
   @Test
   @Order(4)
-  void everythingGoesBack() throws Exception {
+  void allDatabasesAreRestored() throws Exception {
     String rows = orders();
-    String before = moment();
-    looks.sql("DELETE FROM orders");
+    String before = recoveryTarget();
+    inspector.sql("DELETE FROM orders");
     nas.futago(3, "restore", "--to", before, "--everything");
     assertThat(nas.futago(0, "restore", "--to", before, "--everything", "--confirm", "pgha"))
         .contains("is kept in");
-    assertThat(looks.sql(ORDERS)).isEqualTo(rows);
+    assertThat(inspector.sql(ORDERS)).isEqualTo(rows);
     nas.futago(0, "restore", "--erase-replaced", "--confirm", "pgha");
-    assertThat(isGoodAgain())
+    assertThat(assertBackupsRecover())
         .contains("all databases were restored from a backup")
         .doesNotContain("is kept in");
   }
 
   @Test
   @Order(5)
-  void aFullRepositoryCostsTheArchiveAlone() throws Exception {
-    ClientRun writer = writing();
-    String active = looks.active();
+  void aFullRepositoryAffectsOnlyArchiving() throws Exception {
+    ClientRun writer = startWriting();
+    String active = inspector.active();
     nas.run(
         "cd /srv/nas; fallocate -l $(($(stat -f -c '%a*%S' .) - 1000000)) filler; ! cat /dev/zero"
             + " >>filler");
-    cluster.mustOn(
+    cluster.runOrFail(
         active, "cd /mnt/pgsql-data; fallocate -l $(($(stat -f -c '%a*%S' .) - 200000000)) filler");
     // Generate more WAL than the disk can hold.
     for (int piece = 0; piece < 20; piece++) {
-      cluster.mustOn(
+      cluster.runOrFail(
           active,
           "su - postgres -c \"psql -c 'SELECT txid_current(), pg_switch_wal()' -c CHECKPOINT\"");
     }
-    says("the repository is full", "WAL was discarded");
+    assertReported("the repository is full", "WAL was discarded");
     nas.run("rm /srv/nas/filler");
-    cluster.mustOn(active, "rm /mnt/pgsql-data/filler");
-    assertThat(isGoodAgain()).contains("WAL was discarded");
-    looks.nothingIsLost(writer);
+    cluster.runOrFail(active, "rm /mnt/pgsql-data/filler");
+    assertThat(assertBackupsRecover()).contains("WAL was discarded");
+    inspector.assertNothingIsLost(writer);
   }
 
   @Test
   @Order(6)
-  void aSilentRepositoryHoldsNoSwitchoverUp() throws Exception {
-    ClientRun writer = writing();
+  void anUnresponsiveRepositoryDoesNotDelayASwitchover() throws Exception {
+    ClientRun writer = startWriting();
     long gaps = gaps(nas.futago(0, "backups"));
-    nas.run(Drops.begin("src_ip 192.168.137.101", "src_ip 192.168.137.102"));
-    looks.sql("SELECT pg_switch_wal()");
+    nas.run(PacketDrops.begin("src_ip 192.168.137.101", "src_ip 192.168.137.102"));
+    inspector.sql("SELECT pg_switch_wal()");
     cluster.succeeds("switchover", "--wait", "5m");
     archiveFails(nas.isShare() ? "did not respond in time" : "cannot be reached");
-    nas.run(Drops.END);
-    assertThat(gaps(isGoodAgain())).isEqualTo(gaps);
+    nas.run(PacketDrops.END);
+    assertThat(gaps(assertBackupsRecover())).isEqualTo(gaps);
     // Pacemaker's resource agent would time out after 90 s.
     assertThat(writer.longestGapMillis()).isLessThan(80_000);
-    looks.nothingIsLost(writer);
+    inspector.assertNothingIsLost(writer);
   }
 
   @Test
   @Order(7)
-  void aSwitchoverAndAFailoverInTheMidstOfABackup() throws Exception {
-    ClientRun writer = writing();
+  void aSwitchoverAndAFailoverDuringABackup() throws Exception {
+    ClientRun writer = startWriting();
     long gaps = gaps(nas.futago(0, "backups"));
-    String first = inTheMidstOfABackup();
+    String first = startAndSuspendBackup();
     cluster.succeeds("switchover", "--wait", "5m");
-    goesOn(first);
-    String active = inTheMidstOfABackup();
+    resumeBackup(first);
+    String active = startAndSuspendBackup();
     cluster.lab().powerOff(active);
-    goesOn("witness");
+    resumeBackup("witness");
     Instant cut = Instant.now().plusSeconds(1);
     await("the other node serves", LONG, () -> writer.servedSince(cut).isPresent());
     cluster.lab().powerOn(active);
-    looks.awaitWhole(LONG);
+    inspector.awaitHealthy(LONG);
     // Restores the previous backup and replays the WAL that both nodes archived.
     nas.futago(0, "drill", "restore");
     nas.futago(0, "backup");
-    assertThat(gaps(isGoodAgain())).isEqualTo(gaps);
-    looks.nothingIsLost(writer);
+    assertThat(gaps(assertBackupsRecover())).isEqualTo(gaps);
+    inspector.assertNothingIsLost(writer);
   }
 
   /// Covers the worse order: the side that is discarded has written to the WAL archive first.
   @Test
   @Order(8)
-  void aSplitBrainInTheMidstOfABackup() throws Exception {
-    String active = inTheMidstOfABackup();
+  void aSplitBrainDuringABackup() throws Exception {
+    String active = startAndSuspendBackup();
     String other = TwoHosts.peerOf(active);
-    cluster.mustOnBoth(Drops.begin("src_ip 192.168.137.101", "src_ip 192.168.137.102"));
+    cluster.runOnBothOrFail(PacketDrops.begin("src_ip 192.168.137.101", "src_ip 192.168.137.102"));
     await("both serve", LONG, () -> cluster.on(other, "sleep 3; pg_isready").contains("accepting"));
-    cluster.mustOn(other, "futago-backup flush && futago-backup backup");
-    goesOn(active);
-    cluster.mustOnBoth(Drops.END);
+    cluster.runOrFail(other, "futago-backup flush && futago-backup backup");
+    resumeBackup(active);
+    cluster.runOnBothOrFail(PacketDrops.END);
     await(
         "DRBD refuses to connect",
         LONG,
@@ -203,18 +203,18 @@ class BackupLabTest {
             (cluster.on(active, "cat /proc/drbd") + cluster.on(other, "cat /proc/drbd"))
                 .contains("cs:StandAlone"));
     cluster.succeeds("repair", "--discard", other, "--wait", "5m");
-    looks.awaitWhole(LONG);
-    assertThat(isGoodAgain()).contains("the other side of a split brain");
+    inspector.awaitHealthy(LONG);
+    assertThat(assertBackupsRecover()).contains("the other side of a split brain");
   }
 
   @Test
   @Order(9)
-  void aRefusedLoginHoldsNoOtherWorkUp() throws Exception {
-    ClientRun writer = writing();
+  void aRefusedLoginBlocksNoOtherOperation() throws Exception {
+    ClientRun writer = startWriting();
     String door = nas.isShare() ? LabNas.DIRECTORY : "/home/nosudo/.ssh";
     String cause = nas.isShare() ? "is not writable" : "rejected the credentials";
     nas.run("chmod 0 " + door);
-    looks.sql("SELECT pg_switch_wal()");
+    inspector.sql("SELECT pg_switch_wal()");
     archiveFails(cause);
     assertThat(nas.futago(1, "apply")).contains(cause, "Pacemaker");
     Path report = Path.of("target/lab/report.md");
@@ -224,41 +224,41 @@ class BackupLabTest {
         .content()
         .contains(cause, "Restorable:", "Disaster recovery: both hosts are lost");
     nas.run("chmod %s %s".formatted(nas.isShare() ? "777" : "700", door));
-    isGoodAgain();
-    looks.nothingIsLost(writer);
+    assertBackupsRecover();
+    inspector.assertNothingIsLost(writer);
   }
 
   @Test
   @Order(10)
-  void aWrongClockIsSaid() throws Exception {
-    ClientRun writer = writing();
-    String active = looks.active();
-    cluster.mustOn(active, "date -s '2 hours ago'");
-    says("The time is ", " on " + active + ", but ");
+  void aWrongClockIsReported() throws Exception {
+    ClientRun writer = startWriting();
+    String active = inspector.active();
+    cluster.runOrFail(active, "date -s '2 hours ago'");
+    assertReported("The time is ", " on " + active + ", but ");
     assertThat(nas.futago(1, "backup")).contains("a system clock is or was wrong");
-    cluster.mustOn(active, "date -s @" + Instant.now().getEpochSecond());
-    isGoodAgain();
-    looks.nothingIsLost(writer);
+    cluster.runOrFail(active, "date -s @" + Instant.now().getEpochSecond());
+    assertBackupsRecover();
+    inspector.assertNothingIsLost(writer);
   }
 
   @Test
   @Order(11)
   void oneNodeAloneBacksUpAndRestores() throws Exception {
-    String active = looks.active();
+    String active = inspector.active();
     String rows = orders();
-    String before = moment();
-    looks.sql("DROP TABLE orders");
+    String before = recoveryTarget();
+    inspector.sql("DROP TABLE orders");
     cluster.lab().powerOff(TwoHosts.peerOf(active));
     assertThat(nas.futago(0, "restore", "--to", before, "--table", "orders"))
         .contains("Continuing on the active node");
-    assertThat(looks.sql(ORDERS)).isEqualTo(rows);
+    assertThat(inspector.sql(ORDERS)).isEqualTo(rows);
     assertThat(nas.futago(0, "backup")).contains("Created backup");
     nas.futago(1, "drill", "restore");
     cluster.lab().powerOn(TwoHosts.peerOf(active));
-    looks.awaitWhole(LONG);
-    cluster.mustOn(active, "systemd-run flock /var/lib/futago-backup/backup.lock sleep 45");
+    inspector.awaitHealthy(LONG);
+    cluster.runOrFail(active, "systemd-run flock /var/lib/futago-backup/backup.lock sleep 45");
     assertThat(nas.futago(0, "backup")).contains("Another backup is running", "Created backup");
-    isGoodAgain();
+    assertBackupsRecover();
   }
 
   @Test
@@ -266,8 +266,8 @@ class BackupLabTest {
   void bothHostsAreLost() throws Exception {
     String rows = orders();
     List<String> gaps = gapLines(nas.futago(0, "backups"));
-    cluster.mustOn(looks.active(), "futago-backup flush");
-    nas.outliveTheNodes();
+    cluster.runOrFail(inspector.active(), "futago-backup flush");
+    nas.recreateMachinesKeepingRepository();
     if (nas.isShare()) {
       // Simulate lost hosts on which postgres had another UID: first daemon's, then an unused one.
       nas.run("chown -R 1:1 " + LabNas.DIRECTORY);
@@ -283,30 +283,30 @@ class BackupLabTest {
     try (var person =
         new LabTerminal(
             cluster, LabCluster.words("restore", nas.spec(LabNas.DIRECTORY), "--everything"))) {
-      person.answers("type the name of the cluster", "pgha");
-      person.answers("from your written copy", "A".repeat(28));
-      person.answers("Enter the key again", LabNas.KEY.toLowerCase(Locale.ROOT));
-      person.answers("or press Enter if this is a rehearsal", "replace");
+      person.answerPrompt("type the name of the cluster", "pgha");
+      person.answerPrompt("from your written copy", "A".repeat(28));
+      person.answerPrompt("Enter the key again", LabNas.KEY.toLowerCase(Locale.ROOT));
+      person.answerPrompt("or press Enter if this is a rehearsal", "replace");
       assertThat(person.succeeds()).contains("Verified: ").doesNotContainIgnoringCase(LabNas.KEY);
     }
-    say("the cluster is back after " + LabCluster.since(start));
-    assertThat(looks.sql(ORDERS)).isEqualTo(rows);
+    log("the cluster is back after " + LabCluster.since(start));
+    assertThat(inspector.sql(ORDERS)).isEqualTo(rows);
     assertThat(gapLines(nas.futago(0, "backups"))).containsAll(gaps).hasSize(gaps.size() + 1);
     // The client must be able to log in with its original password.
-    looks.nothingIsLost(writing());
+    inspector.assertNothingIsLost(startWriting());
   }
 
   @Test
   @Order(13)
-  void removeLeavesBackupsAndKey() throws Exception {
+  void removeKeepsTheBackupsAndTheKey() throws Exception {
     nas.futago(0, "remove", "--yes");
     assertThat(cluster.on("alice", "find /etc /usr/local ! -type d -path '*futago-backup*'"))
         .isEqualTo("/etc/futago-backup/conf.d/key.conf");
     nas.run("test -s " + LabNas.DIRECTORY + "/backup/pgha/backup.info");
   }
 
-  private ClientRun writing() throws Exception {
-    looks.sql("DROP TABLE IF EXISTS client_rows");
+  private ClientRun startWriting() throws Exception {
+    inspector.sql("DROP TABLE IF EXISTS client_rows");
     ClientRun writer = cluster.startClient();
     client = Optional.of(writer);
     await("the client writes", LONG, () -> writer.acknowledged().size() > 5);
@@ -315,58 +315,59 @@ class BackupLabTest {
 
   /// Recreates the `orders` table and returns its row count and digest.
   private static String orders() throws Exception {
-    looks.sql(
+    inspector.sql(
         "DROP TABLE IF EXISTS orders; CREATE TABLE orders AS SELECT n, md5(random()::text) AS what"
             + " FROM generate_series(1, 20000) n");
-    String rows = looks.sql(ORDERS);
+    String rows = inspector.sql(ORDERS);
     assertThat(rows).startsWith("20000|");
     return rows;
   }
 
-  private static String moment() throws Exception {
-    return cluster.on(looks.active(), "sleep 1; date '+%F %T%z'");
+  private static String recoveryTarget() throws Exception {
+    return cluster.on(inspector.active(), "sleep 1; date '+%F %T%z'");
   }
 
   /// Starts a backup, suspends it once it is copying files, and returns the active node.
-  private static String inTheMidstOfABackup() throws Exception {
-    String active = looks.active();
+  private static String startAndSuspendBackup() throws Exception {
+    String active = inspector.active();
     String begin = "setsid futago-backup backup full >/run/backup.out 2>&1 </dev/null &\n";
     String halt = "timeout 300 sh -c 'until pkill -STOP -f \"[b]ackup:local\"; do sleep 0.1; done'";
     if (nas.runsPgbackrest()) {
-      cluster.mustOn(active, begin);
+      cluster.runOrFail(active, begin);
       nas.run(halt);
     } else {
-      cluster.mustOn(active, begin + halt);
+      cluster.runOrFail(active, begin + halt);
     }
     return active;
   }
 
-  private static void goesOn(String node) throws Exception {
+  private static void resumeBackup(String node) throws Exception {
     cluster.on(nas.runsPgbackrest() ? "witness" : node, "pkill -CONT -x pgbackrest");
   }
 
   private static void archiveFails(String cause) throws Exception {
-    String active = looks.active();
+    String active = inspector.active();
     await(
         "it is noticed",
         LONG,
         () -> cluster.on(active, "sleep 5; futago-backup state").contains("trouble archive"));
-    says("WAL archiving has been failing", cause);
+    assertReported("WAL archiving has been failing", cause);
   }
 
-  private static void says(String... words) throws Exception {
+  private static void assertReported(String... words) throws Exception {
     String said = nas.futago(1, "backups");
-    say(said);
+    log(said);
     assertThat(said).contains(words);
   }
 
   /// Asserts that the backups recover with only the work that the timer does.
-  private static String isGoodAgain() throws Exception {
-    cluster.mustOn(
-        looks.active(), "rm -f /run/futago-backup.tried; futago-backup flush; futago-backup tick");
+  private static String assertBackupsRecover() throws Exception {
+    cluster.runOrFail(
+        inspector.active(),
+        "rm -f /run/futago-backup.tried; futago-backup flush; futago-backup tick");
     nas.futago(0, "drill", "restore");
     String said = nas.futago(0, "backups");
-    say(said);
+    log(said);
     return said;
   }
 

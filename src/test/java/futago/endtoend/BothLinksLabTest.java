@@ -16,44 +16,44 @@ import org.junit.jupiter.api.Test;
 /// Tests the loss of either network, and the isolation of the active node. The database must never
 /// run on both nodes, and no row may be lost. [PartitionLabTest] cuts both networks.
 class BothLinksLabTest extends DoubleFailure {
-  private static final Duration WATCHED = Duration.ofSeconds(90);
+  private static final Duration OBSERVATION_TIME = Duration.ofSeconds(90);
   private static List<LabProtection> before;
 
   @BeforeAll
-  static void theClusterIsProtected() throws Exception {
+  static void protectCluster() throws Exception {
     before = cluster.protection();
     if (before.isEmpty()) {
-      cluster.protect(List.of(LabProtection.NETWORK, LabProtection.SWITCHES));
+      cluster.protect(List.of(LabProtection.NETWORK, LabProtection.FENCING));
       succeeds("apply");
-      looks.awaitWhole(LONG);
+      inspector.awaitHealthy(LONG);
     }
   }
 
   @AfterAll
-  static void asItWas() throws Exception {
-    if (before.isEmpty() && !StopAtFirstFailure.happened(BothLinksLabTest.class)) {
+  static void removeProtection() throws Exception {
+    if (before.isEmpty() && !StopAtFirstFailure.hasFailed(BothLinksLabTest.class)) {
       cluster.protect(before);
       succeeds("apply");
-      looks.awaitWhole(LONG);
+      inspector.awaitHealthy(LONG);
     }
   }
 
   @Test
   @Order(1)
-  void oneNetworkIsEnough() throws Exception {
+  void eitherNetworkCanFail() throws Exception {
     assumeTrue(cluster.protection().contains(LabProtection.NETWORK));
     for (boolean first : List.of(true, false)) {
-      String active = looks.active();
+      String active = inspector.active();
       List<String> booted = boots();
-      try (ClientRun client = writing(5)) {
+      try (ClientRun client = startWriting(5)) {
         cluster.lab().links().partition(first, !first);
         watch(client, Instant.now());
         cluster.lab().links().partition(false, false);
         Instant mended = Instant.now();
-        assertThat(looks.active()).isEqualTo(active);
+        assertThat(inspector.active()).isEqualTo(active);
         assertThat(boots()).isEqualTo(booted);
         String cut = first ? "the first network cut" : "the second network cut";
-        wholeWithEveryRow(cut, client, mended);
+        assertHealthyWithAllRows(cut, client, mended);
       }
     }
   }
@@ -63,30 +63,30 @@ class BothLinksLabTest extends DoubleFailure {
   /// against it, waits for the isolated node to return.
   @Test
   @Order(2)
-  void theActiveNodeHearsNobodyAndEnds() throws Exception {
+  void anIsolatedActiveNodeStopsServing() throws Exception {
     assumeTrue(cluster.protection().contains(LabProtection.WITNESS));
-    String active = looks.active();
+    String active = inspector.active();
     List<String> booted = boots();
-    try (ClientRun client = writing(5)) {
+    try (ClientRun client = startWriting(5)) {
       Instant cut = Instant.now();
-      cluster.mustOn(
+      cluster.runOrFail(
           active,
-          Drops.begin(
+          PacketDrops.begin(
               "src_ip 192.168.137.9",
               "src_ip 192.168.137.101",
               "src_ip 192.168.137.102",
               "src_ip 10.77.0.101",
               "src_ip 10.77.0.102"));
-      await("it ended", LONG, () -> neverTwice() && !boots().equals(booted));
-      servedAndWhole("the active node hears nobody", client, cut.plusSeconds(5));
+      await("it ended", LONG, () -> isActiveOnAtMostOneNode() && !boots().equals(booted));
+      awaitRecovery("the active node hears nobody", client, cut.plusSeconds(5));
     }
   }
 
   /// Asserts that at most one node is primary and that the client can write.
   private static void watch(ClientRun client, Instant since) throws Exception {
-    Instant end = Instant.now().plus(WATCHED);
+    Instant end = Instant.now().plus(OBSERVATION_TIME);
     while (Instant.now().isBefore(end)) {
-      neverTwice();
+      isActiveOnAtMostOneNode();
       TimeUnit.SECONDS.sleep(1);
     }
     assertThat(client.servedSince(since.plusSeconds(5))).as("served while cut").isPresent();
@@ -98,10 +98,10 @@ class BothLinksLabTest extends DoubleFailure {
   }
 
   private static String boot(String node) throws Exception {
-    return cluster.ifUp(node, "cat /proc/sys/kernel/random/boot_id");
+    return cluster.runIfUp(node, "cat /proc/sys/kernel/random/boot_id");
   }
 
-  private static boolean neverTwice() throws Exception {
+  private static boolean isActiveOnAtMostOneNode() throws Exception {
     String both = drbd("alice") + drbd("bob");
     assertThat(both.split("ro:Primary/", -1)).as(both).hasSizeLessThanOrEqualTo(2);
     return true;

@@ -168,14 +168,14 @@ class ChangesLabTest {
   void theOwnersEditsStayAndAnErrorBlocksTheSwitchover() throws Exception {
     String before = active();
     sql("ALTER SYSTEM SET log_line_prefix = '%m '");
-    cluster.mustOn(before, "echo 'host all app 10.20.50.7 md5' >>" + DATA + "/pg_hba.conf");
+    cluster.runOrFail(before, "echo 'host all app 10.20.50.7 md5' >>" + DATA + "/pg_hba.conf");
     awaitCheck(1, "would not start");
 
     LabCluster.Result refusal = futago("switchover", "--yes");
 
     assertThat(refusal.status()).as(refusal.output()).isEqualTo(3);
     assertThat(refusal.output()).containsPattern("pg_hba.conf, line \\d+: invalid IP mask");
-    cluster.mustOn(
+    cluster.runOrFail(
         before,
         "runuser -u postgres -- sed -i '$s/host/hostssl/; $s#50.7#50.7/32#' "
             + DATA
@@ -196,10 +196,10 @@ class ChangesLabTest {
     int index = standby.equals("alice") ? 0 : 1;
     spec.withObject("/nodes/" + index + "/disk").put("device", "/dev/mapper/replacement");
     // A second name for the same disk, which is blanked below.
-    cluster.mustOn(standby, "dmsetup table data | dmsetup create replacement");
+    cluster.runOrFail(standby, "dmsetup table data | dmsetup create replacement");
     refused("DRBD is still using the old disk /dev/mapper/data");
-    cluster.mustOn(standby, "drbdadm detach pgsql && wipefs -a /dev/mapper/replacement");
-    cluster.mustOn(
+    cluster.runOrFail(standby, "drbdadm detach pgsql && wipefs -a /dev/mapper/replacement");
+    cluster.runOrFail(
         standby, "dd if=/dev/zero of=/dev/mapper/replacement bs=1M count=64 oflag=direct");
 
     change(0, "/dev/mapper/data → /dev/mapper/replacement (no downtime)");
@@ -217,27 +217,27 @@ class ChangesLabTest {
   private void change(int restarts, String... announced) throws Exception {
     LabCluster.Result check = futago("check");
     assertThat(check.output()).contains(announced);
-    int startsBefore = starts();
+    int startsBefore = serverStartCount();
     Instant began = Instant.now();
 
     LabCluster.Result result = futago("apply");
 
     assertThat(result.status()).as(result.output()).isZero();
     assertThat(outageSince(began)).isLessThan(restarts == 0 ? NO_DOWNTIME : FEW_SECONDS);
-    assertThat(starts() - startsBefore).as("restarts").isEqualTo(restarts);
+    assertThat(serverStartCount() - startsBefore).as("restarts").isEqualTo(restarts);
     assertNothingIsLost();
     assertThat(futago("apply").output()).contains("Nothing to do");
     awaitCheck(0, "All is well");
   }
 
   private void refused(String... reasons) throws Exception {
-    int startsBefore = starts();
+    int startsBefore = serverStartCount();
 
     LabCluster.Result result = futago("apply");
 
     assertThat(result.status()).as(result.output()).isEqualTo(3);
     assertThat(result.output()).contains(reasons).doesNotContain("[ ok ]");
-    assertThat(starts()).isEqualTo(startsBefore);
+    assertThat(serverStartCount()).isEqualTo(startsBefore);
   }
 
   private static void awaitWrites(Instant since) throws Exception {
@@ -248,7 +248,7 @@ class ChangesLabTest {
   private Duration outageSince(Instant began) throws Exception {
     awaitWrites(Instant.now());
     Duration outage = client.outageSince(began).orElse(Duration.ZERO);
-    LabCluster.say("longest pause between two writes: " + outage.toMillis() + " ms");
+    LabCluster.log("longest pause between two writes: " + outage.toMillis() + " ms");
     return outage;
   }
 
@@ -269,13 +269,13 @@ class ChangesLabTest {
         });
   }
 
-  private int starts() throws Exception {
+  private int serverStartCount() throws Exception {
     return Integer.parseInt(
         cluster.on(active(), "journalctl -q -t postgres | grep -c 'ready to accept connections'"));
   }
 
   private String active() throws Exception {
-    return new LabLooks(cluster).active();
+    return new LabInspector(cluster).active();
   }
 
   private String sql(String statement) throws Exception {

@@ -44,7 +44,7 @@ final class ClientRun implements AutoCloseable {
   /// @param hosts the virtual IP, or a comma-separated list of all hosts
   /// @param role the login role, which is also the database name
   /// @param pause milliseconds between rows
-  /// @param patience the response timeout in seconds
+  /// @param timeout the response timeout in seconds
   static ClientRun start(
       UnaryOperator<List<String>> into,
       Path directory,
@@ -52,7 +52,7 @@ final class ClientRun implements AutoCloseable {
       String password,
       String role,
       int pause,
-      int patience)
+      int timeout)
       throws IOException {
     Path log = Files.createTempFile(directory, "client-", ".log");
     var builder =
@@ -67,7 +67,7 @@ final class ClientRun implements AutoCloseable {
                         "5432",
                         role,
                         Integer.toString(pause),
-                        Integer.toString(patience))))
+                        Integer.toString(timeout))))
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     builder.environment().put("FUTAGO_POSTGRES_PASSWORD", password);

@@ -45,7 +45,7 @@ final class ClientWriter {
           String open =
               hosts.stream()
                   .map(host -> address(host, port))
-                  .filter(address -> takesConnections(address, quick))
+                  .filter(address -> acceptsConnections(address, quick))
                   .map(address -> address.getHostString() + ":" + address.getPort())
                   .collect(Collectors.joining(","));
           if (open.isEmpty()) {
@@ -85,7 +85,7 @@ final class ClientWriter {
         : InetSocketAddress.createUnresolved(host, usualPort);
   }
 
-  private static boolean takesConnections(InetSocketAddress address, int millis) {
+  private static boolean acceptsConnections(InetSocketAddress address, int millis) {
     try (var socket = new Socket()) {
       socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), millis);
       return true;
@@ -94,12 +94,12 @@ final class ClientWriter {
     }
   }
 
-  private static Properties login(String role, String patience, boolean severalHosts) {
+  private static Properties login(String role, String timeout, boolean severalHosts) {
     var properties = new Properties();
     properties.setProperty("user", role);
     properties.setProperty("password", System.getenv("FUTAGO_POSTGRES_PASSWORD"));
-    properties.setProperty("connectTimeout", patience);
-    properties.setProperty("socketTimeout", patience);
+    properties.setProperty("connectTimeout", timeout);
+    properties.setProperty("socketTimeout", timeout);
     if (severalHosts) {
       properties.setProperty("targetServerType", "primary");
       properties.setProperty("hostRecheckSeconds", "0");

@@ -11,15 +11,15 @@ interface Contender {
   void boot(String host) throws Exception;
 
   /// Whether the cluster is healthy and ready for the next failure.
-  boolean isWhole() throws Exception;
+  boolean isHealthy() throws Exception;
 
   /// Waits until the cluster is healthy. A timeout includes the diagnostics.
-  default void awaitWhole() throws Exception {
-    awaited("whole", this::isWhole);
+  default void awaitHealthy() throws Exception {
+    awaitCondition("whole", this::isHealthy);
   }
 
   /// Waits for a condition that normally holds within a minute.
-  default void awaited(String what, LabCluster.Check check) throws Exception {
+  default void awaitCondition(String what, LabCluster.Check check) throws Exception {
     try {
       LabCluster.await(what, Duration.ofMinutes(4), check);
     } catch (AssertionError e) {

@@ -51,22 +51,22 @@ class DataSafetyLabTest {
   @ParameterizedTest
   @ValueSource(strings = {"switchover", "standby"})
   void theDatabaseReturnsIfItCannotStartOnTheTarget(String command) throws Exception {
-    String active = lab.looks.active();
+    String active = lab.inspector.active();
     String target = TwoHosts.peerOf(active);
     String[] options =
         command.equals("standby")
             ? new String[] {active, "--yes", "--wait", "2m"}
             : new String[] {"--yes", "--wait", "2m"};
-    cluster.mustOn(target, "chmod -x " + POSTGRES);
+    cluster.runOrFail(target, "chmod -x " + POSTGRES);
     Instant start = Instant.now();
     try {
       assertThat(lab.exitsWith(1, cluster.spec(), command, options))
           .contains("failed to start on " + target, "on its original node again");
     } finally {
-      cluster.mustOn(target, "chmod +x " + POSTGRES);
+      cluster.runOrFail(target, "chmod +x " + POSTGRES);
     }
 
-    assertThat(lab.looks.active()).isEqualTo(active);
+    assertThat(lab.inspector.active()).isEqualTo(active);
     // The move itself times out after five minutes.
     assertThat(lab.outagesSince(start))
         .singleElement()

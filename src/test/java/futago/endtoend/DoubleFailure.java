@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static futago.endtoend.LabCluster.since;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,36 +22,36 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith({StopAtFirstFailure.class, SafetyLab.class})
 abstract class DoubleFailure {
   static LabCluster cluster;
-  static LabLooks looks;
+  static LabInspector inspector;
 
   /// How long to watch for an unwanted failover. A permitted failover was measured at 30 s.
-  static final Duration TEMPTED = Duration.ofSeconds(100);
+  static final Duration FAILOVER_WATCH_TIME = Duration.ofSeconds(100);
 
   static final Duration LONG = Duration.ofMinutes(10);
 
   @BeforeAll
-  static void theLabIsUp() {
+  static void useLab() {
     cluster = SafetyLab.cluster();
-    looks = new LabLooks(cluster);
+    inspector = new LabInspector(cluster);
   }
 
   /// Resolves a split brain by discarding the given node's changes, and asserts that the peer's
   /// rows all survive.
-  static void givesUp(String node, ClientRun client, Instant since) throws Exception {
+  static void discardChangesOf(String node, ClientRun client, Instant since) throws Exception {
     await(
         "DRBD refuses to connect",
         LONG,
         () -> (drbd(node) + drbd(TwoHosts.peerOf(node))).contains("cs:StandAlone"));
-    Instant cured = Instant.now();
+    Instant repaired = Instant.now();
     succeeds("repair", "--discard", node, "--wait", "5m");
-    looks.awaitWhole(LONG);
-    say("measured: repair, whole after " + since(cured));
+    inspector.awaitHealthy(LONG);
+    log("measured: repair, whole after " + since(repaired));
     client.close();
-    looks.nothingIsLost(client, since);
+    inspector.assertNothingIsLost(client, since);
     succeeds("switchover", "--wait", "5m");
-    looks.nothingIsLost(client, since);
-    looks.sql("DROP TABLE client_rows");
-    looks.awaitWhole(LONG);
+    inspector.assertNothingIsLost(client, since);
+    inspector.sql("DROP TABLE client_rows");
+    inspector.awaitHealthy(LONG);
   }
 
   static void succeeds(String command, String... more) throws Exception {
@@ -59,54 +59,55 @@ abstract class DoubleFailure {
   }
 
   static void serveOnTheSecondNode() throws Exception {
-    if (!looks.active().equals("bob")) {
+    if (!inspector.active().equals("bob")) {
       succeeds("switchover", "--to", "bob", "--wait", "5m");
     }
   }
 
   /// Starts a client and waits until it has written the given number of rows.
-  static ClientRun writing(int rows) throws Exception {
+  static ClientRun startWriting(int rows) throws Exception {
     ClientRun client = cluster.startClient();
     await("the client writes", LONG, () -> client.acknowledged().size() >= rows);
     return client;
   }
 
   /// Blocks only DRBD's port and waits until the active node has that many unreplicated rows.
-  static void writesAlone(ClientRun client, int rows) throws Exception {
-    cut();
-    await("DRBD's handler forbids the takeover", LONG, DoubleFailure::isForbidden);
+  static void writeWithoutReplication(ClientRun client, int rows) throws Exception {
+    cutReplication();
+    await("DRBD's handler forbids the takeover", LONG, DoubleFailure::hasFenceConstraint);
     int before = client.acknowledged().size();
     await("rows on one node", LONG, () -> client.acknowledged().size() >= before + rows);
   }
 
-  static void cut() throws Exception {
-    cluster.mustOnBoth(Drops.begin("ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788"));
+  static void cutReplication() throws Exception {
+    cluster.runOnBothOrFail(
+        PacketDrops.begin("ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788"));
   }
 
-  static void mend() throws Exception {
-    cluster.mustOnBoth(Drops.END);
+  static void restoreReplication() throws Exception {
+    cluster.runOnBothOrFail(PacketDrops.END);
   }
 
-  static void mend(String node) throws Exception {
-    cluster.mustOn(node, Drops.END);
+  static void restoreReplication(String node) throws Exception {
+    cluster.runOrFail(node, PacketDrops.END);
   }
 
-  static boolean isForbidden() throws Exception {
+  static boolean hasFenceConstraint() throws Exception {
     return cluster
-        .on(looks.active(), "cibadmin --query --scope constraints")
+        .on(inspector.active(), "cibadmin --query --scope constraints")
         .contains("drbd-fence-by-handler-pgsql-ms_drbd");
   }
 
   static String drbd(String node) throws Exception {
-    return cluster.ifUp(node, "cat /proc/drbd");
+    return cluster.runIfUp(node, "cat /proc/drbd");
   }
 
   /// Asserts that no node becomes active for longer than a failover would take.
-  static void nobodyServes(ClientRun client) throws Exception {
+  static void assertNoNodeIsActive(ClientRun client) throws Exception {
     int before = client.acknowledged().size();
-    Instant end = Instant.now().plus(TEMPTED);
+    Instant end = Instant.now().plus(FAILOVER_WATCH_TIME);
     while (Instant.now().isBefore(end)) {
-      assertThat(looks.active()).as("the node that serves old data").isEmpty();
+      assertThat(inspector.active()).as("the node that serves old data").isEmpty();
       assertThat(client.acknowledged()).as("rows written to old data").hasSize(before);
       TimeUnit.SECONDS.sleep(5);
     }
@@ -114,30 +115,32 @@ abstract class DoubleFailure {
 
   /// Waits for writes to resume and for the cluster to become healthy, then checks every row.
   ///
-  /// @param cured when the operator finished the corrective action
-  static void servedAndWhole(String name, ClientRun client, Instant cured) throws Exception {
-    wholeWithEveryRow(servedAgain(name, client, cured), client, cured);
+  /// @param repaired when the operator finished the corrective action
+  static void awaitRecovery(String name, ClientRun client, Instant repaired) throws Exception {
+    assertHealthyWithAllRows(awaitWritesResumed(name, client, repaired), client, repaired);
   }
 
   /// Waits until the client can write again, and reports how long that took.
-  static String servedAgain(String name, ClientRun client, Instant cured) throws Exception {
-    await("the client writes again", LONG, () -> client.servedSince(cured).isPresent());
-    Duration served = Duration.between(cured, client.servedSince(cured).orElseThrow());
+  static String awaitWritesResumed(String name, ClientRun client, Instant repaired)
+      throws Exception {
+    await("the client writes again", LONG, () -> client.servedSince(repaired).isPresent());
+    Duration served = Duration.between(repaired, client.servedSince(repaired).orElseThrow());
     String said = "%s: served %d s after".formatted(name, served.toSeconds());
-    say("measured: " + said);
+    log("measured: " + said);
     return said;
   }
 
-  static void wholeWithEveryRow(String name, ClientRun client, Instant cured) throws Exception {
-    looks.awaitWhole(LONG);
-    String whole = since(cured);
+  static void assertHealthyWithAllRows(String name, ClientRun client, Instant repaired)
+      throws Exception {
+    inspector.awaitHealthy(LONG);
+    String whole = since(repaired);
     client.close();
-    looks.nothingIsLost(client);
+    inspector.assertNothingIsLost(client);
     succeeds("switchover", "--wait", "5m");
-    looks.nothingIsLost(client);
-    looks.sql("DROP TABLE client_rows");
-    looks.awaitWhole(LONG);
-    say(
+    inspector.assertNothingIsLost(client);
+    inspector.sql("DROP TABLE client_rows");
+    inspector.awaitHealthy(LONG);
+    log(
         "measured: %s, whole after %s; nothing served for %.1f s at most"
             .formatted(name, whole, client.longestGapMillis() / 1000.0));
   }

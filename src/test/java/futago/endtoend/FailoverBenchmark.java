@@ -1,6 +1,6 @@
 package futago.endtoend;
 
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.endtoend.Outages.Failure;
@@ -46,7 +46,7 @@ class FailoverBenchmark {
   @TempDir private Path directory;
 
   @Test
-  void howLongNothingIsServed() throws Exception {
+  void downtimeOfEachProduct() throws Exception {
     var table = new ArrayList<String>();
     Pattern only = Pattern.compile(System.getProperty("futago.failover.only", ""));
     for (Entry entry : ENTRIES.stream().filter(each -> only.matcher(each.name()).find()).toList()) {
@@ -55,7 +55,7 @@ class FailoverBenchmark {
       } else {
         table.add("| " + entry.name() + " | is not installed |");
       }
-      say(table.getLast());
+      log(table.getLast());
     }
     System.out.println("Seconds, median (shortest to longest): " + failures() + "; rows, lost");
     table.forEach(System.out::println);
@@ -65,7 +65,7 @@ class FailoverBenchmark {
     try (var hosts = new TwoHosts()) {
       Contender contender = entry.made().apply(hosts);
       contender.build();
-      contender.awaitWhole();
+      contender.awaitHealthy();
       var pgbench = new Pgbench(hosts, contender);
       if (load.isPositive()) {
         pgbench.initialize();
@@ -75,7 +75,7 @@ class FailoverBenchmark {
         for (Failure failure : failures()) {
           for (int run = 0; run < runs; run++) {
             long outage = measure(measured, pgbench, failure).toMillis();
-            say("%s, %s: %d ms".formatted(entry.name(), failure, outage));
+            log("%s, %s: %d ms".formatted(entry.name(), failure, outage));
             outages.computeIfAbsent(failure, _ -> new Samples()).add(outage / 1000.0);
           }
         }

@@ -1,6 +1,6 @@
 package futago.endtoend;
 
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,7 +31,7 @@ class FailoverTest {
   @TempDir private Path directory;
 
   @BeforeAll
-  static void clusterRuns() throws Exception {
+  static void buildCluster() throws Exception {
     assertThat(
             List.of("/usr/sbin/pacemakerd", "/usr/sbin/crm", "/usr/lib/postgresql/15/bin/initdb"))
         .as("as .ci/run installs it")
@@ -39,26 +39,26 @@ class FailoverTest {
     hosts = new TwoHosts();
     futago = new Futago(hosts);
     futago.build();
-    futago.awaitWhole();
+    futago.awaitHealthy();
   }
 
   @AfterAll
-  static void hostsAreGone() throws Exception {
+  static void stopHosts() throws Exception {
     if (hosts != null) {
       hosts.close();
     }
   }
 
   @Test
-  void whatFailsIsServedAgainWithEveryRow() throws Exception {
+  void serviceResumesWithAllRowsAfterEachFailure() throws Exception {
     try (var outages = new Outages(hosts, futago, directory)) {
       for (Failure failure : EnumSet.complementOf(EnumSet.of(Failure.FREEZE))) {
         Duration outage = outages.after(failure);
-        say(failure + ": nothing served for " + outage.toMillis() + " ms");
+        log(failure + ": nothing served for " + outage.toMillis() + " ms");
         assertThat(outage).as(failure.toString()).isLessThan(LONG);
       }
       Outages.Rows rows = outages.rows();
-      say(rows.acknowledged() + " rows acknowledged");
+      log(rows.acknowledged() + " rows acknowledged");
       assertThat(rows.lost()).isEmpty();
       assertThat(rows.acknowledged()).isPositive();
     }
@@ -79,16 +79,16 @@ class FailoverTest {
     futago.load("");
     assertThat(futago.server()).isEqualTo(server);
 
-    futago.awaited(
+    futago.awaitCondition(
         "the new agent monitors",
         () -> hosts.host(futago.active()).sh("ps -eo args").contains("futago/pgsql monitor"));
-    futago.awaitWhole();
+    futago.awaitHealthy();
     assertThat(futago.server()).isEqualTo(server);
   }
 
   /// Resource management is suspended while a configuration loads, but the suspension must expire.
   @Test
-  void aHostMayLoseItsPowerWhileItLoadsAConfiguration() throws Exception {
+  void aHostSurvivesAPowerLossWhileLoadingAConfiguration() throws Exception {
     String active = futago.active();
     hosts
         .host(active)
@@ -101,15 +101,15 @@ class FailoverTest {
             """);
     CompletableFuture<Void> cutOff =
         CompletableFuture.runAsync(() -> assertThatThrownBy(() -> futago.load("")));
-    futago.awaited("left alone", () -> futago.isLeftAlone(active));
+    futago.awaitCondition("left alone", () -> futago.isUnmanaged(active));
 
     hosts.powerOff(active);
 
     assertThat(cutOff).succeedsWithin(LONG);
-    futago.awaited("served again", () -> futago.serves(TwoHosts.peerOf(active)));
+    futago.awaitCondition("served again", () -> futago.serves(TwoHosts.peerOf(active)));
     hosts.powerOn(active);
     hosts.host(active).sh("rm /usr/local/bin/crm /usr/local/bin/date");
     futago.boot(active);
-    futago.awaitWhole();
+    futago.awaitHealthy();
   }
 }

@@ -16,9 +16,9 @@ class FaultDrillsLabTest {
 
   @ParameterizedTest
   @EnumSource(from = "HANG", to = "REBOOT")
-  void goesAsAnnounced(Drill drill) throws Exception {
+  void hasTheExpectedOutcome(Drill drill) throws Exception {
     LabCluster cluster = LAB.cluster();
-    new LabLooks(cluster).awaitWhole(Duration.ofMinutes(5));
+    new LabInspector(cluster).awaitHealthy(Duration.ofMinutes(5));
 
     LabCluster.Result result =
         cluster.futago(

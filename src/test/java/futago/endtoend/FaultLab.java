@@ -66,7 +66,7 @@ final class FaultLab implements BeforeAllCallback, AfterAllCallback {
     cluster.lab().down(false);
     cluster.lab().up();
     String prepare = Files.readString(Path.of("src/test/resources/endtoend/prepare-node.sh"));
-    cluster.mustOnBoth(Shell.quote(List.of("sh", "-c", prepare, "prepare", GATEWAY)));
+    cluster.runOnBothOrFail(Shell.quote(List.of("sh", "-c", prepare, "prepare", GATEWAY)));
     startWebhook();
     String[] apply = LabCluster.words("apply", spec());
     String older = System.getProperty("futago.lab.builtBy", "");

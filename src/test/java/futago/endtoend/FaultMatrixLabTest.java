@@ -42,7 +42,7 @@ class FaultMatrixLabTest {
     try {
       new FaultTrial(cluster, cell, Optional.of(LAB.reports())).run();
     } catch (AssertionError | Exception failure) {
-      LabCluster.say("| " + cell.name() + " | FAILED | " + failure.getMessage());
+      LabCluster.log("| " + cell.name() + " | FAILED | " + failure.getMessage());
       cluster.keepEvidence(cell.name().replace('/', '-'));
       throw failure;
     }

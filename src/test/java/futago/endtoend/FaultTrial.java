@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
@@ -19,17 +19,17 @@ import java.util.Optional;
 record FaultTrial(LabCluster cluster, MatrixCell cell, Optional<LabReports> reports) {
   private static final Path FAULTS = Path.of("src/test/resources/endtoend/faults.sh");
   private static final Duration RECOVERY = Duration.ofMinutes(5);
-  private static final Duration HEALING = Duration.ofMinutes(10);
+  private static final Duration RESYNC_TIMEOUT = Duration.ofMinutes(10);
   private static final String SERVER = "sed -n '1p;3p' /mnt/pgsql-data/data/postmaster.pid";
 
   /// Returns the longest time for which the client could not write.
   Duration run() throws Exception {
-    var looks = new LabLooks(cluster);
-    String active = looks.active();
+    var inspector = new LabInspector(cluster);
+    String active = inspector.active();
     String victim = cell.onActive() ? active : TwoHosts.peerOf(active);
-    looks.sql("DROP TABLE IF EXISTS client_rows");
+    inspector.sql("DROP TABLE IF EXISTS client_rows");
     String server = cluster.on(active, SERVER);
-    say("%s: %s is active".formatted(cell.name(), active));
+    log("%s: %s is active".formatted(cell.name(), active));
     try (ClientRun client = cluster.startClient()) {
       awaitWrites(client);
       Instant injected = Instant.now();
@@ -39,19 +39,19 @@ record FaultTrial(LabCluster cluster, MatrixCell cell, Optional<LabReports> repo
       } finally {
         remove(victim, injected);
       }
-      await("the cluster is healthy", HEALING, this::isHealthy);
+      await("the cluster is healthy", RESYNC_TIMEOUT, this::isHealthy);
       awaitWrites(client);
       if (cell.outcome() == Outcome.FAILOVER) {
-        assertThat(looks.active()).as("no failback").isEqualTo(TwoHosts.peerOf(active));
+        assertThat(inspector.active()).as("no failback").isEqualTo(TwoHosts.peerOf(active));
       } else if (cell.outcome() == Outcome.UNDISTURBED) {
         assertThat(cluster.on(active, SERVER)).as("the same server").isEqualTo(server);
       }
-      looks.nothingIsLost(client);
+      inspector.assertNothingIsLost(client);
       if (reports.isPresent()) {
         reports.get().assertAgreeWith(client, injected);
       }
       Duration downtime = Duration.ofMillis(client.longestGapMillis());
-      say(
+      log(
           "| %s | %s | %.1f s |"
               .formatted(cell.name(), describe(active, server), downtime.toMillis() / 1000.0));
       return downtime;
@@ -91,7 +91,7 @@ record FaultTrial(LabCluster cluster, MatrixCell cell, Optional<LabReports> repo
   }
 
   private boolean runsPostgresql(String node) throws Exception {
-    return cluster.ifUp(node, "pgrep -xo postgres").matches("\\d+");
+    return cluster.runIfUp(node, "pgrep -xo postgres").matches("\\d+");
   }
 
   private void inject(String victim) throws Exception {
@@ -113,7 +113,7 @@ record FaultTrial(LabCluster cluster, MatrixCell cell, Optional<LabReports> repo
     } else if (!cell.remove().isEmpty()) {
       await(
           victim + " has booted",
-          HEALING,
+          RESYNC_TIMEOUT,
           () -> cluster.on(victim, "systemctl is-system-running").matches("running|degraded"));
       call(victim, cell.remove());
     }
@@ -122,18 +122,18 @@ record FaultTrial(LabCluster cluster, MatrixCell cell, Optional<LabReports> repo
   /// The script is an argument, because the node's disk might be full or gone.
   private void call(String node, String function) throws Exception {
     String script = Shell.quote(List.of("bash", "-c", Files.readString(FAULTS), "faults"));
-    cluster.mustOn(node, script + " " + function);
+    cluster.runOrFail(node, script + " " + function);
   }
 
   /// Both nodes must agree, and no temporary constraint or override may be left.
   private boolean isHealthy() throws Exception {
-    var looks = new LabLooks(cluster);
+    var inspector = new LabInspector(cluster);
     String leftovers =
         "systemctl is-active corosync pacemaker futago-guard; cibadmin --query --scope"
             + " configuration | grep -cE 'futago-(guard|recovering)'";
     for (String node : List.of("alice", "bob")) {
-      if (!looks.isWholeOn(node)
-          || !cluster.ifUp(node, leftovers).equals("active\nactive\nactive\n0")) {
+      if (!inspector.isHealthyOn(node)
+          || !cluster.runIfUp(node, leftovers).equals("active\nactive\nactive\n0")) {
         // Polling takes CPU time that the nodes need to recover.
         Thread.sleep(Duration.ofSeconds(3));
         return false;
@@ -155,6 +155,6 @@ record FaultTrial(LabCluster cluster, MatrixCell cell, Optional<LabReports> repo
   }
 
   private static void awaitMoment(String what, Instant moment) throws Exception {
-    await(what, HEALING, () -> Instant.now().isAfter(moment));
+    await(what, RESYNC_TIMEOUT, () -> Instant.now().isAfter(moment));
   }
 }

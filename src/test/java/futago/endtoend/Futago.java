@@ -7,11 +7,11 @@ import futago.cluster.reading.ClusterNodes;
 import futago.command.Content;
 import futago.command.Run;
 import futago.command.Secret;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.Runner;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.action.ActionCommands;
@@ -161,7 +161,7 @@ final class Futago implements Contender {
             "alice", FreeLock.on(new Connection("alice")),
             "bob", FreeLock.on(new Connection("bob")));
     List<Step> steps = Stream.of(ids).map(id -> TalkFixture.step(input, id)).toList();
-    var plan = new Plan(spec, List.of(new InstallStage(stage, steps)));
+    var plan = new Plan(spec, List.of(new Stage(stage, steps)));
     RunOutcome outcome =
         new Runner(plan, connections, _ -> {}, RunOptions.defaults(), Clock.systemUTC()).run();
     assertThat(outcome).isInstanceOf(RunOutcome.Done.class);
@@ -180,7 +180,7 @@ final class Futago implements Contender {
   }
 
   /// Whether the host reports that Pacemaker's resource management is disabled.
-  boolean isLeftAlone(String host) throws Exception {
+  boolean isUnmanaged(String host) throws Exception {
     return hosts.host(host).sh("crm_mon -1").contains("Resource management is DISABLED");
   }
 
@@ -229,7 +229,7 @@ final class Futago implements Contender {
   }
 
   @Override
-  public boolean isWhole() throws Exception {
+  public boolean isHealthy() throws Exception {
     KernelNode any = hosts.host(hosts.on().getFirst());
     String seen = any.run(Run.script("crm_mon -1 -r")).output();
     return seen.contains("* Promoted: [")

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /// A `futago` child process, observed through its journal.
 final class FutagoRun {
-  private static final Duration LOOK = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final Process process;
   private final Path log;
@@ -40,7 +40,7 @@ final class FutagoRun {
   /// @param environment the environment variables, including secrets
   /// @param state a dedicated directory for the journals
   /// @param cluster the cluster name
-  record Way(List<String> command, Map<String, String> environment, Path state, String cluster) {
+  record Launch(List<String> command, Map<String, String> environment, Path state, String cluster) {
     FutagoRun start(List<String> arguments) throws IOException {
       Files.createDirectories(state);
       Path journals = state.resolve("futago");
@@ -80,13 +80,13 @@ final class FutagoRun {
       if (happens.test(events())) {
         return true;
       }
-      TimeUnit.MILLISECONDS.sleep(LOOK.toMillis());
+      TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL.toMillis());
     }
     return false;
   }
 
   /// Matches once the run has started the given step or a later one.
-  static Predicate<List<RunEvent>> cameTo(String step) {
+  static Predicate<List<RunEvent>> hasReached(String step) {
     return events -> {
       List<StepId> steps = steps(events);
       int from = steps.indexOf(StepId.of(step));
@@ -128,7 +128,7 @@ final class FutagoRun {
   }
 
   /// Describes the last action that the journal shows as started.
-  String cameAsFarAs() throws IOException {
+  String lastStartedAction() throws IOException {
     return events().stream()
         .filter(RunEvent.ActionStarted.class::isInstance)
         .map(event -> (RunEvent.ActionStarted) event)

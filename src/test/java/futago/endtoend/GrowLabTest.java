@@ -48,7 +48,7 @@ class GrowLabTest {
   @Test
   @Order(1)
   void theDiskIsDoubledOnline() throws Exception {
-    String started = lab.looks.sql("SELECT pg_postmaster_start_time()");
+    String started = lab.inspector.sql("SELECT pg_postmaster_start_time()");
     assertThat(lab.exitsWith(0, spec(1), "grow", "--yes")).contains("no added space was found");
     assertThat(lab.exitsWith(3, spec(2), "grow", "--yes")).contains("Enlarge the disk of bob too");
     doubleDeviceOfBob();
@@ -58,7 +58,7 @@ class GrowLabTest {
         .contains("there is no complete second copy");
 
     lab.outagesSince(start);
-    assertThat(lab.looks.sql("SELECT pg_postmaster_start_time()")).isEqualTo(started);
+    assertThat(lab.inspector.sql("SELECT pg_postmaster_start_time()")).isEqualTo(started);
     assertGrownTo(2);
     lab.exitsWith(0, spec(2), "switchover", "--yes");
     assertGrownTo(2);
@@ -67,7 +67,7 @@ class GrowLabTest {
   @Test
   @Order(2)
   void theDiskIsDoubledWhileItIsFullAndPostgresqlIsDown() throws Exception {
-    String active = lab.looks.active();
+    String active = lab.inspector.active();
     // As root, this also uses up the blocks that ext4 reserves.
     cluster.on(active, "cat /dev/zero >" + MOUNT + "/filler; sync");
     cluster.on(active, "pkill -KILL -u postgres; cat /dev/zero >>" + MOUNT + "/filler");
@@ -99,7 +99,7 @@ class GrowLabTest {
 
   /// Appends a segment to the device, as lvextend(8) does.
   private static void doubleDeviceOfBob() throws Exception {
-    cluster.mustOn(
+    cluster.runOrFail(
         "bob",
         """
         sectors=$(blockdev --getsz /dev/mapper/data) && truncate --size=$((sectors * 512)) /srv/segment-$sectors &&
@@ -112,7 +112,7 @@ class GrowLabTest {
     lab.assertHealthyWithoutLoss();
     long bytes =
         Long.parseLong(
-            cluster.on(lab.looks.active(), "echo $(($(stat -f -c '%b * %S' " + MOUNT + ")))"));
+            cluster.on(lab.inspector.active(), "echo $(($(stat -f -c '%b * %S' " + MOUNT + ")))"));
     assertThat(bytes).isBetween((gib << 30) * 9 / 10, gib << 30);
   }
 }

@@ -44,7 +44,7 @@ class HardenedRecoveryTest {
 
   @BeforeEach
   void clusterServes() throws Exception {
-    cluster.futago().awaitWhole();
+    cluster.futago().awaitHealthy();
     // Clearing the last failure makes Pacemaker probe the resource again.
     cluster.activeHost().sh("crm_resource --wait --timeout=60s");
     cluster.asClient("TRUNCATE cache; INSERT INTO cache VALUES (1)");
@@ -114,7 +114,7 @@ class HardenedRecoveryTest {
   private void assertRestartedBecauseOf(String tag) throws Exception {
     cluster
         .futago()
-        .awaited(
+        .awaitCondition(
             "a new server serves",
             () -> cluster.serverStartTime().filter(time -> !time.equals(server)).isPresent());
     assertThat(cluster.activeHost().sh("crm_mon -1")).contains(tag);

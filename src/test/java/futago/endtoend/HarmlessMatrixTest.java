@@ -76,7 +76,7 @@ class HarmlessMatrixTest {
       cluster.awaitReport(action.report());
     }
     if (action.outcome() == Outcome.CLIENTS_WAIT) {
-      cluster.futago().awaited("clients are served again", cluster::clientCanWrite);
+      cluster.futago().awaitCondition("clients are served again", cluster::clientCanWrite);
       return;
     }
     while (Instant.now().isBefore(end)) {
@@ -97,7 +97,7 @@ class HarmlessMatrixTest {
         cluster.obstacle().map(Finding::what).map(Texts.in(Locale.ENGLISH)::format);
     if (action.outcome() == Outcome.REFUSES_SWITCHOVER) {
       assertThat(refusal).get().asString().containsPattern(action.report());
-      LabCluster.say(refusal.orElseThrow());
+      LabCluster.log(refusal.orElseThrow());
       return;
     }
     assertThat(refusal).isEmpty();
@@ -107,7 +107,7 @@ class HarmlessMatrixTest {
 
     assertThat(Duration.between(start, Instant.now())).isLessThan(PROMPT_SWITCHOVER);
     assertThat(cluster.futago().active()).isEqualTo(TwoHosts.peerOf(active));
-    cluster.futago().awaited("the peer serves", cluster::clientCanWrite);
+    cluster.futago().awaitCondition("the peer serves", cluster::clientCanWrite);
     assertThat(cluster.asClient("SELECT count(*) FROM cache")).isEqualTo("1000");
   }
 }

@@ -1,6 +1,6 @@
 package futago.endtoend;
 
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.endtoend.Outages.Failure;
@@ -23,16 +23,16 @@ class Ipv6FailoverTest {
   @TempDir private Path directory;
 
   @Test
-  void anIpv6ClusterIsServedAgainWithEveryRow() throws Exception {
+  void anIpv6ClusterFailsOverWithAllRows() throws Exception {
     String example =
         SpecWriter.write(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)))
             .replace("\"prefix\": 24", "\"prefix\": 64")
             .replace("192.168.137.0/24", "fd00::/64");
-    ClusterSpec spec = SpecReader.parse(TwoHosts.inSix(example));
+    ClusterSpec spec = SpecReader.parse(TwoHosts.toIpv6(example));
     try (var hosts = new TwoHosts()) {
       var futago = new Futago(hosts, spec);
       futago.build();
-      futago.awaitWhole();
+      futago.awaitHealthy();
       // The virtual IP must not become the host's source address.
       String active = futago.active();
       assertThat(hosts.host(active).sh("ip route get fd00::1"))
@@ -41,7 +41,7 @@ class Ipv6FailoverTest {
       try (var outages = new Outages(hosts, futago, directory)) {
         for (Failure failure : List.of(Failure.SWITCHOVER, Failure.POWER_OFF)) {
           Duration outage = outages.after(failure);
-          say(failure + ": nothing served for " + outage.toMillis() + " ms");
+          log(failure + ": nothing served for " + outage.toMillis() + " ms");
         }
         Outages.Rows rows = outages.rows();
         assertThat(rows.lost()).isEmpty();

@@ -47,7 +47,7 @@ final class KernelNode implements AutoCloseable {
   }
 
   /// Creates another node that inherits this node's mounts.
-  KernelNode beside(String other, String firstProcess) throws IOException {
+  KernelNode newSibling(String other, String firstProcess) throws IOException {
     return started(
         List.of("nsenter", "--target", Long.toString(first.pid()), "--mount", "--"),
         other,
@@ -79,7 +79,7 @@ final class KernelNode implements AutoCloseable {
     String there = Long.toString(one.first.pid());
     String here = Long.toString(other.first.pid());
     Result made =
-        here(
+        runLocally(
             Run.asRoot(
                 "ip", "link", "add", "eth0", "netns", here, "type", "veth", "peer", "name", end,
                 "netns", there));
@@ -92,7 +92,7 @@ final class KernelNode implements AutoCloseable {
     argv.addAll(List.of("nsenter", "--target", Long.toString(first.pid())));
     argv.addAll(List.of("--mount", "--uts", "--ipc", "--net", "--pid", "--"));
     argv.addAll(Shell.argvForRoot(run));
-    return here(Run.asRoot(argv.toArray(String[]::new)).withInput(run.input()));
+    return runLocally(Run.asRoot(argv.toArray(String[]::new)).withInput(run.input()));
   }
 
   /// Runs a line of shell on the node, which must succeed.
@@ -116,7 +116,7 @@ final class KernelNode implements AutoCloseable {
   }
 
   /// Runs a command on this machine.
-  static Result here(Run run) throws IOException, InterruptedException {
+  static Result runLocally(Run run) throws IOException, InterruptedException {
     Path in = Files.createTempFile("futago", ".in");
     Path out = Files.createTempFile("futago", ".out");
     Path error = Files.createTempFile("futago", ".err");

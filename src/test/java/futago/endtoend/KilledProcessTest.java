@@ -28,28 +28,28 @@ class KilledProcessTest {
 
   /// The speedup for the lab's measured timeline. Most of that time is spent in programs that
   /// finish instantly in the simulator.
-  private static final double HURRY = 600;
+  private static final double BUILD_SPEED = 600;
 
   @TempDir private Path directory;
 
   @Test
-  void twiceAndOnceMore() throws Exception {
-    asOftenAs(2);
+  void applyResumesAfterThreeKills() throws Exception {
+    killAndResume(2);
   }
 
   @Test
-  void aDozenTimes() throws Exception {
-    asOftenAs(12);
+  void applyResumesAfterTwelveKills() throws Exception {
+    killAndResume(12);
   }
 
-  private void asOftenAs(int times) throws Exception {
+  private void killAndResume(int times) throws Exception {
     long seed = Long.getLong("futago.seed", new Random().nextLong());
     System.out.println("-Dfutago.seed=" + seed);
     try (Simulation undisturbed = Simulation.start(PlatformName.DEBIAN_COROSYNC, SPEED);
         Simulation simulation = Simulation.start(PlatformName.DEBIAN_COROSYNC, SPEED)) {
       assertThat(apply(undisturbed, List.of(), "undisturbed")).isZero();
 
-      List<Kills.Kill> kills = Kills.draw(new Random(seed), times);
+      List<KillSchedule.Kill> kills = KillSchedule.draw(new Random(seed), times);
       int killed = apply(simulation, kills, "killed");
 
       assertThat(killed).as(kills.toString()).isPositive();
@@ -60,12 +60,13 @@ class KilledProcessTest {
     }
   }
 
-  private int apply(Simulation simulation, List<Kills.Kill> kills, String name) throws Exception {
+  private int apply(Simulation simulation, List<KillSchedule.Kill> kills, String name)
+      throws Exception {
     Path home = Files.createDirectories(directory.resolve(name));
     Path spec = home.resolve("cluster.json");
     Files.writeString(spec, SpecWriter.write(simulation.spec()));
     var way =
-        new FutagoRun.Way(
+        new FutagoRun.Launch(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -84,11 +85,11 @@ class KilledProcessTest {
                 home.resolve("known_hosts").toString()),
             home.resolve("state"),
             simulation.spec().name());
-    return Kills.survive(
+    return KillSchedule.survive(
         kills,
         way,
         List.of("apply", spec.toString(), "--accept-host-keys"),
-        HURRY,
+        BUILD_SPEED,
         Duration.ofMinutes(3));
   }
 }

@@ -38,7 +38,7 @@ final class LabCluster {
 
   private final Lab lab;
   private final Path state = KEPT.resolve("state");
-  private List<LabProtection> protection = LabProtection.asked();
+  private List<LabProtection> protection = LabProtection.requested();
 
   /// @param name the lab name
   LabCluster(String name) throws Exception {
@@ -48,7 +48,7 @@ final class LabCluster {
     Files.createDirectories(KEPT);
     LabSettings fresh = LabSettings.defaults(name);
     LabHome home = LabHome.ofUser(System.getenv());
-    Consumer<Message> said = message -> say("lab: " + message.key() + " " + message.arguments());
+    Consumer<Message> said = message -> log("lab: " + message.key() + " " + message.arguments());
     // An existing lab might use a different network, so keep its settings.
     Lab there = Lab.named(name, home, said);
     lab = there.settings().equals(fresh) ? Lab.of(fresh.withSuite(suite), home, said) : there;
@@ -101,7 +101,7 @@ final class LabCluster {
     command.addAll(List.of(arguments));
     Instant start = Instant.now();
     Result result = local(environment, lab.insideCommand(command));
-    say(
+    log(
         "futago %s: exit %d after %s"
             .formatted(String.join(" ", arguments), result.status(), since(start)));
     return result;
@@ -121,8 +121,8 @@ final class LabCluster {
   }
 
   /// Returns the launch settings for a `futago` process that a test can observe and kill.
-  FutagoRun.Way way() {
-    return new FutagoRun.Way(
+  FutagoRun.Launch launch() {
+    return new FutagoRun.Launch(
         lab.insideCommand(List.of(COMMAND.toString())),
         Map.of(
             "FUTAGO_POSTGRES_PASSWORD",
@@ -134,14 +134,14 @@ final class LabCluster {
   }
 
   /// Returns the file with a node's baseline state after an uninterrupted `apply`.
-  Path undisturbed(String node) {
+  Path baselineOf(String node) {
     return KEPT.resolve("undisturbed-%s-%s.txt".formatted(lab.settings().suite().codename(), node));
   }
 
   /// Saves the current state of both nodes as the baseline.
-  void keepUndisturbed() throws Exception {
+  void saveBaseline() throws Exception {
     for (String node : List.of("alice", "bob")) {
-      LabState.keep(undisturbed(node), LabState.of(this, node));
+      LabState.save(baselineOf(node), LabState.of(this, node));
     }
   }
 
@@ -179,7 +179,7 @@ final class LabCluster {
   String on(String node, String command) throws Exception {
     Result result = local(Map.of(), lab.sshCommand(node, List.of(command)));
     for (int tries = 1; result.status() == SSH_FAILED && tries < 3; tries++) {
-      say("ssh to " + node + ": " + result.output().strip());
+      log("ssh to " + node + ": " + result.output().strip());
       result = local(Map.of(), lab.sshCommand(node, List.of(command)));
     }
     if (result.status() == SSH_FAILED) {
@@ -189,7 +189,7 @@ final class LabCluster {
   }
 
   /// Like [#on], for a node that is allowed to be off. The output is then empty.
-  String ifUp(String node, String command) throws Exception {
+  String runIfUp(String node, String command) throws Exception {
     try {
       return on(node, command);
     } catch (UnreachableNodeError e) {
@@ -198,15 +198,15 @@ final class LabCluster {
   }
 
   /// Runs a shell command as root on a node, which must succeed.
-  void mustOn(String node, String command) throws Exception {
+  void runOrFail(String node, String command) throws Exception {
     Result result = local(Map.of(), lab.sshCommand(node, List.of(command)));
     assertThat(result.status()).as(node + ": " + command + "\n" + result.output()).isZero();
   }
 
   /// Runs a shell command as root on both nodes and asserts that it succeeds.
-  void mustOnBoth(String command) throws Exception {
+  void runOnBothOrFail(String command) throws Exception {
     for (String node : lab.settings().nodeNames()) {
-      mustOn(node, command);
+      runOrFail(node, command);
     }
   }
 
@@ -259,7 +259,7 @@ final class LabCluster {
       assertThat(Instant.now()).as("deadline for: " + what).isBefore(until);
       TimeUnit.SECONDS.sleep(1);
     }
-    say(what + " after " + since(start));
+    log(what + " after " + since(start));
   }
 
   private static boolean holds(Check check) throws Exception {
@@ -279,7 +279,7 @@ final class LabCluster {
     return "%.1f s".formatted(Duration.between(start, Instant.now()).toMillis() / 1000.0);
   }
 
-  static void say(String text) {
+  static void log(String text) {
     System.out.println(
         "[lab "
             + LocalTime.now(java.time.ZoneOffset.UTC).truncatedTo(ChronoUnit.SECONDS)
@@ -303,7 +303,7 @@ final class LabCluster {
               "journalctl -b --no-pager -n 2000",
               "tail -n 2000 /var/log/ha-log")) {
         Path file = directory.resolve(node + "-" + what.replaceAll("[^a-z]+", "-") + ".txt");
-        Files.writeString(file, ifUp(node, what));
+        Files.writeString(file, runIfUp(node, what));
       }
       Path console = lab.files().directory().resolve(node + ".console.log");
       if (Files.exists(console)) {
@@ -313,6 +313,6 @@ final class LabCluster {
             java.nio.file.StandardCopyOption.REPLACE_EXISTING);
       }
     }
-    say("evidence of the failed run is kept in " + directory);
+    log("evidence of the failed run is kept in " + directory);
   }
 }

@@ -1,6 +1,6 @@
 package futago.endtoend;
 
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -54,13 +54,13 @@ class LabCostBenchmark {
     LabCluster.Result built =
         cluster.run(program, RecommendedCluster.SECRETS, LabCluster.words("apply", spec));
     assertThat(built.status()).as(built.output()).isZero();
-    say("measured: %s: apply took %d s".formatted(program, built.duration().toSeconds()));
-    String active = new LabLooks(cluster).active();
+    log("measured: %s: apply took %d s".formatted(program, built.duration().toSeconds()));
+    String active = new LabInspector(cluster).active();
     TimeUnit.SECONDS.sleep(SETTLING.toSeconds());
     LabMachines.inParallel(
         List.of(active, TwoHosts.peerOf(active)),
         node ->
-            say(
+            log(
                 "measured: %s: idle %s node: %s"
                     .formatted(
                         program,

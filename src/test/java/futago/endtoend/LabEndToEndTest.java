@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -28,17 +28,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
 class LabEndToEndTest {
-  private static final String GIVEN_UP = "dmesg | grep -c -- '-> StandAlone'";
-  private static final String LOOKS_AWAY =
+  private static final String DISCONNECTIONS = "dmesg | grep -c -- '-> StandAlone'";
+  private static final String SET_MAINTENANCE =
       "crm_attribute --type crm_config --name maintenance-mode --update %b";
 
   private static LabCluster cluster;
-  private static LabLooks looks;
+  private static LabInspector inspector;
 
   @BeforeAll
-  static void labIsUp() throws Exception {
+  static void startLab() throws Exception {
     cluster = new LabCluster("ci");
-    looks = new LabLooks(cluster);
+    inspector = new LabInspector(cluster);
     cluster.lab().down(false);
     cluster.lab().up();
   }
@@ -51,7 +51,7 @@ class LabEndToEndTest {
           + "|proc-fs-nfsd|nfs)[.-].*|mount /(run|sys|proc)/.*";
 
   /// Paths at which Futago must leave no file behind.
-  private static final String FUTAGOS =
+  private static final String FUTAGO_PATHS =
       "/etc/(hosts|hostname|nftables.conf|futago.*|drbd.d/pgsql.res|corosync/.*|default/pacemaker"
           + "|(rsyslog|logrotate).d/.*futago.*|systemd/system/futago.*)";
 
@@ -59,8 +59,8 @@ class LabEndToEndTest {
   private static final Map<String, Set<String>> found = new java.util.TreeMap<>();
 
   @AfterAll
-  static void labIsDown() throws Exception {
-    if (StopAtFirstFailure.happened(LabEndToEndTest.class)) {
+  static void removeLab() throws Exception {
+    if (StopAtFirstFailure.hasFailed(LabEndToEndTest.class)) {
       cluster.keepEvidence();
     }
     cluster.lab().down(false);
@@ -85,10 +85,10 @@ class LabEndToEndTest {
     var result = cluster.succeeds("apply");
 
     assertThat(result.output()).doesNotContain(LabCluster.PASSWORD);
-    looks.awaitWhole(Duration.ofMinutes(3));
+    inspector.awaitHealthy(Duration.ofMinutes(3));
     assertThat(cluster.on("alice", "systemctl is-enabled pacemaker corosync"))
         .isEqualTo("enabled\nenabled");
-    cluster.keepUndisturbed();
+    cluster.saveBaseline();
   }
 
   /// Reruns `apply` as a sudo user: a different login must not cause changes either.
@@ -97,7 +97,7 @@ class LabEndToEndTest {
   void theSecondApplyChangesNothing() throws Exception {
     List<String> alice = fingerprint("alice");
     List<String> bob = fingerprint("bob");
-    assertThat(looks.active().equals("alice") ? alice : bob)
+    assertThat(inspector.active().equals("alice") ? alice : bob)
         .anyMatch(line -> line.startsWith("/mnt/pgsql-data/data/postgresql.conf "));
     Path spec = Path.of("target/lab/sudo.json");
     Files.writeString(
@@ -118,29 +118,29 @@ class LabEndToEndTest {
     assertThat(right.status()).as(right.output()).isZero();
     assertThat(fingerprint("alice")).containsExactlyElementsOf(alice);
     assertThat(fingerprint("bob")).containsExactlyElementsOf(bob);
-    say(right.output().lines().reduce((_, last) -> last).orElse(""));
+    log(right.output().lines().reduce((_, last) -> last).orElse(""));
   }
 
   /// Does not switch back, because `apply` has already tested both directions without a client.
   @Test
   @Order(4)
   void switchoverLosesNothing() throws Exception {
-    String active = looks.active();
+    String active = inspector.active();
     String other = TwoHosts.peerOf(active);
     try (ClientRun client = cluster.startClient()) {
       await("the client writes", Duration.ofMinutes(2), () -> client.acknowledged().size() > 10);
 
       cluster.succeeds("switchover", "--wait", "5m");
-      assertThat(looks.active()).isEqualTo(other);
+      assertThat(inspector.active()).isEqualTo(other);
 
       Set<Long> before = client.acknowledged();
       await(
           "the client writes again",
           Duration.ofMinutes(2),
           () -> client.acknowledged().size() > before.size() + 10);
-      say("switchover: longest outage " + client.longestGapMillis() + " ms");
-      looks.nothingIsLost(client);
-      looks.sql("DROP TABLE client_rows");
+      log("switchover: longest outage " + client.longestGapMillis() + " ms");
+      inspector.assertNothingIsLost(client);
+      inspector.sql("DROP TABLE client_rows");
     }
     assertThat(cluster.on(other, "cibadmin --query --scope constraints")).doesNotContain("cli-");
   }
@@ -148,7 +148,7 @@ class LabEndToEndTest {
   @Test
   @Order(5)
   void theActiveNodeIsKilledAndNothingIsLost() throws Exception {
-    String active = looks.active();
+    String active = inspector.active();
     String survivor = TwoHosts.peerOf(active);
     try (ClientRun client = cluster.startClient()) {
       await("the client writes", Duration.ofMinutes(2), () -> client.acknowledged().size() > 20);
@@ -158,12 +158,12 @@ class LabEndToEndTest {
           survivor + " serves",
           Duration.ofMinutes(5),
           () -> client.acknowledged().size() > before + 10);
-      say(
+      log(
           "power-off of %s: down for %d ms, %d rows acknowledged"
               .formatted(active, client.longestGapMillis(), client.acknowledged().size()));
-      assertThat(looks.active()).isEqualTo(survivor);
-      looks.nothingIsLost(client);
-      looks.sql("DROP TABLE client_rows");
+      assertThat(inspector.active()).isEqualTo(survivor);
+      inspector.assertNothingIsLost(client);
+      inspector.sql("DROP TABLE client_rows");
     }
     cluster.lab().powerOn(active);
     await(
@@ -173,35 +173,35 @@ class LabEndToEndTest {
             cluster
                 .on(survivor, "cat /proc/drbd")
                 .contains("ro:Primary/Secondary ds:UpToDate/UpToDate"));
-    looks.awaitWhole(Duration.ofMinutes(5));
-    assertThat(looks.active()).isEqualTo(survivor);
+    inspector.awaitHealthy(Duration.ofMinutes(5));
+    assertThat(inspector.active()).isEqualTo(survivor);
   }
 
   @Test
   @Order(6)
-  void aDrillLosesNothingAndLeavesTheClusterAsItWas() throws Exception {
-    String active = looks.active();
+  void aDrillLosesNoRowsAndRestoresTheRoles() throws Exception {
+    String active = inspector.active();
 
     var result = cluster.drill("replication-link-then-power-off");
 
-    say(result.output());
+    log(result.output());
     assertThat(result.status()).as(result.output()).isZero();
     assertThat(result.output()).contains("Lost: 0.");
-    looks.awaitWhole(Duration.ofMinutes(3));
-    assertThat(looks.active()).isEqualTo(active);
+    inspector.awaitHealthy(Duration.ofMinutes(3));
+    assertThat(inspector.active()).isEqualTo(active);
   }
 
   @Test
   @Order(7)
   void standbyAndOnline() throws Exception {
-    String idle = TwoHosts.peerOf(looks.active());
+    String idle = TwoHosts.peerOf(inspector.active());
     cluster.succeeds("standby", idle);
     await(
         idle + " is in standby",
         Duration.ofMinutes(3),
         () -> cluster.on(idle, "crm_mon -1").contains("Node " + idle + ": standby"));
     cluster.succeeds("online", idle);
-    looks.awaitWhole(Duration.ofMinutes(5));
+    inspector.awaitHealthy(Duration.ofMinutes(5));
   }
 
   /// When its address disappears, DRBD goes StandAlone until a Futago service reconnects it.
@@ -209,12 +209,12 @@ class LabEndToEndTest {
   /// promote the standby too.
   @Test
   @Order(8)
-  void anAddressMayGoForAMoment() throws Exception {
-    String active = looks.active();
+  void aBrieflyMissingAddressIsTolerated() throws Exception {
+    String active = inspector.active();
     String idle = TwoHosts.peerOf(active);
-    String before = cluster.on(idle, GIVEN_UP);
-    cluster.mustOn(active, LOOKS_AWAY.formatted(true));
-    cluster.mustOn(
+    String before = cluster.on(idle, DISCONNECTIONS);
+    cluster.runOrFail(active, SET_MAINTENANCE.formatted(true));
+    cluster.runOrFail(
         idle,
         """
         own=$(drbdadm sh-ip pgsql)
@@ -224,23 +224,23 @@ class LabEndToEndTest {
     await(
         "DRBD gives up",
         Duration.ofMinutes(2),
-        () -> cluster.on(idle, GIVEN_UP).matches("(?!" + before + "$)\\d+"));
+        () -> cluster.on(idle, DISCONNECTIONS).matches("(?!" + before + "$)\\d+"));
     await(
         "DRBD is connected",
         Duration.ofMinutes(3),
         () -> cluster.on(idle, "drbdadm cstate pgsql").equals("Connected"));
-    cluster.mustOn(active, LOOKS_AWAY.formatted(false));
-    looks.awaitWhole(Duration.ofMinutes(5));
+    cluster.runOrFail(active, SET_MAINTENANCE.formatted(false));
+    inspector.awaitHealthy(Duration.ofMinutes(5));
   }
 
   /// The rest of the matrix is in `FaultMatrixLabTest`.
   @Test
   @Order(9)
   void aHungServerAndADeadClientPortAreSurvived() throws Exception {
-    cluster.mustOnBoth("ip route add default via 192.168.137.1 dev eth0 metric 900");
+    cluster.runOnBothOrFail("ip route add default via 192.168.137.1 dev eth0 metric 900");
     cluster.protect(List.of(LabProtection.NETWORK));
     cluster.succeeds("apply");
-    looks.awaitWhole(Duration.ofMinutes(5));
+    inspector.awaitHealthy(Duration.ofMinutes(5));
 
     new FaultTrial(cluster, MatrixCell.named("postgres-frozen/active"), Optional.empty()).run();
     new FaultTrial(cluster, MatrixCell.named("client-port-silent/active"), Optional.empty()).run();
@@ -257,8 +257,8 @@ class LabEndToEndTest {
 
   @Test
   @Order(11)
-  void removeTakesItDownAndKeepsTheData() throws Exception {
-    looks.sql("CREATE TABLE kept AS SELECT 42 AS answer");
+  void removeStopsTheClusterAndKeepsTheData() throws Exception {
+    inspector.sql("CREATE TABLE kept AS SELECT 42 AS answer");
 
     cluster.succeeds("remove", "--yes");
 
@@ -271,19 +271,19 @@ class LabEndToEndTest {
       assertThat(cluster.on(node, "grep -rlE 'Written by Futago|^# futago ' /etc || true"))
           .isEmpty();
       assertThat(cluster.on(node, "ls /etc/corosync/authkey /etc/futago 2>/dev/null")).isEmpty();
-      isAsItWasFound(node);
+      assertNodeIsRestored(node);
     }
   }
 
   /// Asserts that `remove` restored the node. Packages and their accounts remain, but nothing else
   /// may have changed, and Futago must have left no file in /etc.
-  private static void isAsItWasFound(String node) throws Exception {
+  private static void assertNodeIsRestored(String node) throws Exception {
     Set<String> now = inventory(node);
     Set<String> gone = new TreeSet<>(found.get(node));
     gone.removeAll(now);
     Set<String> come = new TreeSet<>(now);
     come.removeAll(found.get(node));
-    say(node + " after remove: gone or changed " + gone);
+    log(node + " after remove: gone or changed " + gone);
     assertThat(gone).filteredOn(line -> !line.matches(PACKAGES_CHANGE)).isEmpty();
     assertThat(come).noneMatch(line -> line.matches("mount (/mnt/.*|.* /dev/drbd.*)"));
     List<String> files =
@@ -299,8 +299,8 @@ class LabEndToEndTest {
                 + String.join(" ", files)
                 + "; do dpkg -S $f >/dev/null 2>&1 || ucfq -w $f 2>/dev/null | grep -q : || echo"
                 + " $f; done");
-    say(node + " after remove: of no package " + unowned.replace("\n", " "));
-    assertThat(unowned.lines()).noneMatch(line -> line.matches(FUTAGOS));
+    log(node + " after remove: of no package " + unowned.replace("\n", " "));
+    assertThat(unowned.lines()).noneMatch(line -> line.matches(FUTAGO_PATHS));
   }
 
   /// Lists the checksums of files in /etc, the units with their enablement state, and the mounts.
@@ -317,11 +317,11 @@ class LabEndToEndTest {
   /// Skips the verification stage, which the first `apply` already ran.
   @Test
   @Order(12)
-  void applyOnTheUsedNodesFindsTheDataAgain() throws Exception {
+  void applyAfterRemoveReusesTheData() throws Exception {
     cluster.succeeds("apply", "--until", "pacemaker");
 
-    looks.awaitWhole(Duration.ofMinutes(3));
-    assertThat(looks.sql("SELECT answer FROM kept")).isEqualTo("42");
+    inspector.awaitHealthy(Duration.ofMinutes(3));
+    assertThat(inspector.sql("SELECT answer FROM kept")).isEqualTo("42");
   }
 
   /// Lists the packages, PostgreSQL's start time, and the metadata (size, mtime, mode, owner) of

@@ -8,18 +8,23 @@ import java.util.Optional;
 /// fast, which keeps the tests short.
 ///
 /// @param name a human-readable description
-/// @param begins injects the fault
-/// @param ends fixes the fault as an operator would
+/// @param inject injects the fault
+/// @param repair fixes the fault as an operator would
 /// @param arguments the `apply` options that limit how far it runs
 /// @param status the expected exit status
 /// @param comes the expected outcome and messages
 record LabFault(
-    String name, Meddling begins, Meddling ends, List<String> arguments, int status, Comes comes) {
+    String name,
+    FaultAction inject,
+    FaultAction repair,
+    List<String> arguments,
+    int status,
+    Comes comes) {
   private static final int CLOCK_STEPS = 3600;
 
   /// An operation on the lab that injects or removes a fault.
-  interface Meddling {
-    void to(LabCluster cluster) throws Exception;
+  interface FaultAction {
+    void applyTo(LabCluster cluster) throws Exception;
   }
 
   /// The directory of the first file that `apply` writes. No other program uses it yet.
@@ -31,7 +36,7 @@ record LabFault(
   private static final List<String> FILE = List.of("--until", "install.no-default-database");
 
   /// Returns the faults that preflight checks detect before anything changes.
-  static List<LabFault> upFront() {
+  static List<LabFault> inPreflight() {
     return List.of(
         new LabFault(
             "a clock off by an hour",
@@ -54,15 +59,15 @@ record LabFault(
             new Comes.Refused(true, "stage.conflict.packets", "1400")),
         new LabFault(
             "DRBD's port blocked",
-            on("bob", Drops.begin("ip_proto tcp dst_port 7788")),
-            on("bob", Drops.END),
+            on("bob", PacketDrops.begin("ip_proto tcp dst_port 7788")),
+            on("bob", PacketDrops.END),
             List.of(),
             3,
             new Comes.Refused(true, "stage.conflict.port-blocked", "7788/tcp")));
   }
 
   /// Returns the faults that surface in the first steps.
-  static List<LabFault> atFirst() {
+  static List<LabFault> inFirstSteps() {
     return List.of(
         new LabFault(
             "no name server",
@@ -144,8 +149,8 @@ record LabFault(
             "300"));
   }
 
-  private static Meddling on(String node, String command) {
-    return cluster -> cluster.mustOn(node, command);
+  private static FaultAction on(String node, String command) {
+    return cluster -> cluster.runOrFail(node, command);
   }
 
   /// Sets the MTU of the bridge ports between the nodes. Larger packets are silently dropped.

@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.engine.RunEvent;
@@ -36,15 +36,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(StopAtFirstFailure.class)
 class LabGuardTest {
   private static final Duration LONG = Duration.ofMinutes(45);
-  private static final int DOZEN = 12;
+  private static final int KILL_COUNT = 12;
 
   private static LabCluster cluster;
   private static boolean own;
-  private static List<Kills.Kill> kills;
+  private static List<KillSchedule.Kill> kills;
   private static int killed;
 
   @BeforeAll
-  static void labIsUp() throws Exception {
+  static void startLab() throws Exception {
     own = System.getProperty("futago.lab.name") == null;
     cluster = new LabCluster(System.getProperty("futago.lab.name", "guard"));
     if (own) {
@@ -52,13 +52,13 @@ class LabGuardTest {
       cluster.lab().up();
     }
     long seed = Long.getLong("futago.seed", new Random().nextLong());
-    kills = Kills.draw(new Random(seed), DOZEN);
-    say("-Dfutago.seed=" + seed + ": " + kills);
+    kills = KillSchedule.draw(new Random(seed), KILL_COUNT);
+    log("-Dfutago.seed=" + seed + ": " + kills);
   }
 
   @AfterAll
-  static void labIsDown() throws Exception {
-    if (StopAtFirstFailure.happened(LabGuardTest.class)) {
+  static void removeLab() throws Exception {
+    if (StopAtFirstFailure.hasFailed(LabGuardTest.class)) {
       cluster.keepEvidence();
     }
     if (own) {
@@ -77,43 +77,43 @@ class LabGuardTest {
   }
 
   private static FutagoRun start(List<String> arguments) throws Exception {
-    return cluster.way().start(arguments);
+    return cluster.launch().start(arguments);
   }
 
   /// Waits for the run to finish and checks its exit status and messages.
-  private static void comesTo(FutagoRun run, int status, Comes comes) throws Exception {
+  private static void assertOutcome(FutagoRun run, int status, Comes comes) throws Exception {
     int ended = run.end(LONG);
     List<RunEvent> journal = run.events();
     assertThat(journal).as(run.output()).isNotEmpty();
     assertThat(journal.getLast()).isInstanceOf(RunEvent.RunFinished.class);
     RunOutcome outcome = ((RunEvent.RunFinished) journal.getLast()).outcome();
-    say("exit " + ended + ": " + Comes.said(comes.toldBy(outcome, journal)));
+    log("exit " + ended + ": " + Comes.said(comes.activeNode(outcome, journal)));
     assertThat(ended).as(run.output()).isEqualTo(status);
   }
 
-  private static void bringAbout(LabFault fault) throws Exception {
-    say(fault.name());
-    fault.begins().to(cluster);
+  private static void injectAndCheck(LabFault fault) throws Exception {
+    log(fault.name());
+    fault.inject().applyTo(cluster);
     try {
-      comesTo(start(apply(fault.arguments())), fault.status(), fault.comes());
+      assertOutcome(start(apply(fault.arguments())), fault.status(), fault.comes());
     } finally {
-      fault.ends().to(cluster);
+      fault.repair().applyTo(cluster);
     }
   }
 
   @Test
   @Order(1)
-  void whatIsWrongIsFoundBeforeAnythingIsChanged() throws Exception {
-    for (LabFault fault : LabFault.upFront()) {
-      bringAbout(fault);
+  void preflightFindsFaultsBeforeAnyChange() throws Exception {
+    for (LabFault fault : LabFault.inPreflight()) {
+      injectAndCheck(fault);
     }
   }
 
   @Test
   @Order(2)
-  void whatGoesWrongInTheFirstStepsIsNamed() throws Exception {
-    for (LabFault fault : LabFault.atFirst()) {
-      bringAbout(fault);
+  void faultsInTheFirstStepsAreDiagnosed() throws Exception {
+    for (LabFault fault : LabFault.inFirstSteps()) {
+      injectAndCheck(fault);
     }
   }
 
@@ -121,15 +121,17 @@ class LabGuardTest {
   @Order(3)
   void theConnectionIsCutWhilePackagesAreInstalled() throws Exception {
     FutagoRun run = start(until("install.postgresql"));
-    assertThat(run.await(begins("install.postgresql", "bob", "apt-get"))).as(run.output()).isTrue();
+    assertThat(run.await(hasStartedCommand("install.postgresql", "bob", "apt-get")))
+        .as(run.output())
+        .isTrue();
 
     // Kill every SSH session except this one.
-    cluster.mustOn(
+    cluster.runOrFail(
         "bob",
         "sleep 5; for p in $(pgrep -f '^sshd.*: root'); do"
             + " [ \"$p\" = \"$PPID\" ] || kill -9 \"$p\"; done");
 
-    comesTo(
+    assertOutcome(
         run,
         1,
         new Comes.Fails(
@@ -140,7 +142,8 @@ class LabGuardTest {
             "bob"));
   }
 
-  private static Predicate<List<RunEvent>> begins(String step, String node, String word) {
+  private static Predicate<List<RunEvent>> hasStartedCommand(
+      String step, String node, String word) {
     return events ->
         events.stream()
             .filter(RunEvent.ActionStarted.class::isInstance)
@@ -154,34 +157,35 @@ class LabGuardTest {
 
   @Test
   @Order(4)
-  void killedWhileItInstalls() throws Exception {
-    survive(Kills.part(kills, "ossettings.host-name", true), until("install.services-off"));
+  void killedDuringPackageInstallation() throws Exception {
+    survive(KillSchedule.part(kills, "ossettings.host-name", true), until("install.services-off"));
   }
 
-  private static void survive(List<Kills.Kill> moments, List<String> arguments) throws Exception {
-    killed += Kills.survive(moments, cluster.way(), arguments, 1, LONG);
+  private static void survive(List<KillSchedule.Kill> moments, List<String> arguments)
+      throws Exception {
+    killed += KillSchedule.survive(moments, cluster.launch(), arguments, 1, LONG);
   }
 
   @Test
   @Order(5)
-  void aCommandThatHangsIsEnded() throws Exception {
-    bringAbout(LabFault.hanging());
+  void aHangingCommandIsKilled() throws Exception {
+    injectAndCheck(LabFault.hanging());
   }
 
   @Test
   @Order(6)
-  void killedWhileItSetsTheSystemUp() throws Exception {
-    List<Kills.Kill> rest = Kills.part(kills, "ossettings.host-name", false);
-    survive(Kills.part(rest, "drbd.disk", true), until("messaging.start"));
+  void killedDuringSystemSetup() throws Exception {
+    List<KillSchedule.Kill> rest = KillSchedule.part(kills, "ossettings.host-name", false);
+    survive(KillSchedule.part(rest, "drbd.disk", true), until("messaging.start"));
   }
 
   @Test
   @Order(7)
-  void aNodeIsRebootedWhileDisksAreSynchronised() throws Exception {
+  void aNodeIsRebootedDuringTheInitialSync() throws Exception {
     FutagoRun run = start(until("drbd.initial-sync"));
-    assertThat(run.await(FutagoRun.cameTo("drbd.start"))).as(run.output()).isTrue();
+    assertThat(run.await(FutagoRun.hasReached("drbd.start"))).as(run.output()).isTrue();
 
-    cluster.mustOn(
+    cluster.runOrFail(
         "bob", "nohup sh -c 'sleep 1; echo b >/proc/sysrq-trigger' >/dev/null 2>&1 </dev/null &");
 
     int status = run.end(LONG);
@@ -192,7 +196,7 @@ class LabGuardTest {
             failure -> {
               assertThat(failure.node()).isEqualTo("bob");
               assertThat(failure.what().key()).startsWith("remote.");
-              say(Comes.said(failure.what()) + " " + Comes.said(failure.cure()));
+              log(Comes.said(failure.what()) + " " + Comes.said(failure.remedy()));
             });
     await(
         "bob is back", Duration.ofMinutes(10), () -> cluster.on("bob", "echo here").equals("here"));
@@ -200,18 +204,18 @@ class LabGuardTest {
 
   @Test
   @Order(8)
-  void killedUntilTheClusterRuns() throws Exception {
-    survive(Kills.part(kills, "drbd.disk", false), apply(List.of()));
-    say(killed + " of " + kills.size() + " were killed");
-    assertThat(killed).isGreaterThan(DOZEN / 2);
+  void killedRepeatedlyUntilTheClusterRuns() throws Exception {
+    survive(KillSchedule.part(kills, "drbd.disk", false), apply(List.of()));
+    log(killed + " of " + kills.size() + " were killed");
+    assertThat(killed).isGreaterThan(KILL_COUNT / 2);
   }
 
   @Test
   @Order(9)
-  void nothingIsLeftOfThoseThatWereKilled() throws Exception {
+  void killedRunsLeaveNothingBehind() throws Exception {
     for (String node : List.of("alice", "bob")) {
       Set<String> seen = LabState.of(cluster, node);
-      LabState.keep(state(node), seen);
+      LabState.save(state(node), seen);
       assertThat(seen).noneMatch(line -> line.matches("(left|process|audit) .*"));
       assertThat(seen).contains("actions failed: 0");
     }
@@ -225,7 +229,7 @@ class LabGuardTest {
 
   @Test
   @Order(10)
-  void sudoMayLogAndWantAPtyButNoTerminal() throws Exception {
+  void sudoWorksWithLoggingAndUsePtyButNotWithRequiretty() throws Exception {
     Path spec = Path.of("target/lab/guard-sudo.json");
     Files.writeString(
         spec,
@@ -249,12 +253,12 @@ class LabGuardTest {
       assertThat(cluster.on("alice", "grep -c nopass /var/log/guard.log; ls /var/log/guard"))
           .matches("(?s)[1-9].*\\n.+");
     } finally {
-      cluster.mustOnBoth("rm -rf /etc/sudoers.d/guard /var/log/guard /var/log/guard.log");
+      cluster.runOnBothOrFail("rm -rf /etc/sudoers.d/guard /var/log/guard /var/log/guard.log");
     }
   }
 
   private static void sudoers(String line) throws Exception {
-    cluster.mustOnBoth(
+    cluster.runOnBothOrFail(
         "umask 337; rm -f /etc/sudoers.d/guard; echo '"
             + line
             + "' >/etc/sudoers.d/guard && visudo -cq");
@@ -262,19 +266,19 @@ class LabGuardTest {
 
   @Test
   @Order(11)
-  void theNodesWereWhatAnUndisturbedRunMakesThem() throws Exception {
-    if (!Files.exists(cluster.undisturbed("bob"))) {
+  void theNodesMatchTheBaseline() throws Exception {
+    if (!Files.exists(cluster.baselineOf("bob"))) {
       assertThat(own).as("what an undisturbed run makes is kept by LabEndToEndTest").isTrue();
       cluster.lab().down(false);
       cluster.lab().up();
       FutagoRun undisturbed = start(apply(List.of()));
       assertThat(undisturbed.end(LONG)).as(undisturbed.output()).isZero();
-      cluster.keepUndisturbed();
+      cluster.saveBaseline();
     }
     for (String node : List.of("alice", "bob")) {
       assertThat(
               LabState.differences(
-                  LabState.kept(cluster.undisturbed(node)), LabState.kept(state(node))))
+                  LabState.load(cluster.baselineOf(node)), LabState.load(state(node))))
           .as(node)
           .isEmpty();
     }

@@ -43,19 +43,19 @@ record LabNas(LabCluster cluster) {
     if (isShare()) {
       run(INSTALL.formatted("nfs-kernel-server"));
       run("echo \"/srv/nas 192.168.137.0/24(rw,no_subtree_check)\" >/etc/exports && exportfs -a");
-      cluster.mustOnBoth(INSTALL.formatted("nfs-common"));
-      cluster.mustOnBoth(
+      cluster.runOnBothOrFail(INSTALL.formatted("nfs-common"));
+      cluster.runOnBothOrFail(
           "grep -q /srv/nas /etc/fstab || { echo '%s:/srv/nas /srv/nas nfs lookupcache=none,actimeo=1 0 0' >>/etc/fstab && mount -m /srv/nas; }"
               .formatted(ADDRESS));
     }
   }
 
   void run(String command) throws Exception {
-    cluster.mustOn("witness", command);
+    cluster.runOrFail("witness", command);
   }
 
   /// Recreates all machines and restores only the repository's files.
-  void outliveTheNodes() throws Exception {
+  void recreateMachinesKeepingRepository() throws Exception {
     cluster.lab().powerOff("alice");
     cluster.lab().powerOff("bob");
     // tar cannot open files that NFS has delegated to a client.

@@ -10,17 +10,17 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The split-brain protections that a test can combine, as in
-/// `-Dfutago.lab.protection=NETWORK,SWITCHES,WITNESS`.
+/// `-Dfutago.lab.protection=NETWORK,FENCING,WITNESS`.
 enum LabProtection {
   /// A dedicated replication network.
   NETWORK,
   /// Fence devices (STONITH).
-  SWITCHES,
+  FENCING,
   /// A quorum device on the third machine.
   WITNESS;
 
   /// Returns the protections named in the system property, if any.
-  static List<LabProtection> asked() {
+  static List<LabProtection> requested() {
     String names = System.getProperty("futago.lab.protection", "");
     return Arrays.stream(names.split(","))
         .filter(name -> !name.isEmpty())
@@ -35,11 +35,11 @@ enum LabProtection {
       if (!wanted.contains(NETWORK)) {
         ((ObjectNode) node).remove("replication");
       }
-      if (!wanted.contains(SWITCHES)) {
+      if (!wanted.contains(FENCING)) {
         ((ObjectNode) node).remove("fencing");
       }
     }
-    if (!wanted.contains(SWITCHES)) {
+    if (!wanted.contains(FENCING)) {
       spec.putObject("pacemaker").put("fencing", "none");
     }
     if (wanted.contains(WITNESS)) {

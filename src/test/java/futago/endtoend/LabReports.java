@@ -79,13 +79,13 @@ record LabReports(JsonLines webhook, JsonLines status) {
     for (OutcomeOracle.View view : views(since)) {
       String text = view.overall() + " " + view.headline().replaceAll("\\d+ (s|%)", "…");
       if (!text.equals(previous)) {
-        LabCluster.say(
+        LabCluster.log(
             "  view +%d s: %s".formatted(Duration.between(since, view.time()).toSeconds(), text));
       }
       previous = text;
     }
     for (OutcomeOracle.Alert alert : alerts(since)) {
-      LabCluster.say(
+      LabCluster.log(
           "  alert +%d s, %s: %s"
               .formatted(
                   Duration.between(since, alert.time()).toSeconds(),

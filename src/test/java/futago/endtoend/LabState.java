@@ -16,7 +16,7 @@ final class LabState {
 
   /// Entries that differ per node or per run: keys, time-dependent files, account databases, the
   /// library cache and backups of replaced files.
-  private static final Pattern ANOTHER_EACH_TIME =
+  private static final Pattern VOLATILE_FILES =
       Pattern.compile(
           "content"
               + " /etc/(machine-id|adjtime|ld\\.so\\.cache|mailcap|(sub)?[ug]id-?|(passwd|group|shadow|gshadow)-?)"
@@ -32,17 +32,17 @@ final class LabState {
   static Set<String> of(LabCluster cluster, String node) throws Exception {
     String seen = cluster.on(node, Files.readString(SCRIPT, StandardCharsets.UTF_8));
     var lines = new TreeSet<String>();
-    seen.lines().filter(line -> !ANOTHER_EACH_TIME.matcher(line).matches()).forEach(lines::add);
+    seen.lines().filter(line -> !VOLATILE_FILES.matcher(line).matches()).forEach(lines::add);
     return lines;
   }
 
   /// Saves a state to a file.
-  static void keep(Path file, Set<String> state) throws IOException {
+  static void save(Path file, Set<String> state) throws IOException {
     Files.write(file, state, StandardCharsets.UTF_8);
   }
 
   /// Loads a saved state.
-  static Set<String> kept(Path file) throws IOException {
+  static Set<String> load(Path file) throws IOException {
     return new TreeSet<>(Files.readAllLines(file, StandardCharsets.UTF_8));
   }
 

@@ -36,7 +36,7 @@ final class LabTerminal implements AutoCloseable {
   }
 
   /// Waits for a prompt and types a line.
-  void answers(String question, String line) throws Exception {
+  void answerPrompt(String question, String line) throws Exception {
     LabCluster.await(
         "it asks: " + question,
         Duration.ofMinutes(5),

@@ -1,6 +1,6 @@
 package futago.endtoend;
 
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -21,7 +21,7 @@ class LoadBenchmark {
     hosts = new TwoHosts();
     futago = new Futago(hosts);
     futago.build();
-    futago.awaitWhole();
+    futago.awaitHealthy();
     pgbench = new Pgbench(hosts, futago);
     pgbench.initialize();
   }
@@ -37,7 +37,7 @@ class LoadBenchmark {
     String server = futago.server();
     var duration = Duration.parse(System.getProperty("futago.load.duration", "PT1H"));
 
-    say("%.0f tps for %s".formatted(pgbench.run(duration), duration));
+    log("%.0f tps for %s".formatted(pgbench.run(duration), duration));
 
     assertThat(futago.server()).isEqualTo(server);
     assertThat(hosts.host(futago.active()).sh("crm_mon -1 -f")).doesNotContain("fail-count");

@@ -37,7 +37,7 @@ class MonitorTest {
 
   @BeforeEach
   void clusterIsHealthy() throws Exception {
-    futago.awaitWhole();
+    futago.awaitHealthy();
     active = hosts.host(futago.active());
     server = futago.server();
   }
@@ -50,7 +50,7 @@ class MonitorTest {
           'BEGIN; LOCK pg_authid; SET statement_timeout = %d; %s' </dev/null >/dev/null 2>&1
         """
             .formatted(OBSERVED.toMillis(), work));
-    futago.awaited(
+    futago.awaitCondition(
         "connections are blocked",
         () ->
             !active.sh("cd /; timeout 2 runuser -u postgres -- psql -l; echo $?").endsWith("0\n"));
@@ -60,7 +60,7 @@ class MonitorTest {
   void aBusyServerIsNotKilled() throws Exception {
     blockConnections("DO $$ BEGIN LOOP END LOOP; END $$");
 
-    futago.awaited("the server answers", () -> futago.serves(futago.active()));
+    futago.awaitCondition("the server answers", () -> futago.serves(futago.active()));
 
     assertThat(futago.server()).isEqualTo(server);
     assertThat(active.sh("crm_mon -1 -f")).doesNotContain("fail-count");
@@ -85,7 +85,7 @@ class MonitorTest {
             .formatted(OBSERVED.toSeconds()));
     Instant crashed = Instant.now();
 
-    futago.awaited("the server answers", () -> futago.serves(futago.active()));
+    futago.awaitCondition("the server answers", () -> futago.serves(futago.active()));
 
     assertThat(Instant.now()).as("the recovery was long").isAfter(crashed.plusSeconds(20));
     assertThat(futago.server()).isEqualTo(server);
@@ -101,7 +101,7 @@ class MonitorTest {
         """
             .formatted(futago.dataDirectory()));
 
-    futago.awaited("a new server runs", () -> futago.serves(futago.active()));
+    futago.awaitCondition("a new server runs", () -> futago.serves(futago.active()));
 
     assertThat(futago.server()).isNotEqualTo(server);
     assertThat(active.sh("pgrep -cf '^postgres: .* DO' || true").strip()).isEqualTo("0");

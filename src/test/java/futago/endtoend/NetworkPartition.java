@@ -44,7 +44,7 @@ record NetworkPartition(RecommendedCluster cluster, List<LabProtection> protecti
     assertThat(cluster.client().servingHost()).isEqualTo(active);
     assertThat(cluster.client().serverStartTime()).isEqualTo(serverStart);
     boolean wasFenced = !cluster.machines().bootId(standby).equals(standbyBoot);
-    assertThat(wasFenced).isEqualTo(protections.contains(LabProtection.SWITCHES));
+    assertThat(wasFenced).isEqualTo(protections.contains(LabProtection.FENCING));
     return pause;
   }
 
@@ -52,7 +52,7 @@ record NetworkPartition(RecommendedCluster cluster, List<LabProtection> protecti
   /// link.
   private boolean isSettled(String standby, Optional<String> earlierBoot) throws Exception {
     LabMachines machines = cluster.machines();
-    if (protections.contains(LabProtection.SWITCHES)) {
+    if (protections.contains(LabProtection.FENCING)) {
       Optional<String> boot = machines.bootId(standby);
       return boot.isPresent() && !boot.equals(earlierBoot);
     }

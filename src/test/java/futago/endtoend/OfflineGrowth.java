@@ -16,20 +16,20 @@ record OfflineGrowth(LabCluster cluster) {
   /// standby must have the update. The table is not read before, because a read sets hint bits and
   /// thereby replicates its pages again.
   void assertThatTheStandbyCatchesUp() throws Exception {
-    var looks = new LabLooks(cluster);
-    String active = looks.active();
+    var inspector = new LabInspector(cluster);
+    String active = inspector.active();
     String standby = TwoHosts.peerOf(active);
-    looks.sql(
+    inspector.sql(
         """
         DROP TABLE IF EXISTS grown;
         CREATE TABLE grown WITH (autovacuum_enabled = off) AS
           SELECT n, 'old ' || md5(n::text) AS value FROM generate_series(1, 50000) AS n
         """);
-    looks.sql("CHECKPOINT");
-    cluster.mustOn(standby, STOP);
-    assertThat(looks.sql("UPDATE grown SET value = 'new ' || md5(n::text)"))
+    inspector.sql("CHECKPOINT");
+    cluster.runOrFail(standby, STOP);
+    assertThat(inspector.sql("UPDATE grown SET value = 'new ' || md5(n::text)"))
         .isEqualTo("UPDATE 50000");
-    cluster.mustOn(active, STOP);
+    cluster.runOrFail(active, STOP);
 
     restartWithLargerDisks();
     awaitHealthyStatus();
@@ -48,23 +48,23 @@ record OfflineGrowth(LabCluster cluster) {
                 """))
         .isEqualTo("50000|50000");
     cluster.lab().powerOn(active);
-    looks.awaitWhole(TIMEOUT);
-    looks.sql("DROP TABLE grown");
+    inspector.awaitHealthy(TIMEOUT);
+    inspector.sql("DROP TABLE grown");
   }
 
   /// Both nodes stop with the same data. Their growth must not be reported as a difference.
   void assertThatEqualDisksStayEqual() throws Exception {
-    var looks = new LabLooks(cluster);
-    cluster.mustOn(looks.active(), "crm --wait resource stop group_pgsql");
-    cluster.mustOn("alice", "crm --wait resource demote ms_drbd");
-    cluster.mustOn("alice", "crm --wait resource stop ms_drbd");
-    cluster.mustOnBoth("sync");
+    var inspector = new LabInspector(cluster);
+    cluster.runOrFail(inspector.active(), "crm --wait resource stop group_pgsql");
+    cluster.runOrFail("alice", "crm --wait resource demote ms_drbd");
+    cluster.runOrFail("alice", "crm --wait resource stop ms_drbd");
+    cluster.runOnBothOrFail("sync");
     restartWithLargerDisks();
     await(
         "Pacemaker has both nodes",
         TIMEOUT,
         () -> cluster.on("alice", "crm_mon -1").contains("Online: [ alice bob ]"));
-    cluster.mustOn(
+    cluster.runOrFail(
         "alice",
         "crm resource meta ms_drbd delete target-role; crm resource meta group_pgsql delete"
             + " target-role");
@@ -86,7 +86,7 @@ record OfflineGrowth(LabCluster cluster) {
 
   /// Waits on the nodes first, because each `futago status` takes their CPU for seconds.
   private void awaitHealthyStatus() throws Exception {
-    new LabLooks(cluster).awaitWhole(TIMEOUT);
+    new LabInspector(cluster).awaitHealthy(TIMEOUT);
     await(
         "the status is healthy",
         TIMEOUT,

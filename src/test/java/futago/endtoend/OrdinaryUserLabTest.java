@@ -22,7 +22,7 @@ class OrdinaryUserLabTest {
   private static final Path SPEC = HOME.resolve(".local/state/futago/lab/lab/cluster.json");
 
   @BeforeAll
-  static void thereIsAUser() throws Exception {
+  static void createUser() throws Exception {
     if (GIVEN.isEmpty()) {
       root("useradd --create-home --shell /bin/sh " + USER);
     }
@@ -34,7 +34,7 @@ class OrdinaryUserLabTest {
   }
 
   @AfterAll
-  static void nothingOfTheUserStays() throws Exception {
+  static void deleteUser() throws Exception {
     user("futago/bin/futago lab down");
     if (GIVEN.isEmpty()) {
       root("userdel --remove " + USER);
@@ -69,12 +69,12 @@ class OrdinaryUserLabTest {
 
   private static KernelNode.Result user(String command) throws Exception {
     String login = "export LANG=C.UTF-8 FUTAGO_POSTGRES_PASSWORD=lab-user; " + command;
-    return KernelNode.here(
+    return KernelNode.runLocally(
         Run.asRoot("runuser", "--login", USER, "--command", login).within(Duration.ofHours(1)));
   }
 
   private static void root(String command) throws Exception {
-    KernelNode.Result result = KernelNode.here(Run.asRoot("sh", "-c", command));
+    KernelNode.Result result = KernelNode.runLocally(Run.asRoot("sh", "-c", command));
     assertThat(result.status()).as(command + "\n" + result.output()).isZero();
   }
 }

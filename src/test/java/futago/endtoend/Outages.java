@@ -59,7 +59,7 @@ final class Outages implements AutoCloseable {
             10,
             1);
     Instant started = Instant.now();
-    contender.awaited("rows are written", () -> client.servedSince(started).isPresent());
+    contender.awaitCondition("rows are written", () -> client.servedSince(started).isPresent());
   }
 
   /// Injects the failure and waits until the cluster is healthy again.
@@ -88,10 +88,10 @@ final class Outages implements AutoCloseable {
                       .formatted(freezes.next()));
     }
     if (failure == Failure.FREEZE) {
-      contender.awaitWhole();
+      contender.awaitHealthy();
       return client.outageSince(moment).orElse(Duration.ZERO);
     }
-    contender.awaited("served again", () -> client.outageSince(moment).isPresent());
+    contender.awaitCondition("served again", () -> client.outageSince(moment).isPresent());
     Optional<Duration> outage = client.outageSince(moment);
     if (failure == Failure.POWER_OFF) {
       hosts.powerOn(active);
@@ -101,7 +101,7 @@ final class Outages implements AutoCloseable {
     } else if (failure == Failure.CLIENT_PORT) {
       hosts.repairClientPort();
     }
-    contender.awaitWhole();
+    contender.awaitHealthy();
     return outage.orElseThrow();
   }
 

@@ -1,8 +1,8 @@
 package futago.endtoend;
 
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
+import static futago.endtoend.LabProtection.FENCING;
 import static futago.endtoend.LabProtection.NETWORK;
-import static futago.endtoend.LabProtection.SWITCHES;
 import static futago.endtoend.LabProtection.WITNESS;
 
 import java.util.ArrayList;
@@ -28,13 +28,13 @@ class PartitionLabTest {
   @Test
   @Order(1)
   void withFencingAndAWitness() throws Exception {
-    assertThatEveryPartitionIsSurvived(List.of(NETWORK, SWITCHES, WITNESS));
+    assertThatEveryPartitionIsSurvived(List.of(NETWORK, FENCING, WITNESS));
   }
 
   @Test
   @Order(2)
   void withFencing() throws Exception {
-    assertThatEveryPartitionIsSurvived(List.of(NETWORK, SWITCHES));
+    assertThatEveryPartitionIsSurvived(List.of(NETWORK, FENCING));
   }
 
   @Test
@@ -64,7 +64,7 @@ class PartitionLabTest {
       pauses.add(new NetworkPartition(CLUSTER, protections).run().toMillis() / 1000.0);
     }
     CLUSTER.application().assertStatusAgrees(true);
-    say(
+    log(
         "measured: %s, write pauses in seconds: %s"
             .formatted(protections, pauses.stream().sorted().toList()));
   }

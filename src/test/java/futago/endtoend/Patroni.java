@@ -82,7 +82,7 @@ final class Patroni implements Contender {
   }
 
   @Override
-  public boolean isWhole() throws Exception {
+  public boolean isHealthy() throws Exception {
     String state = state();
     return state.matches("(?s).*Leader +\\| running .*")
         && state.matches("(?s).*Sync Standby +\\| (running|streaming) .*");

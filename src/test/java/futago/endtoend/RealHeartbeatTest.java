@@ -42,7 +42,7 @@ class RealHeartbeatTest {
         "{\"transport\": \"mcast\", \"group\": \"225.0.0.77\", \"udpport\": 1694}",
         "{\"transport\": \"bcast\"}",
       })
-  void theyAcceptEachOther(String settings) throws Exception {
+  void theNodesJoinEachOther(String settings) throws Exception {
     try (var pair = HeartbeatPair.configured(settings)) {
       pair.start();
 
@@ -63,7 +63,7 @@ class RealHeartbeatTest {
   }
 
   @Test
-  void aNodeThatFallsSilentIsDeadUntilItIsHeardAgain() throws Exception {
+  void aSilentNodeIsDeclaredDeadUntilItResponds() throws Exception {
     try (var pair = HeartbeatPair.configured(QUICK)) {
       pair.start();
       await("bob active", DEADLINE, () -> seenBy(pair.alice(), "bob").equals("active"));
@@ -108,7 +108,7 @@ class RealHeartbeatTest {
   }
 
   @Test
-  void theKeyIsForRootAloneAndOtherwiseRefused() throws Exception {
+  void aKeyThatOthersCanReadIsRejected() throws Exception {
     try (var pair = HeartbeatPair.configured("{}")) {
       assertThat(pair.bob().sh("stat -c '%a %U:%G' /etc/ha.d/authkeys").strip())
           .isEqualTo("600 root:root");
@@ -125,7 +125,7 @@ class RealHeartbeatTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"logfacility", "ucast", "node"})
-  void aMisspeltDirectiveIsRefused(String directive) throws Exception {
+  void aMisspelledDirectiveIsRejected(String directive) throws Exception {
     try (var pair = HeartbeatPair.configured("{}")) {
       String misspelt = directive + "x";
       pair.bob().sh("sed -i 's/^%s /%s /' /etc/ha.d/ha.cf".formatted(directive, misspelt));
@@ -144,11 +144,11 @@ class RealHeartbeatTest {
   }
 
   @Test
-  void nothingIsLeftRunningWhateverHappens() throws Exception {
+  void noProcessIsLeftRunning() throws Exception {
     HeartbeatPair pair = HeartbeatPair.configured("{}");
     pair.start();
     // The init process, Heartbeat's master process, and its reader and writer processes.
-    await("Heartbeat whole", DEADLINE, () -> pair.bob().processes().size() > 4);
+    await("all Heartbeat processes", DEADLINE, () -> pair.bob().processes().size() > 4);
     var processes = pair.bob().processes();
 
     pair.close();

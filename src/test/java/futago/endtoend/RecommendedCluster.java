@@ -110,13 +110,13 @@ final class RecommendedCluster implements BeforeAllCallback, AfterAllCallback {
   }
 
   private void loadDatabases() throws Exception {
-    String active = new LabLooks(cluster).active();
+    String active = new LabInspector(cluster).active();
     boolean hasPagila = Files.isDirectory(PAGILA);
     if (hasPagila) {
       load(active, PAGILA.resolve("pagila-schema.sql"));
       load(active, PAGILA.resolve("pagila-data.sql"));
     } else {
-      LabCluster.say(PAGILA + " is absent: generated tables take its place");
+      LabCluster.log(PAGILA + " is absent: generated tables take its place");
       load(active, LabMachines.RESOURCES.resolve("without-pagila.sql"));
     }
     load(active, LabMachines.RESOURCES.resolve("application.sql"));
@@ -146,7 +146,7 @@ final class RecommendedCluster implements BeforeAllCallback, AfterAllCallback {
     if (application.isPresent()) {
       application.get().close();
     }
-    if (application.isEmpty() || StopAtFirstFailure.happened(context.getRequiredTestClass())) {
+    if (application.isEmpty() || StopAtFirstFailure.hasFailed(context.getRequiredTestClass())) {
       cluster.keepEvidence();
     }
     if (REUSED.isEmpty()) {

@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
@@ -121,7 +121,7 @@ class ReplaceNodeLabTest {
     String started = sql("alice", SERVER_START);
     Instant began = Instant.now();
 
-    say(futago(0, "replace-node", "--confirm", "bob"));
+    log(futago(0, "replace-node", "--confirm", "bob"));
 
     assertNoDowntime("alice", started, began);
     assertThat(webhook.since(began).toString()).contains("carol");
@@ -160,7 +160,7 @@ class ReplaceNodeLabTest {
     cluster.lab().powerOff("alice");
 
     await("carol is active", DEADLINE, () -> isActive("carol"));
-    say("failover to carol: " + longestPauseSince(failed).toMillis() + " ms");
+    log("failover to carol: " + longestPauseSince(failed).toMillis() + " ms");
     assertNothingIsLost("carol");
     cluster.lab().powerOff("bob");
     cluster.lab().powerOn("alice");
@@ -175,17 +175,17 @@ class ReplaceNodeLabTest {
     addMachine(0, "dave", "ens1");
     String started = sql("carol", SERVER_START);
     Instant began = Instant.now();
-    FutagoRun.Way usual = cluster.way();
+    FutagoRun.Launch usual = cluster.launch();
     var environment = new HashMap<>(usual.environment());
     environment.put("FUTAGO_FENCING_PASSWORD", "lab-switch");
-    var way = new FutagoRun.Way(usual.command(), environment, usual.state(), usual.cluster());
+    var way = new FutagoRun.Launch(usual.command(), environment, usual.state(), usual.cluster());
     List<String> command = List.of(LabCluster.words("replace-node", file(), "--confirm", "alice"));
 
     for (String step : List.of("replace.detach", "replace.membership", "pacemaker.guard")) {
       FutagoRun run = way.start(command);
-      assertThat(run.await(FutagoRun.cameTo(step))).as(run.output()).isTrue();
+      assertThat(run.await(FutagoRun.hasReached(step))).as(run.output()).isTrue();
       assertThat(run.killAfter(Duration.ofSeconds(1))).as(run.output()).isTrue();
-      say("killed at " + run.cameAsFarAs());
+      log("killed at " + run.lastStartedAction());
     }
     assertThat(futago(3, "apply")).contains("futago replace-node");
     FutagoRun last = way.start(command);
@@ -229,7 +229,7 @@ class ReplaceNodeLabTest {
   private static void assertNoDowntime(String active, String serverStart, Instant since)
       throws Exception {
     Duration pause = longestPauseSince(since);
-    say("longest pause between two writes: " + pause.toMillis() + " ms");
+    log("longest pause between two writes: " + pause.toMillis() + " ms");
     assertThat(pause).isLessThan(NO_DOWNTIME);
     assertThat(sql(active, SERVER_START)).isEqualTo(serverStart);
     assertNothingIsLost(active);
@@ -254,7 +254,7 @@ class ReplaceNodeLabTest {
             .map(Long::valueOf)
             .collect(Collectors.toSet());
     assertThat(stored).containsAll(acknowledged);
-    say("all " + acknowledged.size() + " acknowledged rows are on " + active);
+    log("all " + acknowledged.size() + " acknowledged rows are on " + active);
   }
 
   private static void awaitHealthy() throws Exception {

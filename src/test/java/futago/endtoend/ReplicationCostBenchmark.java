@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
@@ -44,7 +44,7 @@ class ReplicationCostBenchmark {
 
   @Test
   void throughputWithEachKindOfReplication() throws Exception {
-    String active = new LabLooks(LAB.cluster()).active();
+    String active = new LabInspector(LAB.cluster()).active();
     try {
       createServers(active);
       compare(active, 1);
@@ -52,7 +52,7 @@ class ReplicationCostBenchmark {
     } finally {
       for (Storage storage : Storage.values()) {
         call(active, "remove", storage.directory);
-        LAB.cluster().mustOn(active, "rm -rf " + storage.directory);
+        LAB.cluster().runOrFail(active, "rm -rf " + storage.directory);
       }
       call(TwoHosts.peerOf(active), "remove", Storage.SYNCHRONOUS_STREAMING.directory);
     }
@@ -60,7 +60,7 @@ class ReplicationCostBenchmark {
 
   private static void createServers(String active) throws Exception {
     for (Storage storage : Storage.values()) {
-      LAB.cluster().mustOn(active, "install -d -o postgres -m 700 " + storage.directory);
+      LAB.cluster().runOrFail(active, "install -d -o postgres -m 700 " + storage.directory);
       assertThat(call(active, "create", storage.directory, storage.port)).isEmpty();
     }
     Storage streaming = Storage.SYNCHRONOUS_STREAMING;
@@ -72,7 +72,7 @@ class ReplicationCostBenchmark {
         "the standby is synchronous",
         Duration.ofMinutes(2),
         () -> call(active, "standby_state", streaming.port).equals("sync"));
-    LAB.cluster().mustOnBoth("sync");
+    LAB.cluster().runOnBothOrFail("sync");
   }
 
   private static void compare(String active, int clients) throws Exception {
@@ -86,7 +86,7 @@ class ReplicationCostBenchmark {
     results.forEach(
         (storage, runs) -> {
           List<Double> sorted = runs.stream().sorted().toList();
-          say(
+          log(
               "| %s, %d clients | %.0f tps (%.0f to %.0f) |"
                   .formatted(
                       storage, clients, sorted.get(RUNS / 2), sorted.getFirst(), sorted.getLast()));

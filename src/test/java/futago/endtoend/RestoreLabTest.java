@@ -35,13 +35,13 @@ class RestoreLabTest {
   private static final int PIECE_LENGTH = 30_000;
 
   private static LabCluster cluster;
-  private static LabLooks looks;
+  private static LabInspector inspector;
   private static LabNas nas;
 
   @BeforeAll
-  static void labIsUp() throws Exception {
+  static void startLab() throws Exception {
     cluster = new LabCluster(GIVEN.orElse("backups"));
-    looks = new LabLooks(cluster);
+    inspector = new LabInspector(cluster);
     nas = new LabNas(cluster);
     if (GIVEN.isEmpty()) {
       cluster.lab().down(false);
@@ -51,7 +51,7 @@ class RestoreLabTest {
   }
 
   @AfterAll
-  static void labIsDown() throws Exception {
+  static void removeLab() throws Exception {
     if (GIVEN.isEmpty()) {
       cluster.lab().down(false);
     }
@@ -74,29 +74,29 @@ class RestoreLabTest {
     assertThat(nas.futago(LabNas.KEY, "/srv/nas/typo", 3, "check"))
         .contains("directory or its files are missing");
     assertThat(nas.futago(LabNas.KEY, "/srv/nas/typo", 3, "apply")).contains("are NOT set up");
-    assertThat(looks.sql("SELECT 1")).isEqualTo("1");
+    assertThat(inspector.sql("SELECT 1")).isEqualTo("1");
     nas.futago(0, "apply");
   }
 
   @Test
   @Order(2)
   void aLocalTimeAfterANewTablespaceRestoresOneTableAndHarmsNoOther() throws Exception {
-    cluster.mustOn(looks.active(), "install -d -o postgres -m 700 /mnt/pgsql-data/space");
-    looks.sql("CREATE TABLESPACE big LOCATION '/mnt/pgsql-data/space'");
-    looks.sql(
+    cluster.runOrFail(inspector.active(), "install -d -o postgres -m 700 /mnt/pgsql-data/space");
+    inspector.sql("CREATE TABLESPACE big LOCATION '/mnt/pgsql-data/space'");
+    inspector.sql(
         """
         CREATE TABLE other AS SELECT 7 AS n;
         CREATE TABLE accounts (id int PRIMARY KEY, balance int) TABLESPACE big;
         INSERT INTO accounts SELECT g, 100 FROM generate_series(1, 2000) g\
         """);
     String moment = localTime();
-    looks.sql(
+    inspector.sql(
         """
         DROP TABLE other; UPDATE accounts SET balance = 200 WHERE id <= 1000;
         INSERT INTO accounts SELECT g, 300 FROM generate_series(2001, 2200) g\
         """);
-    looks.sql("VACUUM accounts");
-    looks.sql("CHECKPOINT");
+    inspector.sql("VACUUM accounts");
+    inspector.sql("CHECKPOINT");
 
     assertThat(restore(0, "--to", moment, "--table", "other"))
         .contains(
@@ -106,50 +106,51 @@ class RestoreLabTest {
 
     // Switch over so that the table is read from disk, not from a cache.
     cluster.succeeds("switchover", "--wait", "5m");
-    assertThat(looks.sql("SELECT count(*), sum(balance) FROM accounts")).isEqualTo("2200|360000");
-    assertThat(looks.sql("TABLE other")).isEqualTo("7");
-    looks.sql("DROP TABLE accounts");
-    looks.sql("DROP TABLESPACE big");
+    assertThat(inspector.sql("SELECT count(*), sum(balance) FROM accounts"))
+        .isEqualTo("2200|360000");
+    assertThat(inspector.sql("TABLE other")).isEqualTo("7");
+    inspector.sql("DROP TABLE accounts");
+    inspector.sql("DROP TABLESPACE big");
   }
 
   @Test
   @Order(3)
   void anUnloggedTableIsRefused() throws Exception {
-    looks.sql("CREATE UNLOGGED TABLE cart AS SELECT generate_series(1, 40) n");
+    inspector.sql("CREATE UNLOGGED TABLE cart AS SELECT generate_series(1, 40) n");
     String moment = localTime();
-    looks.sql("DROP TABLE cart");
+    inspector.sql("DROP TABLE cart");
 
     assertThat(restore(1, "--to", moment, "--table", "cart"))
         .contains("unlogged tables (public.cart)");
-    assertThat(looks.sql("SELECT to_regclass('cart') IS NULL")).isEqualTo("t");
+    assertThat(inspector.sql("SELECT to_regclass('cart') IS NULL")).isEqualTo("t");
   }
 
   @Test
   @Order(4)
-  void aDroppedDatabaseComesBackOnlyIfItFits() throws Exception {
-    String active = looks.active();
-    looks.sql("CREATE DATABASE shop");
+  void aDroppedDatabaseIsRestoredOnlyIfItFits() throws Exception {
+    String active = inspector.active();
+    inspector.sql("CREATE DATABASE shop");
     sqlIn(
         "shop", "CREATE TABLE orders AS SELECT n, md5(n::text) FROM generate_series(1, 300000) n");
     String moment = localTime();
-    looks.sql("DROP DATABASE shop");
-    cluster.mustOn(
+    inspector.sql("DROP DATABASE shop");
+    cluster.runOrFail(
         active, "cd /mnt/pgsql-data; fallocate -l $(($(stat -f -c '%a*%S' .) - 120000000)) filler");
-    String started = looks.sql("SELECT pg_postmaster_start_time()");
+    String started = inspector.sql("SELECT pg_postmaster_start_time()");
 
     assertThat(restore(1, "--to", moment, "--database", "shop"))
         .contains("would run out of disk space");
-    assertThat(looks.sql("SELECT pg_postmaster_start_time()")).isEqualTo(started);
+    assertThat(inspector.sql("SELECT pg_postmaster_start_time()")).isEqualTo(started);
 
-    cluster.mustOn(active, "rm /mnt/pgsql-data/filler");
+    cluster.runOrFail(active, "rm /mnt/pgsql-data/filler");
     assertThat(restore(0, "--to", moment, "--database", "shop")).contains("300000 restored");
     assertThat(sqlIn("shop", "SELECT count(*) FROM orders")).isEqualTo("300000");
   }
 
   @Test
   @Order(5)
-  void aCopyToReadRunsOnTheStandby() throws Exception {
-    String standby = TwoHosts.peerOf(looks.active());
+  void aRestoredCopyRunsOnTheStandby() throws Exception {
+    String standby = TwoHosts.peerOf(inspector.active());
     assertThat(restore(0, "--to", localTime()))
         .contains("The restored copy is running on " + standby);
     assertThat(
@@ -166,8 +167,8 @@ class RestoreLabTest {
   @Test
   @Order(6)
   void pagilaWithAnExpressionIndexAndAnAbsoluteIncludeIsRestoredInEveryWay() throws Exception {
-    String active = looks.active();
-    looks.sql("CREATE DATABASE pagila");
+    String active = inspector.active();
+    inspector.sql("CREATE DATABASE pagila");
     load("pagila", Path.of("../shared/samples/pagila/pagila-schema.sql"));
     load("pagila", Path.of("../shared/samples/pagila/pagila-data.sql"));
     sqlIn(
@@ -178,7 +179,7 @@ class RestoreLabTest {
         CREATE TABLE c (n text); INSERT INTO c VALUES ('a'); CREATE INDEX ON c (f_unaccent(n));
         CREATE OR REPLACE FUNCTION f_unaccent(text) RETURNS text LANGUAGE sql IMMUTABLE AS 'SELECT unaccent($1)'\
         """);
-    cluster.mustOn(
+    cluster.runOrFail(
         active,
         "cd /mnt/pgsql-data/data; install -d -o postgres conf.d;"
             + " echo \"include_dir '$PWD/conf.d'\" >>postgresql.conf");
@@ -190,7 +191,7 @@ class RestoreLabTest {
     sqlIn("pagila", "DROP TABLE c");
     assertThat(restore(0, "--to", moment, "--database", "pagila", "--table", "c"))
         .contains("Rows in public.c: 1 in the backup, 1 restored.");
-    looks.sql("DROP DATABASE pagila");
+    inspector.sql("DROP DATABASE pagila");
     assertThat(restore(0, "--to", moment, "--database", "pagila"))
         .contains("Rows in public.film: 1000 in the backup, 1000 restored.");
     sqlIn("pagila", "DELETE FROM c");
@@ -204,14 +205,14 @@ class RestoreLabTest {
   void aRehearsalOnSpareHostsOnlyReadsTheRepository() throws Exception {
     assertThat(restore(3, "--everything", "--rehearse", "--confirm", "pgha"))
         .contains("two spare hosts");
-    cluster.mustOn(looks.active(), "futago-backup flush");
-    nas.outliveTheNodes();
+    cluster.runOrFail(inspector.active(), "futago-backup flush");
+    nas.recreateMachinesKeepingRepository();
     String before = repository();
 
     assertThat(restore(0, "--everything", "--rehearse", "--confirm", "pgha"))
         .contains("Rows in public.orders of database shop: 300000.", "The rehearsal is complete");
-    looks.sql("UPDATE other SET n = 8; SELECT pg_switch_wal()");
-    cluster.mustOnBoth("systemctl start futago-backup.service");
+    inspector.sql("UPDATE other SET n = 8; SELECT pg_switch_wal()");
+    cluster.runOnBothOrFail("systemctl start futago-backup.service");
     assertThat(nas.futago(1, "backup")).contains("does not write to their repository");
     assertThat(nas.futago(1, "backups")).contains("does not take backups of its own");
     nas.futago(0, "apply", "--from", "backup");
@@ -223,7 +224,7 @@ class RestoreLabTest {
 
   private static String restore(int status, String... options) throws Exception {
     String output = nas.futago(status, "restore", options);
-    LabCluster.say(output);
+    LabCluster.log(output);
     return output;
   }
 
@@ -234,13 +235,13 @@ class RestoreLabTest {
 
   private static String sqlIn(String database, String sql) throws Exception {
     return cluster.on(
-        looks.active(),
+        inspector.active(),
         "cd /; runuser -u postgres -- psql -XAt " + database + " -c " + Shell.quote(sql));
   }
 
   /// Sends the file in pieces, because the length of a command is limited.
   private static void load(String database, Path file) throws Exception {
-    String active = looks.active();
+    String active = inspector.active();
     var compressed = new ByteArrayOutputStream();
     try (var gzip = new GZIPOutputStream(compressed)) {
       Files.copy(file, gzip);
@@ -248,9 +249,9 @@ class RestoreLabTest {
     String encoded = Base64.getEncoder().encodeToString(compressed.toByteArray());
     for (int start = 0; start < encoded.length(); start += PIECE_LENGTH) {
       String piece = encoded.substring(start, Math.min(start + PIECE_LENGTH, encoded.length()));
-      cluster.mustOn(active, "printf %s " + piece + " >>/root/sample");
+      cluster.runOrFail(active, "printf %s " + piece + " >>/root/sample");
     }
-    cluster.mustOn(
+    cluster.runOrFail(
         active,
         "cd /; base64 -d /root/sample | gunzip | runuser -u postgres -- psql -Xq -v ON_ERROR_STOP=1"
             + " "
@@ -260,7 +261,7 @@ class RestoreLabTest {
 
   /// Returns the current time as a user in Tokyo would type it.
   private static String localTime() throws Exception {
-    String now = cluster.on(looks.active(), "sleep 1; date -u +%FT%T.%3NZ");
+    String now = cluster.on(inspector.active(), "sleep 1; date -u +%FT%T.%3NZ");
     return TimestampParser.EXACT.format(Instant.parse(now).atZone(LabNas.ZONE));
   }
 }

@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -55,7 +55,7 @@ final class RunningApplication implements AutoCloseable {
   Duration longestPauseSince(Instant moment) throws Exception {
     awaitWrites();
     Duration pause = writer.outageSince(moment).orElse(Duration.ZERO);
-    say("longest pause between two writes: %.1f s".formatted(pause.toMillis() / 1000.0));
+    log("longest pause between two writes: %.1f s".formatted(pause.toMillis() / 1000.0));
     return pause;
   }
 
@@ -68,7 +68,7 @@ final class RunningApplication implements AutoCloseable {
     lost.removeAll(client.writtenRows());
     assertThat(lost).as("acknowledged rows that are missing").isEmpty();
     assertThat(client.rowHashes()).containsExactlyElementsOf(rowHashes);
-    say("%d row hashes and %d written rows are intact".formatted(rowHashes.size(), acknowledged));
+    log("%d row hashes and %d written rows are intact".formatted(rowHashes.size(), acknowledged));
   }
 
   /// Waits until `status` reports full health, and asserts that the client agrees.

@@ -20,19 +20,19 @@ final class SafetyLab implements BeforeAllCallback, AfterAllCallback {
     context
         .getRoot()
         .getStore(ExtensionContext.Namespace.GLOBAL)
-        .getOrComputeIfAbsent(SafetyLab.class, key -> new SafetyLab().switchedOn());
+        .getOrComputeIfAbsent(SafetyLab.class, key -> new SafetyLab().start());
     cluster.succeeds("apply");
-    new LabLooks(cluster).awaitWhole(DoubleFailure.LONG);
+    new LabInspector(cluster).awaitHealthy(DoubleFailure.LONG);
   }
 
   @Override
   public void afterAll(ExtensionContext context) throws Exception {
-    if (StopAtFirstFailure.happened(context.getRequiredTestClass())) {
+    if (StopAtFirstFailure.hasFailed(context.getRequiredTestClass())) {
       cluster.keepEvidence();
     }
   }
 
-  private AutoCloseable switchedOn() {
+  private AutoCloseable start() {
     String given = System.getProperty("futago.lab.name");
     try {
       cluster = new LabCluster(given == null ? "safety" : given);

@@ -13,7 +13,7 @@ import org.opentest4j.TestAbortedException;
 final class StopAtFirstFailure implements ExecutionCondition, TestExecutionExceptionHandler {
   private static final Set<Class<?>> FAILED = ConcurrentHashMap.newKeySet();
 
-  static boolean happened(Class<?> test) {
+  static boolean hasFailed(Class<?> test) {
     return FAILED.contains(test);
   }
 

@@ -30,16 +30,16 @@ class StorageLabTest {
   private static final String BACKING_DISK = "$(drbdadm sh-ll-dev pgsql)";
 
   private static LabCluster cluster;
-  private static LabLooks looks;
+  private static LabInspector inspector;
   private static ClientRun client;
 
   @BeforeAll
-  static void aClientWrites() throws Exception {
+  static void startClient() throws Exception {
     cluster = LAB.cluster();
-    looks = new LabLooks(cluster);
-    looks.sql("DROP TABLE IF EXISTS client_rows, ballast, precious");
+    inspector = new LabInspector(cluster);
+    inspector.sql("DROP TABLE IF EXISTS client_rows, ballast, precious");
     client = cluster.startClient();
-    clientWritesAgain();
+    awaitWritesResumed();
   }
 
   @AfterAll
@@ -51,30 +51,30 @@ class StorageLabTest {
 
   @Test
   @Order(1)
-  void aFullDiskHasAWayOut() throws Exception {
+  void aFullDiskIsRecoverable() throws Exception {
     await("the reserve exists", LONG, () -> status().contains("reserve space is in place"));
-    looks.sql("CREATE TABLE ballast AS SELECT generate_series(1, 100000) AS n");
+    inspector.sql("CREATE TABLE ballast AS SELECT generate_series(1, 100000) AS n");
     fillDisk();
     // This needs more WAL than there is space for, so PostgreSQL crashes.
-    looks.sql("INSERT INTO ballast SELECT generate_series(1, 5000000)");
+    inspector.sql("INSERT INTO ballast SELECT generate_series(1, 5000000)");
     await("status names the command", LONG, () -> status().contains("futago make-room"));
 
     assertThat(succeeds("make-room", "--yes"))
         .contains("Released the reserve file", "public.ballast in database app");
-    clientWritesAgain();
+    awaitWritesResumed();
     assertThat(status()).contains("The reserve space has been released");
 
-    looks.sql("DROP TABLE ballast");
-    cluster.mustOn(looks.active(), "rm " + MOUNT + "/filler");
+    inspector.sql("DROP TABLE ballast");
+    cluster.runOrFail(inspector.active(), "rm " + MOUNT + "/filler");
     await("the reserve is restored", LONG, () -> status().contains("reserve space is in place"));
-    looks.awaitWhole(LONG);
+    inspector.awaitHealthy(LONG);
   }
 
   @Test
   @Order(2)
   void corruptionOnTheActiveNodeIsRepairedFromTheStandby() throws Exception {
-    assertThat(looks.sql("SHOW data_checksums")).isEqualTo("on");
-    String damaged = looks.active();
+    assertThat(inspector.sql("SHOW data_checksums")).isEqualTo("on");
+    String damaged = inspector.active();
     String file = createPreciousTable();
     corrupt(damaged, file, 1, "/dev/urandom");
     corrupt(damaged, file, 2, "/dev/zero");
@@ -96,66 +96,67 @@ class StorageLabTest {
     assertThat(repaired.output()).contains("Saved the blocks of " + damaged);
 
     succeeds("switchover", "--yes", "--to", damaged);
-    assertThat(looks.sql("SELECT sum(n) FROM precious")).isEqualTo("500500");
-    clientWritesAgain();
+    assertThat(inspector.sql("SELECT sum(n) FROM precious")).isEqualTo("500500");
+    awaitWritesResumed();
   }
 
   @Test
   @Order(3)
   void damageThatDrbdHasCopiedIsStillReported() throws Exception {
-    String active = looks.active();
+    String active = inspector.active();
     corrupt(active, createPreciousTable(), 1, "/dev/urandom");
     // Delete the last result so that the nightly verification service runs again and finds the
     // damage.
-    cluster.mustOn(active, "rm " + MOUNT + "/futago-verification");
-    cluster.mustOn(active, "systemctl start futago-verify.service");
+    cluster.runOrFail(active, "rm " + MOUNT + "/futago-verification");
+    cluster.runOrFail(active, "systemctl start futago-verify.service");
     assertThat(status()).contains("differences between the two disks");
 
-    cluster.mustOn(active, "drbdadm disconnect pgsql; drbdadm connect pgsql; true");
-    looks.awaitWhole(LONG);
+    cluster.runOrFail(active, "drbdadm disconnect pgsql; drbdadm connect pgsql; true");
+    inspector.awaitHealthy(LONG);
     LabCluster.Result copied = futago("verify-disks");
     assertThat(copied.status()).as(copied.output()).isEqualTo(1);
     assertThat(copied.output()).contains("has copied the damaged blocks");
 
-    looks.sql("DROP TABLE precious");
+    inspector.sql("DROP TABLE precious");
     assertThat(futago("verify-disks").output()).contains("The two disks are identical.");
   }
 
   @Test
   @Order(4)
   void applyFillsABlankReplacementDisk() throws Exception {
-    String standby = TwoHosts.peerOf(looks.active());
-    cluster.mustOn(standby, "drbdadm detach pgsql && wipefs -a " + BACKING_DISK);
-    cluster.mustOn(standby, "dd if=/dev/zero of=" + BACKING_DISK + " bs=1M count=64 oflag=direct");
+    String standby = TwoHosts.peerOf(inspector.active());
+    cluster.runOrFail(standby, "drbdadm detach pgsql && wipefs -a " + BACKING_DISK);
+    cluster.runOrFail(
+        standby, "dd if=/dev/zero of=" + BACKING_DISK + " bs=1M count=64 oflag=direct");
     assertThat(status()).contains("The data disk of " + standby + " has failed");
 
-    String started = looks.sql("SELECT pg_postmaster_start_time()");
+    String started = inspector.sql("SELECT pg_postmaster_start_time()");
     succeeds("apply", "--yes", "--until", "drbd");
-    looks.awaitWhole(LONG);
-    assertThat(looks.sql("SELECT pg_postmaster_start_time()")).isEqualTo(started);
+    inspector.awaitHealthy(LONG);
+    assertThat(inspector.sql("SELECT pg_postmaster_start_time()")).isEqualTo(started);
 
     succeeds("switchover", "--yes", "--to", standby);
-    clientWritesAgain();
+    awaitWritesResumed();
   }
 
   private static void fillDisk() throws Exception {
-    cluster.mustOn(
-        looks.active(),
+    cluster.runOrFail(
+        inspector.active(),
         "cd %s && fallocate -l $(($(stat -f -c '%%a * %%S' .) - 1048576)) filler".formatted(MOUNT));
   }
 
   /// Returns the table's file.
   private static String createPreciousTable() throws Exception {
-    looks.sql("DROP TABLE IF EXISTS precious");
-    looks.sql("CREATE TABLE precious AS SELECT generate_series(1, 1000) AS n");
-    looks.sql("VACUUM FREEZE precious");
-    looks.sql("CHECKPOINT");
-    return looks.sql("SELECT pg_relation_filepath(tableoid) FROM precious LIMIT 1");
+    inspector.sql("DROP TABLE IF EXISTS precious");
+    inspector.sql("CREATE TABLE precious AS SELECT generate_series(1, 1000) AS n");
+    inspector.sql("VACUUM FREEZE precious");
+    inspector.sql("CHECKPOINT");
+    return inspector.sql("SELECT pg_relation_filepath(tableoid) FROM precious LIMIT 1");
   }
 
   /// Overwrites one of a file's 4 KiB blocks, which is half a page, on the disk under DRBD.
   private static void corrupt(String node, String file, int block, String source) throws Exception {
-    cluster.mustOn(
+    cluster.runOrFail(
         node,
         """
         block=$(filefrag -sv -b4096 %s/data/%s | awk -F '[:. ]+' '$2 == "0" { print $5; exit }') &&
@@ -182,9 +183,9 @@ class StorageLabTest {
     return succeeds("status");
   }
 
-  private static void clientWritesAgain() throws Exception {
+  private static void awaitWritesResumed() throws Exception {
     Instant now = Instant.now();
     await("the client writes", LONG, () -> client.servedSince(now).isPresent());
-    looks.nothingIsLost(client);
+    inspector.assertNothingIsLost(client);
   }
 }

@@ -40,7 +40,7 @@ final class TwoHosts implements AutoCloseable {
   }
 
   /// Replaces the lab's IPv4 addresses in the text with their IPv6 equivalents.
-  static String inSix(String text) {
+  static String toIpv6(String text) {
     return text.replace("192.168.137.", "fd00::");
   }
 
@@ -77,14 +77,14 @@ final class TwoHosts implements AutoCloseable {
   /// Powers on a host without starting any services.
   void powerOn(String name) throws IOException, InterruptedException {
     network.sh("rm -f /mnt/drbd/%1$s.* /mnt/drbd/*.missed".formatted(name));
-    KernelNode host = network.beside(name, script("host.sh"));
+    KernelNode host = network.newSibling(name, script("host.sh"));
     hosts.put(name, host);
     KernelNode.connect(network, name, host);
     network.sh("ip link set %1$s master br0 up".formatted(name));
     String address = ADDRESSES.get(name);
     host.sh(
         "ip addr add %s/24 brd + dev eth0; ip addr add %s/64 dev eth0 nodad; ip link set eth0 up"
-            .formatted(address, inSix(address)));
+            .formatted(address, toIpv6(address)));
     host.sh("ip route add default via 192.168.137.1");
   }
 

@@ -50,7 +50,7 @@ class UpdateLabTest {
     round = Instant.now().getEpochSecond();
     lab = new UpkeepLab();
     cluster = lab.cluster;
-    cluster.protect(List.of(LabProtection.NETWORK, LabProtection.SWITCHES));
+    cluster.protect(List.of(LabProtection.NETWORK, LabProtection.FENCING));
     if (lab.startNodes()) {
       cluster.succeeds("apply");
     }
@@ -64,7 +64,7 @@ class UpdateLabTest {
 
   @BeforeEach
   void findRoles() throws Exception {
-    active = lab.looks.active();
+    active = lab.inspector.active();
     standby = TwoHosts.peerOf(active);
     start = Instant.now();
   }
@@ -85,7 +85,7 @@ class UpdateLabTest {
     List<Duration> outages = lab.outagesSince(start);
     assertThat(outages).hasSize(1);
     assertThat(bootIds()).doesNotContainAnyElementsOf(boots);
-    assertThat(lab.looks.active()).isEqualTo(standby);
+    assertThat(lab.inspector.active()).isEqualTo(standby);
     assertUpdated();
     Instant beforeSwitchover = Instant.now();
     cluster.succeeds("switchover", "--yes");
@@ -167,7 +167,7 @@ class UpdateLabTest {
     Matcher goBack =
         Pattern.compile("To go back instead, run \"(.*?)\" and \"(.*?)\"").matcher(output);
     assertThat(goBack.find()).as(output).isTrue();
-    cluster.mustOn(
+    cluster.runOrFail(
         standby,
         "export DEBIAN_FRONTEND=noninteractive; %s -y && %s"
             .formatted(goBack.group(1), goBack.group(2)));
@@ -186,13 +186,13 @@ class UpdateLabTest {
   @Order(5)
   void aKernelWithoutDrbdIsNotBooted() throws Exception {
     offer("corosync " + POSTGRESQL, "true");
-    cluster.mustOn(standby, "touch /boot/vmlinuz-99.0.0");
+    cluster.runOrFail(standby, "touch /boot/vmlinuz-99.0.0");
     List<String> boots = bootIds();
 
     assertThat(update(1, "--yes")).contains("Kernel 99.0.0 has no DRBD module.");
     assertThat(lab.outagesSince(start)).isEmpty();
 
-    cluster.mustOn(standby, "rm /boot/vmlinuz-99.0.0");
+    cluster.runOrFail(standby, "rm /boot/vmlinuz-99.0.0");
     update(0, "--yes");
     assertThat(bootIds()).isEqualTo(boots);
     assertUpdated();
@@ -201,7 +201,7 @@ class UpdateLabTest {
   @Test
   @Order(6)
   void theDatabaseReturnsIfItCannotStartOnTheUpdatedNode() throws Exception {
-    lab.looks.sql("ALTER SYSTEM SET shared_preload_libraries = auto_explain");
+    lab.inspector.sql("ALTER SYSTEM SET shared_preload_libraries = auto_explain");
     offer(POSTGRESQL, "rm usr/lib/postgresql/*/lib/auto_explain.so");
 
     assertThat(update(1, "--yes")).contains("pgsql failed to start on " + standby);
@@ -209,7 +209,7 @@ class UpdateLabTest {
     assertThat(lab.outagesSince(start))
         .singleElement(InstanceOfAssertFactories.DURATION)
         .isLessThan(Duration.ofMinutes(2));
-    assertThat(lab.looks.active()).isEqualTo(active);
+    assertThat(lab.inspector.active()).isEqualTo(active);
     lab.assertHealthyWithoutLoss();
   }
 
@@ -236,15 +236,15 @@ class UpdateLabTest {
   private static FutagoRun at(String step) throws Exception {
     FutagoRun run =
         cluster
-            .way()
+            .launch()
             .start(List.of(LabCluster.words("update", cluster.spec(), "--yes", "--wait", "5m")));
-    assertThat(run.await(FutagoRun.cameTo(step))).as(run.output()).isTrue();
+    assertThat(run.await(FutagoRun.hasReached(step))).as(run.output()).isTrue();
     return run;
   }
 
   private static FutagoRun duringUnpacking(String node) throws Exception {
     FutagoRun run = at("update.install@" + node);
-    cluster.mustOn(
+    cluster.runOrFail(
         node,
         "timeout 300 sh -c 'until pgrep -f \"^/usr/bin/dpkg .*--unpack\"; do sleep 0.2; done' &&"
             + " sleep 2");
@@ -253,13 +253,13 @@ class UpdateLabTest {
 
   private static void killFutago(FutagoRun run) throws Exception {
     assertThat(run.killAfter(Duration.ZERO)).as(run.output()).isTrue();
-    LabCluster.say("killed at " + run.cameAsFarAs());
+    LabCluster.log("killed at " + run.lastStartedAction());
   }
 
   /// Futago might still be working on the other node, so it is stopped as a user would do.
   private static void cutPower(String node, FutagoRun run) throws Exception {
     cluster.lab().powerOff(node);
-    LabCluster.say("power of %s cut at %s".formatted(node, run.cameAsFarAs()));
+    LabCluster.log("power of %s cut at %s".formatted(node, run.lastStartedAction()));
     cluster.lab().powerOn(node);
     run.killAfter(Duration.ofSeconds(20));
   }

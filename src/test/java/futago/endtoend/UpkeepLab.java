@@ -22,7 +22,7 @@ final class UpkeepLab {
   private static final Duration OUTAGE = Duration.ofSeconds(2);
 
   final LabCluster cluster = new LabCluster(REUSED.isEmpty() ? "upkeep" : REUSED);
-  final LabLooks looks = new LabLooks(cluster);
+  final LabInspector inspector = new LabInspector(cluster);
   private Optional<ClientRun> client = Optional.empty();
 
   UpkeepLab() throws Exception {}
@@ -42,15 +42,15 @@ final class UpkeepLab {
   /// Runs one of the scripts in the test resources on a node.
   void runScript(String node, String name, String... arguments) throws Exception {
     String script = Files.readString(Path.of("src/test/resources/endtoend", name));
-    cluster.mustOn(
+    cluster.runOrFail(
         node,
         Shell.quote(
             Stream.concat(Stream.of("sh", "-c", script, name), Stream.of(arguments)).toList()));
   }
 
   void startClient() throws Exception {
-    looks.awaitWhole(LONG);
-    looks.sql("DROP TABLE IF EXISTS client_rows");
+    inspector.awaitHealthy(LONG);
+    inspector.sql("DROP TABLE IF EXISTS client_rows");
     client = Optional.of(cluster.startClient());
     awaitCommit();
   }
@@ -71,14 +71,14 @@ final class UpkeepLab {
             .mapToObj(i -> Duration.between(writes.get(i - 1), writes.get(i)))
             .filter(pause -> pause.compareTo(OUTAGE) > 0)
             .toList();
-    LabCluster.say("outages: " + outages);
+    LabCluster.log("outages: " + outages);
     return outages;
   }
 
   void assertHealthyWithoutLoss() throws Exception {
-    looks.awaitWhole(LONG);
+    inspector.awaitHealthy(LONG);
     awaitCommit();
-    looks.nothingIsLost(client.orElseThrow());
+    inspector.assertNothingIsLost(client.orElseThrow());
   }
 
   /// Runs `futago`, asserts its exit status and returns its output.

@@ -17,26 +17,26 @@ class VerdictLabTest {
   @RegisterExtension static final FaultLab LAB = new FaultLab();
 
   private LabCluster cluster;
-  private LabLooks looks;
+  private LabInspector inspector;
   private String active;
   private String standby;
 
   @BeforeEach
   void healthyCluster() throws Exception {
     cluster = LAB.cluster();
-    looks = new LabLooks(cluster);
+    inspector = new LabInspector(cluster);
     awaitCheck(0, "All is well");
-    active = looks.active();
+    active = inspector.active();
     standby = TwoHosts.peerOf(active);
   }
 
   @Test
   void aForgottenBanIsNamed() throws Exception {
-    cluster.mustOn(active, "crm configure location avoid group_pgsql -inf: " + standby);
+    cluster.runOrFail(active, "crm configure location avoid group_pgsql -inf: " + standby);
     try {
       awaitCheck(1, standby + " cannot take over: the constraint avoid");
     } finally {
-      cluster.mustOn(active, "cibadmin --delete --xml-text '<rsc_location id=\"avoid\"/>'");
+      cluster.runOrFail(active, "cibadmin --delete --xml-text '<rsc_location id=\"avoid\"/>'");
     }
   }
 
@@ -45,25 +45,26 @@ class VerdictLabTest {
     String monitor =
         "cibadmin --modify --xml-text '<op id=\"pgsql-monitor-1s\" enabled=\"%s\"/>' &&"
             + " crm_resource --wait";
-    cluster.mustOn(active, monitor.formatted(false));
+    cluster.runOrFail(active, monitor.formatted(false));
     try {
       awaitCheck(1, "Pacemaker is not monitoring pgsql on " + active);
-      cluster.mustOn(active, "pkill -KILL -x postgres");
+      cluster.runOrFail(active, "pkill -KILL -x postgres");
       awaitCheck(2, "The database is down");
       assertThat(cluster.on(active, "crm_mon -1")).containsPattern("pgsql.*Started " + active);
 
       futago("cleanup", "--yes");
 
-      assertThat(looks.sql("SELECT 1")).isEqualTo("1");
+      assertThat(inspector.sql("SELECT 1")).isEqualTo("1");
     } finally {
-      cluster.mustOn(active, monitor.formatted(true));
+      cluster.runOrFail(active, monitor.formatted(true));
     }
   }
 
   @Test
   void theLosingSideOfASplitBrainIsSaved() throws Exception {
-    cluster.mustOnBoth(
-        Drops.begin("ip_proto udp", "ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788"));
+    cluster.runOnBothOrFail(
+        PacketDrops.begin(
+            "ip_proto udp", "ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788"));
     try {
       for (String node : List.of(active, standby)) {
         String write =
@@ -73,7 +74,7 @@ class VerdictLabTest {
             node + " writes", DEADLINE, () -> cluster.on(node, write).equals("SELECT 1"));
       }
     } finally {
-      cluster.mustOnBoth(Drops.END);
+      cluster.runOnBothOrFail(PacketDrops.END);
     }
     awaitCheck(2, "split brain");
 
@@ -82,10 +83,10 @@ class VerdictLabTest {
     assertThat(cluster.on(standby, "zcat /var/lib/futago-split-brain/*.sql.gz"))
         .contains("only_on_" + standby, "4711");
     assertThat(
-            looks.sql(
+            inspector.sql(
                 "SELECT string_agg(tablename, ' ') FROM pg_tables WHERE tablename LIKE 'only_on%'"))
         .isEqualTo("only_on_" + active);
-    looks.sql("DROP TABLE only_on_" + active);
+    inspector.sql("DROP TABLE only_on_" + active);
     awaitCheck(0, "All is well");
   }
 
@@ -101,7 +102,7 @@ class VerdictLabTest {
         () -> {
           LabCluster.Result result =
               cluster.futago(LabCluster.words("status", LAB.spec(), "--check"));
-          LabCluster.say(result.output().strip());
+          LabCluster.log(result.output().strip());
           return result.status() == status && result.output().contains(words);
         });
   }

@@ -1,6 +1,6 @@
 package futago.endtoend;
 
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ class WalBenchmark {
     hosts = new TwoHosts();
     futago = new Futago(hosts);
     futago.build();
-    futago.awaitWhole();
+    futago.awaitHealthy();
     pgbench = new Pgbench(hosts, futago);
   }
 
@@ -87,12 +87,12 @@ class WalBenchmark {
         measure(setting, load, results.computeIfAbsent(setting, _ -> new Results()));
       }
     }
-    say(
+    log(
         "| Rows | Setting | Transactions/s | WAL per transaction (KiB) | Downtime after a crash (s)"
             + " |");
     results.forEach(
         (setting, measured) ->
-            say(
+            log(
                 "| %s | %s, %s | %s | %s | %s |"
                     .formatted(
                         workload,
@@ -117,7 +117,7 @@ class WalBenchmark {
     results.transactions().add(perSecond);
     results.walKib().add(walBytes / 1024 / (perSecond * LOAD.toSeconds()));
     results.recoverySeconds().add(downtimeAfterCrash().toMillis() / 1000.0);
-    futago.awaitWhole();
+    futago.awaitHealthy();
   }
 
   private Duration downtimeAfterCrash() throws Exception {

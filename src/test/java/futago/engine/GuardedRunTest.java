@@ -28,18 +28,18 @@ import org.junit.jupiter.api.Timeout;
 class GuardedRunTest extends RunnerFixture {
   private static final NodeSpec BOB = TestRun.plan().spec().sby();
   private static final Message WHAT = Message.of("test.what");
-  private static final Message CURE = Message.of("test.cure");
+  private static final Message REMEDY = Message.of("test.cure");
 
-  private record TestGuard(Duration patience, Supplier<Optional<Guard.Objection>> verdict)
+  private record TestGuard(Duration timeout, Supplier<Optional<Guard.Obstacle>> verdict)
       implements Guard {
     @Override
-    public Optional<Guard.Objection> evaluate() {
+    public Optional<Guard.Obstacle> evaluate() {
       return verdict.get();
     }
   }
 
-  private static Optional<Guard.Objection> objection(boolean retryable) {
-    return Optional.of(new Guard.Objection(WHAT, CURE, retryable));
+  private static Optional<Guard.Obstacle> obstacle(boolean retryable) {
+    return Optional.of(new Guard.Obstacle(WHAT, REMEDY, retryable));
   }
 
   private static StepBuilder onBob(String id, Action... actions) {
@@ -73,7 +73,7 @@ class GuardedRunTest extends RunnerFixture {
     var guard =
         new TestGuard(
             Duration.ZERO,
-            () -> bob.commands().contains("first") ? Optional.empty() : objection(false));
+            () -> bob.commands().contains("first") ? Optional.empty() : obstacle(false));
     var run =
         new TestRun(
             onBob("test.one", cmd("first")), onBob("test.two", cmd("second")).guardedBy(guard));
@@ -83,29 +83,29 @@ class GuardedRunTest extends RunnerFixture {
   }
 
   @Test
-  void anObjectionStopsTheRunBeforeTheStep() {
-    var guard = new TestGuard(Duration.ofDays(1), () -> objection(false));
+  void anObstacleStopsTheRunBeforeTheStep() {
+    var guard = new TestGuard(Duration.ofDays(1), () -> obstacle(false));
     StepFailure failure =
         failureOf(new TestRun(onBob("test.one", cmd("work")).guardedBy(guard)).run(alice, bob));
-    assertThat(List.of(failure.what(), failure.cure())).containsExactly(WHAT, CURE);
+    assertThat(List.of(failure.what(), failure.remedy())).containsExactly(WHAT, REMEDY);
     assertThat(bob.commands()).isEmpty();
   }
 
   @Test
-  void aRetryableObjectionIsWaitedOutAndReportedOnce() {
+  void aRetryableObstacleIsWaitedOutAndReportedOnce() {
     var polls = new AtomicInteger();
     var guard =
         new TestGuard(
             Duration.ofHours(1),
-            () -> polls.incrementAndGet() < 4 ? objection(true) : Optional.empty());
+            () -> polls.incrementAndGet() < 4 ? obstacle(true) : Optional.empty());
     var run = fastRun(onBob("test.one", cmd("work")).guardedBy(guard));
     assertThat(run.run(alice, bob)).isInstanceOf(RunOutcome.Done.class);
     assertThat(run.recorder.all(RunEvent.Delayed.class)).hasSize(1);
   }
 
   @Test
-  void aRetryableObjectionFailsWhenPatienceEnds() {
-    var guard = new TestGuard(Duration.ofSeconds(10), () -> objection(true));
+  void aRetryableObstacleFailsAtTheTimeout() {
+    var guard = new TestGuard(Duration.ofSeconds(10), () -> obstacle(true));
     assertThat(failureOf(fastRun(onBob("test.one").guardedBy(guard)).run(alice, bob)).what())
         .isEqualTo(WHAT);
   }
@@ -115,7 +115,7 @@ class GuardedRunTest extends RunnerFixture {
     var step =
         StepBuilder.of("test.one")
             .orDone()
-            .guardedBy(new TestGuard(Duration.ZERO, () -> objection(false)));
+            .guardedBy(new TestGuard(Duration.ZERO, () -> obstacle(false)));
     assertThat(new TestRun(step).run(alice, bob)).isInstanceOf(RunOutcome.Done.class);
   }
 
@@ -166,7 +166,7 @@ class GuardedRunTest extends RunnerFixture {
             run ->
                 Optional.of(new CommandResult(1, "", ""))
                     .filter(_ -> script(run).contains("touch")));
-    var forever = new TestGuard(Duration.ofDays(10_000), () -> objection(true));
+    var forever = new TestGuard(Duration.ofDays(10_000), () -> obstacle(true));
     var run =
         fastRun(
             onBob("test.one").guardedBy(forever),

@@ -61,7 +61,7 @@ class RunFailureTest extends RunnerFixture {
         .returns("some output", StepFailure::output);
     assertThat(failure.status()).contains(3);
     assertThat(failure.what()).isEqualTo(Message.of("engine.failure.command", "alice", "x", 3));
-    assertThat(failure.cure())
+    assertThat(failure.remedy())
         .isEqualTo(Message.of("diagnosis.disk-full", "alice", "cp: No space left on device"));
     assertThat(alice.commands()).containsExactly("x");
     assertThat(bob.commands()).containsExactly("x");
@@ -88,7 +88,7 @@ class RunFailureTest extends RunnerFixture {
         .singleElement()
         .returns("bob", StepFailure::node)
         .returns(gone.userMessage(), StepFailure::what)
-        .returns(gone.remedy(), StepFailure::cure);
+        .returns(gone.remedy(), StepFailure::remedy);
     assertThat(alice.commands()).isEmpty();
   }
 
@@ -106,18 +106,18 @@ class RunFailureTest extends RunnerFixture {
             Message.of(
                 "engine.failure.wait", "alice", Message.of("test.wait"), 60, "Connecting …"));
     assertThat(failure.output()).isEqualTo("Connecting\nmore");
-    assertThat(failure.cure()).isEqualTo(Message.of("diagnosis.wait", "alice"));
+    assertThat(failure.remedy()).isEqualTo(Message.of("diagnosis.wait", "alice"));
   }
 
   @Test
-  void aStepsOwnCureComesBeforeTheGeneralOne() {
+  void aStepsOwnRemedyComesBeforeTheGeneralOne() {
     alice.on("x", (_, _) -> new CommandResult(1, "", "strange"));
     var run = new TestRun(TestStep.both("a.one", cmd("x")));
     run.options = run.options.withTexts("step.a.one.cure"::equals);
 
     StepFailure failure = ((RunOutcome.Failed) run.run(alice, bob)).failures().getFirst();
 
-    assertThat(failure.cure()).isEqualTo(Message.of("step.a.one.cure", "alice"));
+    assertThat(failure.remedy()).isEqualTo(Message.of("step.a.one.cure", "alice"));
   }
 
   @Test

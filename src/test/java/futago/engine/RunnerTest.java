@@ -126,7 +126,7 @@ class RunnerTest extends RunnerFixture {
 
     RunSummary summary = ((RunOutcome.Done) run.runner(alice, bob).run()).summary();
 
-    assertThat(summary.remote()).isBetween(Duration.ofMillis(300), summary.whole());
+    assertThat(summary.remote()).isBetween(Duration.ofMillis(300), summary.duration());
   }
 
   @Test

@@ -19,33 +19,33 @@ public sealed interface Comes {
   /// @param outcome the actual outcome
   /// @param journal the run's journal events
   /// @return the message that reported the fault
-  Message toldBy(RunOutcome outcome, List<RunEvent> journal);
+  Message activeNode(RunOutcome outcome, List<RunEvent> journal);
 
   /// The run fails with exit status 1 and reports why.
   ///
   /// @param step a part of the step ID that is the same on both platforms
   /// @param node the failing node; empty for either node
   /// @param what the message key of the error
-  /// @param cure the message key of the remedy
+  /// @param remedy the message key of the remedy
   /// @param named text that the messages must contain
-  record Fails(String step, Optional<String> node, String what, String cure, String named)
+  record Fails(String step, Optional<String> node, String what, String remedy, String named)
       implements Comes {
     private boolean is(StepFailure failure) {
       return failure.step().value().contains(step)
           && node.map(failure.node()::equals).orElse(true)
           && failure.what().key().equals(what)
-          && failure.cure().key().equals(cure);
+          && failure.remedy().key().equals(remedy);
     }
 
     @Override
-    public Message toldBy(RunOutcome outcome, List<RunEvent> journal) {
+    public Message activeNode(RunOutcome outcome, List<RunEvent> journal) {
       assertThat(outcome).isInstanceOf(RunOutcome.Failed.class);
       List<StepFailure> failures = ((RunOutcome.Failed) outcome).failures();
       Optional<StepFailure> failure = failures.stream().filter(this::is).findFirst();
       assertThat(failure).as(failures.toString()).isPresent();
       inBothLanguages(failure.get().what(), failure.get().node());
-      inBothLanguages(failure.get().cure(), failure.get().node());
-      assertThat(said(failure.get().what()) + said(failure.get().cure())).contains(named);
+      inBothLanguages(failure.get().remedy(), failure.get().node());
+      assertThat(said(failure.get().what()) + said(failure.get().remedy())).contains(named);
       return failure.get().what();
     }
   }
@@ -57,7 +57,7 @@ public sealed interface Comes {
   /// @param named text that the message must contain
   record Refused(boolean upFront, String found, String named) implements Comes {
     @Override
-    public Message toldBy(RunOutcome outcome, List<RunEvent> journal) {
+    public Message activeNode(RunOutcome outcome, List<RunEvent> journal) {
       assertThat(outcome).isInstanceOf(RunOutcome.Refused.class);
       if (upFront) {
         assertThat(outcome.summary().changes()).isZero();
@@ -81,7 +81,7 @@ public sealed interface Comes {
   /// @param named text that the message must contain
   record Delayed(String why, String named) implements Comes {
     @Override
-    public Message toldBy(RunOutcome outcome, List<RunEvent> journal) {
+    public Message activeNode(RunOutcome outcome, List<RunEvent> journal) {
       assertThat(outcome).isInstanceOf(RunOutcome.Done.class);
       Message told =
           journal.stream()

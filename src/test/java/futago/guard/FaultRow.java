@@ -11,9 +11,10 @@ import java.util.List;
 /// @param begins injects the fault before `apply`
 /// @param ends fixes the fault as an operator would
 /// @param comes the expected outcome of `apply`
-record FaultRow(String name, List<PlatformName> on, Meddling begins, Meddling ends, Comes comes) {
+record FaultRow(
+    String name, List<PlatformName> on, FaultAction begins, FaultAction ends, Comes comes) {
   /// An operation on the nodes that injects or removes a fault.
-  interface Meddling {
+  interface FaultAction {
     void to(Simulation nodes) throws Exception;
   }
 

@@ -29,7 +29,8 @@ final class Harm {
   }
 
   /// Makes matching commands on a node fail with the given status and error.
-  static FaultRow.Meddling failing(String node, Predicate<String> which, int status, String error) {
+  static FaultRow.FaultAction failing(
+      String node, Predicate<String> which, int status, String error) {
     return nodes -> nodes.faults(node).add(which, new Faults.Fail(status, error));
   }
 

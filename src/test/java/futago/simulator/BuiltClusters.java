@@ -29,7 +29,7 @@ final class BuiltClusters implements AfterTestExecutionCallback, AfterAllCallbac
     if (!status.groupOn().equals(Optional.of("alice"))) {
       cluster.act(new ActionRequest.Switchover(Optional.of("alice")));
     }
-    cluster.untilWholeOn("alice");
+    cluster.awaitHealthyOn("alice");
     cluster.sql("alice", "DROP TABLE IF EXISTS kept");
     return cluster;
   }

@@ -122,7 +122,7 @@ final class ClusterLife implements Scene, AutoCloseable {
         if (rest.isEmpty()) {
           name(cluster.until("all is well", ClusterStatus::hasFullRedundancy));
         } else {
-          cluster.untilWholeOn(rest);
+          cluster.awaitHealthyOn(rest);
         }
       }
       case "apart" -> cluster.untilTheDisksAreApart();
@@ -151,9 +151,9 @@ final class ClusterLife implements Scene, AutoCloseable {
   @Override
   public Duration until(Callable<Boolean> so) throws Exception {
     Instant start = cluster.simulation.clock().instant();
-    var patience = new Patience();
+    var poller = new Poller();
     while (!so.call()) {
-      patience.pause("did not come about");
+      poller.pause("did not come about");
     }
     return Duration.between(start, cluster.simulation.clock().instant());
   }

@@ -83,7 +83,7 @@ record ClusterWork(SimulatedCluster cluster, Secret switches) {
       case RunOutcome.Failed failed ->
           refused(
               failed.failures().stream()
-                  .map(each -> each.step() + " " + TEXTS.format(each.cure())));
+                  .map(each -> each.step() + " " + TEXTS.format(each.remedy())));
       default ->
           outcome.summary().applied() + outcome.summary().changes() == 0
               ? "nothing to do\n"
@@ -123,7 +123,7 @@ record ClusterWork(SimulatedCluster cluster, Secret switches) {
     var said = new StringBuilder();
     for (Drill drill : Drill.suiting(cluster.simulation.spec())) {
       said.append(drill(drill.id()));
-      cluster.untilWholeOn("alice");
+      cluster.awaitHealthyOn("alice");
     }
     return said.toString();
   }

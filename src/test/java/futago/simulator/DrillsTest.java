@@ -74,7 +74,7 @@ class DrillsTest {
         .isEqualTo(result.outagesMillis().stream().mapToLong(Long::longValue).sum())
         .isGreaterThan(result.longestMillis());
     assertThat(result.rows().orElseThrow().lost()).isZero();
-    assertThat(result.whole()).isTrue();
+    assertThat(result.healthy()).isTrue();
   }
 
   private static void killDatabase(SimulatedCluster cluster, String node) {
@@ -109,9 +109,9 @@ class DrillsTest {
     phases.clear();
     var over = new CompletableFuture<DrillResult>();
     Thread drilling = Thread.ofVirtual().start(() -> run(cluster, plan, phases, over));
-    var patience = new Patience();
+    var poller = new Poller();
     while (!now.getAsBoolean()) {
-      patience.pause("%s has come as far as %s", drill, phases);
+      poller.pause("%s has come as far as %s", drill, phases);
     }
     drilling.interrupt();
     drilling.join();

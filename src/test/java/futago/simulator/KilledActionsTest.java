@@ -38,14 +38,14 @@ class KilledActionsTest {
 
   /// @param wanted selects among the crash points of an uninterrupted action
   /// @return the number of crashes
-  private static int killed(PlatformName platform, Predicate<ActionDeath.Moment> wanted)
+  private static int killed(PlatformName platform, Predicate<SimulatedCrash.Moment> wanted)
       throws Exception {
     try (var cluster = new SimulatedCluster(platform)) {
       cluster.apply();
-      var deaths = new Deaths(cluster);
+      var crashes = new CrashSeries(cluster);
       int died = 0;
-      for (Acted acted : Acted.values()) {
-        died += deaths.in(new ActionDeed(cluster, acted), wanted);
+      for (TestedAction acted : TestedAction.values()) {
+        died += crashes.in(new CrashableAction(cluster, acted), wanted);
       }
       cluster.everythingIsModelled();
       return died;

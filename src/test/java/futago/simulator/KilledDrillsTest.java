@@ -45,16 +45,16 @@ class KilledDrillsTest {
 
   /// @param wanted selects among the crash points of an uninterrupted drill
   /// @return the number of crashes
-  private static int killed(PlatformName platform, Predicate<ActionDeath.Moment> wanted)
+  private static int killed(PlatformName platform, Predicate<SimulatedCrash.Moment> wanted)
       throws Exception {
-    Predicate<ActionDeath.Moment> here =
+    Predicate<SimulatedCrash.Moment> here =
         moment -> ELSEWHERE.stream().noneMatch(moment.line()::contains);
     try (var cluster = new SimulatedCluster(platform)) {
       cluster.apply();
-      var deaths = new Deaths(cluster);
+      var crashes = new CrashSeries(cluster);
       int died = 0;
       for (Drill drill : Drill.suiting(cluster.simulation.spec())) {
-        died += deaths.in(new DrillDeed(cluster, drill), here.and(wanted));
+        died += crashes.in(new CrashableDrill(cluster, drill), here.and(wanted));
       }
       cluster.everythingIsModelled();
       return died;

@@ -48,13 +48,13 @@ class SecondMoveTest {
     String away = home.equals("alice") ? "bob" : "alice";
 
     SimProcess first = abandoned(cluster, platform, "bob", away);
-    cluster.untilWholeOn(away);
+    cluster.awaitHealthyOn(away);
     SimProcess second = abandoned(cluster, platform, secondRunsOn, home);
     assertThat(preferred(cluster)).contains(home);
     end(cluster, "bob", first);
 
     assertThat(preferred(cluster)).as("what the old move leaves").contains(home);
-    cluster.untilWholeOn(home);
+    cluster.awaitHealthyOn(home);
     end(cluster, secondRunsOn, second);
     assertThat(constraints(cluster)).as("what the new move leaves").isEmpty();
     assertThat(cluster.command("alice", "cibadmin", "-Q")).doesNotContain("futago-move");
@@ -98,9 +98,9 @@ class SecondMoveTest {
   private static void end(SimulatedCluster cluster, String node, SimProcess move)
       throws InterruptedException {
     cluster.command(node, "kill", "-TERM", Integer.toString(move.pid()));
-    var patience = new Patience();
+    var poller = new Poller();
     while (shells(cluster, node).contains(move)) {
-      patience.pause("the move goes on");
+      poller.pause("the move goes on");
     }
   }
 

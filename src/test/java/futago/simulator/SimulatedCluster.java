@@ -166,13 +166,13 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /// Waits until all commands started over SSH have exited.
   void awaitOrphans() throws InterruptedException {
-    var patience = new Patience();
+    var poller = new Poller();
     while (simulation.spec().nodes().stream()
         .map(node -> simulation.machine(node.name()))
         .flatMap(machine -> machine.processes().all().stream())
         .filter(process -> process.parent().isEmpty())
         .anyMatch(process -> process.argv().indexOf("-c") == 1)) {
-      patience.pause("what was started never ends");
+      poller.pause("what was started never ends");
     }
   }
 
@@ -183,17 +183,17 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /// Returns a drill runner whose test client connects through the virtual IP.
   DrillRunner drills() {
-    return new DrillRunner(ground(nodes));
+    return new DrillRunner(environment(nodes));
   }
 
   /// Returns a drill environment that reaches the nodes through the given connections.
-  DrillEnvironment ground(ClusterNodes by) {
-    return SimulatedDrills.ground(simulation, by, PASSWORD);
+  DrillEnvironment environment(ClusterNodes by) {
+    return SimulatedDrills.environment(simulation, by, PASSWORD);
   }
 
   /// Returns the database as a client reaches it.
   ProbeTarget database() {
-    return ground(nodes).target();
+    return environment(nodes).target();
   }
 
   private ClusterActions actions() {
@@ -207,16 +207,16 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /// Polls until the cluster status matches `wanted`.
   ClusterStatus until(String what, Predicate<ClusterStatus> wanted) throws InterruptedException {
-    var patience = new Patience();
+    var poller = new Poller();
     ClusterStatus status = reader.read();
     while (!wanted.test(status)) {
-      patience.pause("%s; last seen: %s", what, status);
+      poller.pause("%s; last seen: %s", what, status);
       status = reader.read();
     }
     return status;
   }
 
-  ClusterStatus untilWholeOn(String node) throws InterruptedException {
+  ClusterStatus awaitHealthyOn(String node) throws InterruptedException {
     return until(
         "all is well, and the database on " + node,
         status -> status.hasFullRedundancy() && status.groupOn().filter(node::equals).isPresent());

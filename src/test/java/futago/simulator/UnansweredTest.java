@@ -121,7 +121,7 @@ class UnansweredTest {
   void noSideIsGivenUpOnAGuess() throws Exception {
     try (var cluster = new SimulatedCluster(PlatformName.DEBIAN_COROSYNC)) {
       cluster.apply();
-      cluster.untilWholeOn("alice");
+      cluster.awaitHealthyOn("alice");
       Set<String> programs =
           Troubles.calledBy(cluster, () -> assertThat(cluster.read().hasFullRedundancy()).isTrue());
       for (String program : programs) {

@@ -1,7 +1,7 @@
 package futago.slide;
 
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
@@ -29,7 +29,7 @@ public final class SamplePlan {
     return new Plan(
         spec(),
         stages.entrySet().stream()
-            .map(entry -> new InstallStage(entry.getKey(), entry.getValue()))
+            .map(entry -> new Stage(entry.getKey(), entry.getValue()))
             .toList());
   }
 }

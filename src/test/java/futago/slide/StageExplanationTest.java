@@ -2,8 +2,8 @@ package futago.slide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.text.Explanations;
 import futago.ui.UiFixture;
 import java.io.IOException;
@@ -44,9 +44,7 @@ class StageExplanationTest {
   @Test
   void theStagesAreThoseOfThePlans() {
     Set<String> planned =
-        PLAN.stages().stream()
-            .map(InstallStage::name)
-            .collect(Collectors.toCollection(TreeSet::new));
+        PLAN.stages().stream().map(Stage::name).collect(Collectors.toCollection(TreeSet::new));
     planned.addAll(List.of("heartbeat", "backup", "alert"));
     assertThat(planned).isEqualTo(STAGES);
   }
@@ -79,13 +77,13 @@ class StageExplanationTest {
   @Test
   void theReadersOwnNamesAreFilledIn() {
     for (Locale language : List.of(Locale.ENGLISH, Locale.JAPANESE)) {
-      for (InstallStage stage : PLAN.stages()) {
+      for (Stage stage : PLAN.stages()) {
         assertThat(StageExplanation.of(stage, PLAN.spec(), language).orElseThrow())
             .as(stage.name())
             .doesNotContainPattern(WORD);
       }
     }
-    InstallStage verify = PLAN.stages().getLast();
+    Stage verify = PLAN.stages().getLast();
     assertThat(StageExplanation.of(verify, PLAN.spec(), Locale.ENGLISH).orElseThrow())
         .contains(PLAN.spec().virtualIp().address(), PLAN.spec().nodes().getLast().name());
   }

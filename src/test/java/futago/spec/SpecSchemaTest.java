@@ -39,7 +39,7 @@ class SpecSchemaTest {
     }
 
     /// Returns the parser's errors for this path, given a document that contains only this value.
-    List<Message> objectionsTo(String value) {
+    List<Message> obstaclesTo(String value) {
       String json = value;
       for (String name : names.reversed()) {
         json = name.equals("0") ? "[" + json + "]" : "{\"%s\": %s}".formatted(name, json);
@@ -98,26 +98,26 @@ class SpecSchemaTest {
     return with("maximum").filter(place -> !place.path().matches(".*(sizeMiB|prefix)"));
   }
 
-  private static List<String> listedIn(List<Message> objections) {
-    return List.of(objections.getFirst().arguments().getLast().toString().split(", "));
+  private static List<String> listedIn(List<Message> obstacles) {
+    return List.of(obstacles.getFirst().arguments().getLast().toString().split(", "));
   }
 
   @ParameterizedTest
   @MethodSource("objects")
   void hasTheFieldsOfTheParser(Place object) {
-    List<Message> objections = object.member(UNKNOWN, ROOT).objectionsTo("1");
+    List<Message> obstacles = object.member(UNKNOWN, ROOT).obstaclesTo("1");
 
     assertThat(object.schema().get("properties").propertyNames())
-        .containsExactlyInAnyOrderElementsOf(listedIn(objections));
+        .containsExactlyInAnyOrderElementsOf(listedIn(obstacles));
   }
 
   @ParameterizedTest
   @MethodSource("choices")
   void hasTheWordsOfTheParser(Place choice) {
-    List<Message> objections = choice.objectionsTo("\"" + UNKNOWN + "\"");
+    List<Message> obstacles = choice.obstaclesTo("\"" + UNKNOWN + "\"");
 
     assertThat(choice.schema().get("enum").valueStream().map(JsonNode::asString))
-        .containsExactlyInAnyOrderElementsOf(listedIn(objections));
+        .containsExactlyInAnyOrderElementsOf(listedIn(obstacles));
   }
 
   @Test
@@ -136,10 +136,10 @@ class SpecSchemaTest {
     long minimum = number.schema().get("minimum").asLong();
     long maximum = number.schema().get("maximum").asLong();
 
-    assertThat(number.objectionsTo(Long.toString(minimum))).isEmpty();
-    assertThat(number.objectionsTo(Long.toString(maximum))).isEmpty();
-    assertThat(number.objectionsTo(Long.toString(minimum - 1))).isNotEmpty();
-    assertThat(number.objectionsTo(Long.toString(maximum + 1))).isNotEmpty();
+    assertThat(number.obstaclesTo(Long.toString(minimum))).isEmpty();
+    assertThat(number.obstaclesTo(Long.toString(maximum))).isEmpty();
+    assertThat(number.obstaclesTo(Long.toString(minimum - 1))).isNotEmpty();
+    assertThat(number.obstaclesTo(Long.toString(maximum + 1))).isNotEmpty();
   }
 
   static Stream<Path> validFiles() throws IOException {

@@ -29,7 +29,7 @@ record TextCalls(Trees trees, Flows flows) {
           "RemoteException.of");
 
   /// Methods that also format the key with the suffix `.cure`, using the same arguments.
-  private static final Set<String> WITH_CURE =
+  private static final Set<String> WITH_REMEDY =
       Set.of(
           "Finding.of",
           "Proposal.refused",
@@ -80,7 +80,7 @@ record TextCalls(Trees trees, Flows flows) {
             .filter(each -> type(each).equals("String"))
             .flatMap(flows::strings)
             .flatMap(
-                key -> WITH_CURE.contains(name) ? Stream.of(key, key + ".cure") : Stream.of(key))
+                key -> WITH_REMEDY.contains(name) ? Stream.of(key, key + ".cure") : Stream.of(key))
             .toList();
     var values = new ArrayList<Set<String>>();
     if (NODE_FIRST.contains(name)) {

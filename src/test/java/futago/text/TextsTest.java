@@ -61,7 +61,7 @@ class TextsTest {
           "\\b(?:Message\\.of|StepState\\.missing|texts\\.format)\\(\\s*" + LITERAL.pattern());
 
   /// The remedy for a finding or a node error uses the same key with the suffix `.cure`.
-  private static final String CURE =
+  private static final String REMEDY =
       "((?:alerts|backups|cluster|growth|health|operation|remote|replacement|storage|updates)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
@@ -147,9 +147,9 @@ class TextsTest {
 
   @Test
   void theWindowSaysWhatToPressAndTheCommandLineWhatToType() {
-    Message cure = Message.of("cluster.finding.standby.cure", "bob");
-    assertThat(Texts.in(Locale.ENGLISH).format(cure)).contains("futago online cluster.json bob");
-    assertThat(Texts.forWindow(Locale.ENGLISH).format(cure))
+    Message remedy = Message.of("cluster.finding.standby.cure", "bob");
+    assertThat(Texts.in(Locale.ENGLISH).format(remedy)).contains("futago online cluster.json bob");
+    assertThat(Texts.forWindow(Locale.ENGLISH).format(remedy))
         .isEqualTo("Click \"Bring bob online\" above so that the node can run resources again.");
     Message other = Message.of("diagnosis.clock", "bob", "x");
     assertThat(Texts.forWindow(Locale.JAPANESE).format(other))
@@ -193,7 +193,7 @@ class TextsTest {
         ENGLISH.values().stream()
             .flatMap(texts -> texts.stringPropertyNames().stream())
             .filter(key -> COMPUTED_PREFIXES.stream().noneMatch(key::startsWith))
-            .filter(key -> !literals.contains(base(key).replaceFirst(CURE, "$1")))
+            .filter(key -> !literals.contains(base(key).replaceFirst(REMEDY, "$1")))
             .sorted()
             .toList();
     assertThat(leftOver).isEmpty();

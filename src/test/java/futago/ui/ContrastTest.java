@@ -52,11 +52,11 @@ class ContrastTest {
   }
 
   private static void legible(Map<String, Double> theme, String words, String grounds) {
-    for (String ground : Pattern.compile(" ").splitAsStream(grounds).toList()) {
+    for (String environment : Pattern.compile(" ").splitAsStream(grounds).toList()) {
       double one = theme.get(words);
-      double other = theme.get(ground);
+      double other = theme.get(environment);
       assertThat((Math.max(one, other) + 0.05) / (Math.min(one, other) + 0.05))
-          .as("%s on %s", words, ground)
+          .as("%s on %s", words, environment)
           .isGreaterThanOrEqualTo(4.5);
     }
   }

@@ -32,7 +32,7 @@ public final class Picturing {
       List.of(new int[] {1280, 640}, new int[] {1920, 1080}, new int[] {1024, 700});
 
   private static final Path OUT = Path.of("target/screenshots");
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final double BAR = 52;
 
   private Picturing() {}
@@ -137,6 +137,6 @@ public final class Picturing {
   }
 
   private static <T> T get(Callable<T> action) {
-    return WaitForAsyncUtils.waitForAsyncFx(PATIENCE.toMillis(), action);
+    return WaitForAsyncUtils.waitForAsyncFx(TIMEOUT.toMillis(), action);
   }
 }

@@ -10,10 +10,10 @@ public final class WaitOption {
       paramLabel = "TIME",
       descriptionKey = "wait",
       converter = TimeSpan.OrNone.class)
-  private Duration patience = Duration.ofMinutes(1);
+  private Duration timeout = Duration.ofMinutes(1);
 
   /// How long to wait for a transient condition that blocks the action.
   public Duration timeout() {
-    return patience;
+    return timeout;
   }
 }

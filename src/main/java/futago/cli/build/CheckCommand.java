@@ -176,7 +176,7 @@ public final class CheckCommand implements Callable<Integer> {
           throw new CliFailure(
               ExitStatus.FAILED,
               failed.failures().stream()
-                  .map(failure -> CliError.of(failure.what(), failure.cure()))
+                  .map(failure -> CliError.of(failure.what(), failure.remedy()))
                   .toList());
       case RunOutcome.Cancelled _ -> ExitStatus.CANCELLED;
     };

@@ -57,7 +57,7 @@ public final class AlertsCommand implements Callable<Integer> {
       if (!failures.isEmpty()) {
         throw new CliFailure(
             ExitStatus.FAILED,
-            failures.stream().map(each -> CliError.of(each.what(), each.cure())).toList());
+            failures.stream().map(each -> CliError.of(each.what(), each.remedy())).toList());
       }
       return ExitStatus.DONE;
     }

@@ -53,13 +53,13 @@ public final class BackupsCommand implements Callable<Integer> {
       Backups backups = status.backups().orElseThrow();
       print(backups);
       List<Finding> findings =
-          backups.toldBy().isEmpty()
+          backups.activeNode().isEmpty()
               ? ClusterHealth.of(status).findings()
               : BackupFindings.of(backups, status.taken());
-      if (backups.toldBy().isEmpty() || !findings.isEmpty()) {
+      if (backups.activeNode().isEmpty() || !findings.isEmpty()) {
         throw new CliFailure(
             ExitStatus.FAILED,
-            findings.stream().map(each -> CliError.of(each.what(), each.cure())).toList());
+            findings.stream().map(each -> CliError.of(each.what(), each.remedy())).toList());
       }
       return ExitStatus.DONE;
     }

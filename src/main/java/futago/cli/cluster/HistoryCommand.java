@@ -56,7 +56,7 @@ public final class HistoryCommand implements Callable<Integer> {
           ? new CliFailure(ExitStatus.FAILED, "cli.history.unrecorded")
           : new CliFailure(
               ExitStatus.FAILED,
-              logs.errors().stream().map(each -> CliError.of(each.what(), each.cure())).toList());
+              logs.errors().stream().map(each -> CliError.of(each.what(), each.remedy())).toList());
     }
     if (logs.read().size() < logs.nodes().size()) {
       cli.report("history.partial", logs.read().getFirst());

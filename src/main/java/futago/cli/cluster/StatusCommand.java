@@ -174,7 +174,7 @@ public final class StatusCommand implements Callable<Integer> {
         json.putObject("health")
             .put("overall", health.overall().name())
             .put("now", cli.texts().format(health.headline().summary().what()))
-            .put("todo", cli.texts().format(health.headline().summary().cure()))
+            .put("todo", cli.texts().format(health.headline().summary().remedy()))
             .put("clients", status.clientAccess().name())
             .put("critical", health.critical())
             .put("whole", health.healthy())

@@ -10,12 +10,14 @@ import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.cli.operations.BackupSite;
 import futago.operation.drill.Drill;
+import futago.operation.drill.DrillOptions;
 import futago.operation.drill.DrillText;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -71,11 +73,11 @@ public final class DrillCommand implements Callable<Integer> {
   private boolean stay;
 
   @Option(
-      names = "--patience",
+      names = {"--timeout", "--patience"},
       paramLabel = "TIME",
-      descriptionKey = "drill-patience",
+      descriptionKey = "drill-timeout",
       converter = TimeSpan.class)
-  private Duration patience = futago.operation.drill.DrillOptions.DEFAULT.timeout();
+  private Duration timeout = DrillOptions.DEFAULT.timeout();
 
   @Option(names = "--json", descriptionKey = "drill-json")
   private boolean json;
@@ -102,7 +104,7 @@ public final class DrillCommand implements Callable<Integer> {
     ClusterSpec spec =
         demo ? ExampleSpec.of(platform.platform()) : SpecFile.of(words.getFirst()).read(cli);
     List<Drill> drills = chosen(words.getLast(), spec);
-    var settings = new DrillSettings(yes, acceptRisk, differences.typed(), stay, patience, json);
+    var settings = new DrillSettings(yes, acceptRisk, differences.typed(), stay, timeout, json);
     if (demo) {
       return new DrillDemo(cli, settings, platform.platform()).run(drills);
     }
@@ -142,6 +144,6 @@ public final class DrillCommand implements Callable<Integer> {
   }
 
   private static String ids() {
-    return String.join(", ", java.util.Arrays.stream(Drill.values()).map(Drill::id).toList());
+    return String.join(", ", Arrays.stream(Drill.values()).map(Drill::id).toList());
   }
 }

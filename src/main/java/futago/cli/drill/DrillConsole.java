@@ -60,7 +60,7 @@ final class DrillConsole {
     var results = new ArrayList<DrillResult>();
     for (Drill drill : drills) {
       results.add(run(drill));
-      if (!results.getLast().whole()) {
+      if (!results.getLast().healthy()) {
         break;
       }
     }
@@ -110,7 +110,7 @@ final class DrillConsole {
   private static CliFailure refused(List<Finding> why) {
     return new CliFailure(
         ExitStatus.REFUSED,
-        why.stream().map(each -> CliError.of(each.what(), each.cure())).toList());
+        why.stream().map(each -> CliError.of(each.what(), each.remedy())).toList());
   }
 
   private void requireAccepted(DiskDifferences differences) throws CliFailure {

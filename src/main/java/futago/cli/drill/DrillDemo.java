@@ -62,7 +62,7 @@ record DrillDemo(Cli cli, DrillSettings settings, Optional<PlatformName> platfor
             new DrillConsole(
                     cli,
                     settings,
-                    SimulatedDrills.ground(simulation, nodes, password),
+                    SimulatedDrills.environment(simulation, nodes, password),
                     new DrillOptions(wanted.stay(), PACE, wanted.timeout()),
                     Optional.empty())
                 .run(drills);

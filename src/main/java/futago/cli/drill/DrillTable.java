@@ -49,7 +49,7 @@ record DrillTable(Cli cli) {
             Integer.toString(series.planned()),
             Long.toString(series.met()),
             Long.toString(series.lost()),
-            Long.toString(series.whole())));
+            Long.toString(series.healthy())));
     return lines;
   }
 
@@ -62,7 +62,7 @@ record DrillTable(Cli cli) {
         Long.toString(result.longestMillis()),
         seconds(result.redundancyMillis()),
         result.rows().map(rows -> Long.toString(rows.lost())).orElse("?"),
-        yesOrNo(result.whole()),
+        yesOrNo(result.healthy()),
         yesOrNo(result.met()));
   }
 

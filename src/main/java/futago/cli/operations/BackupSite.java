@@ -63,7 +63,7 @@ public final class BackupSite implements AutoCloseable {
   /// Reads the backup status. One reachable node is enough if it is the active node.
   Backups backups() throws InterruptedException, CliFailure {
     Backups backups = runner.cluster().status().backups().orElseThrow();
-    if (backups.toldBy().isEmpty()) {
+    if (backups.activeNode().isEmpty()) {
       nodes.requireBoth();
     }
     return backups;
@@ -71,7 +71,7 @@ public final class BackupSite implements AutoCloseable {
 
   /// Runs a backup operation and returns the exit status.
   int run(BackupOperation work) throws Exception {
-    Plan plan = work.plan(spec, backups().toldBy().orElse(spec.act().name()), !nodes.hasBoth());
+    Plan plan = work.plan(spec, backups().activeNode().orElse(spec.act().name()), !nodes.hasBoth());
     if (plan.nodes().size() > 1) {
       nodes.requireBoth();
     } else {
@@ -88,7 +88,7 @@ public final class BackupSite implements AutoCloseable {
   /// Restores a copy for reading, on the standby if possible.
   int copy(RestorePoint point, String database) throws Exception {
     Backups backups = backups();
-    String active = backups.toldBy().orElse(spec.act().name());
+    String active = backups.activeNode().orElse(spec.act().name());
     Optional<String> standby =
         backups.clocks().keySet().stream().filter(node -> !node.equals(active)).findFirst();
     int status = run(BackupOperation.copy(point, standby.isPresent()));

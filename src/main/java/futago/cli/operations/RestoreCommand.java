@@ -244,7 +244,7 @@ public final class RestoreCommand implements Callable<Integer> {
     if (backups.replaced().isEmpty()) {
       throw new CliFailure(
           ExitStatus.REFUSED,
-          backups.toldBy().isEmpty() ? "backups.untold" : "cli.restore.none-replaced");
+          backups.activeNode().isEmpty() ? "backups.untold" : "cli.restore.none-replaced");
     }
     confirmation.requireName(
         cli.text("backups.forget", String.join(", ", backups.replaced())), backups);

@@ -61,7 +61,7 @@ public final class UpdateCommand implements Callable<Integer> {
     if (unsupported.isPresent()) {
       throw new CliFailure(
           ExitStatus.REFUSED,
-          List.of(CliError.of(unsupported.get().what(), unsupported.get().cure())));
+          List.of(CliError.of(unsupported.get().what(), unsupported.get().remedy())));
     }
     PendingUpdates pending = PendingUpdates.read(cluster, status);
     if (options.json()) {

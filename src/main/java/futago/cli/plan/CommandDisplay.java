@@ -77,6 +77,6 @@ record CommandDisplay(Cli cli, Plan plan, boolean fullScripts) implements RunDis
   }
 
   private static String seconds(RunOutcome outcome) {
-    return "%.1f".formatted(outcome.summary().whole().toMillis() / 1000.0);
+    return "%.1f".formatted(outcome.summary().duration().toMillis() / 1000.0);
   }
 }

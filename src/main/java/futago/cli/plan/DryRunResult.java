@@ -67,7 +67,7 @@ public record DryRunResult(List<RunEvent.Checked> found, RunOutcome outcome) {
           throw new CliFailure(
               ExitStatus.FAILED,
               failed.failures().stream()
-                  .map(each -> CliError.of(each.what(), each.cure()))
+                  .map(each -> CliError.of(each.what(), each.remedy()))
                   .toList());
       case RunOutcome.Cancelled _ ->
           throw new CliFailure(ExitStatus.CANCELLED, "cli.failure.cancelled");

@@ -79,9 +79,9 @@ public final class OperationRunner implements AutoCloseable {
     RunDisplay display = display(ready);
     Confirmations confirmations = confirm(ready, display, consent);
     if (canPrompt()) {
-      Optional<Finding> objection = Recheck.objection(ready, propose(operation));
-      if (objection.isPresent()) {
-        throw failure(ExitStatus.REFUSED, objection.get());
+      Optional<Finding> obstacle = Recheck.obstacle(ready, propose(operation));
+      if (obstacle.isPresent()) {
+        throw failure(ExitStatus.REFUSED, obstacle.get());
       }
     }
     return execute(operation.name(), ready, display, confirmations);
@@ -208,7 +208,7 @@ public final class OperationRunner implements AutoCloseable {
 
   /// Converts a finding to the error that ends a command.
   public static CliFailure failure(int status, Finding why) {
-    return new CliFailure(status, List.of(CliError.of(why.what(), why.cure())));
+    return new CliFailure(status, List.of(CliError.of(why.what(), why.remedy())));
   }
 
   @Override

@@ -62,7 +62,7 @@ public final class OutcomePrinter {
       line(
           "cli.outcome.nothing",
           Integer.toString(summary.satisfied()),
-          phrases.duration(summary.whole()),
+          phrases.duration(summary.duration()),
           Integer.toString(summary.roundTrips()));
       return;
     }
@@ -75,7 +75,7 @@ public final class OutcomePrinter {
                     Integer.toString(summary.applied()),
                     Integer.toString(summary.satisfied()),
                     Integer.toString(summary.changes()),
-                    phrases.duration(summary.whole()))));
+                    phrases.duration(summary.duration()))));
     line(
         "cli.outcome.shares",
         phrases.duration(summary.remote()),
@@ -84,7 +84,7 @@ public final class OutcomePrinter {
   }
 
   private static Duration own(RunSummary summary) {
-    return summary.whole().minus(summary.remote());
+    return summary.duration().minus(summary.remote());
   }
 
   private void failure(StepFailure failure) {
@@ -99,7 +99,7 @@ public final class OutcomePrinter {
     failure.status().ifPresent(status -> indented("cli.outcome.status", Integer.toString(status)));
     quoted("cli.outcome.stderr", failure.error());
     quoted("cli.outcome.stdout", failure.output());
-    indented("cli.outcome.cure", phrases.format(failure.cure()));
+    indented("cli.outcome.cure", phrases.format(failure.remedy()));
     out.println();
   }
 

@@ -1,7 +1,7 @@
 package futago.cli.progress;
 
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.StepId;
 import futago.slide.Slides;
@@ -29,7 +29,7 @@ public final class StepNames {
   /// Builds the names of all steps of a plan, in the language of the texts.
   public StepNames(Plan plan, Texts texts) {
     for (int stage = 1; stage <= plan.stages().size(); stage++) {
-      InstallStage chapter = plan.stages().get(stage - 1);
+      Stage chapter = plan.stages().get(stage - 1);
       String stageTitle = Slides.title(chapter, texts);
       for (int number = 1; number <= chapter.steps().size(); number++) {
         Step step = chapter.steps().get(number - 1);

@@ -30,7 +30,7 @@ public final class BackupMessages {
     }
     if (backups.made().isEmpty()) {
       return Message.of(
-          backups.toldBy().isEmpty() && backups.lacking().size() < 2
+          backups.activeNode().isEmpty() && backups.lacking().size() < 2
               ? "backups.untold"
               : "backups.none-yet");
     }

@@ -43,7 +43,7 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
                 Message.of("cluster.now.doing.cure")),
             Tone.BUSY,
             now.rest())
-        : new Headline(new Finding(what, now.summary().cure()), now.tone(), now.rest());
+        : new Headline(new Finding(what, now.summary().remedy()), now.tone(), now.rest());
   }
 
   /// The headline when no poll has completed for the given time, for example because the control
@@ -81,8 +81,8 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
                         "cluster.now.if-dead",
                         node,
                         TransientState.peerOf(node, status),
-                        first.cure()))
-            .orElse(first.cure());
+                        first.remedy()))
+            .orElse(first.remedy());
     Message lead = service(status);
     return new Headline(
         new Finding(

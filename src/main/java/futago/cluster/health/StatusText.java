@@ -54,7 +54,7 @@ public record StatusText(Function<Message, String> translate, ZoneId zone) {
   /// What is happening now, and what to do.
   public List<String> now(ClusterHealth health) {
     Finding now = health.headline().summary();
-    return List.of(translate.apply(now.what()), translate.apply(now.cure()));
+    return List.of(translate.apply(now.what()), translate.apply(now.remedy()));
   }
 
   /// Nodes, data and resources.
@@ -101,7 +101,7 @@ public record StatusText(Function<Message, String> translate, ZoneId zone) {
     lines.add(translate("cluster.text.attention"));
     for (Finding finding : health.headline().rest()) {
       lines.add("  * " + TerminalText.clean(translate.apply(finding.what())));
-      lines.add("    " + TerminalText.clean(translate.apply(finding.cure())));
+      lines.add("    " + TerminalText.clean(translate.apply(finding.remedy())));
     }
     return lines;
   }

@@ -82,14 +82,14 @@ record TransientState(ClusterStatus status, PollMemory past) {
             summary ->
                 new Headline(
                     summary,
-                    summary.cure().key().equals("cluster.now.alone.cure") ? Tone.WARN : Tone.BUSY,
+                    summary.remedy().key().equals("cluster.now.alone.cure") ? Tone.WARN : Tone.BUSY,
                     findings.stream().filter(each -> !isUsual(each)).toList()));
   }
 
   /// Puts an outage first in the sentence, and drops a sentence that contradicts the client checks.
   private Optional<Finding> inLineWithClients(Finding summary) {
     boolean failing = status.clientAccess().isFailing();
-    if (!DURING_OUTAGE.contains(summary.cure().key())) {
+    if (!DURING_OUTAGE.contains(summary.remedy().key())) {
       return Optional.of(summary).filter(_ -> !failing);
     }
     if (status.groupOn().isPresent() && !failing) {
@@ -101,7 +101,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
             .map(Finding::what)
             .orElseGet(() -> Message.of("cluster.now.down"));
     Message down = Message.of("cluster.now.but", outage, summary.what());
-    return Optional.of(new Finding(down, summary.cure()))
+    return Optional.of(new Finding(down, summary.remedy()))
         .filter(_ -> !ClientFindings.isAnswering(status));
   }
 

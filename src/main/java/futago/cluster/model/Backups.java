@@ -1,5 +1,6 @@
 package futago.cluster.model;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import futago.platform.program.BackupProgram;
 import futago.platform.program.CorruptCopy;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 /// @param to the backup repository
 /// @param lacking the nodes on which backups are not set up
 /// @param clocks the current time on each node that reported its backup state
-/// @param toldBy the active node, which is the source of the following components, except for
+/// @param activeNode the active node, which is the source of the following components, except for
 ///   restore drills and copies; empty if it did not report
 /// @param made the backups, oldest first
 /// @param archived the time up to which WAL is in the repository
@@ -33,7 +34,7 @@ public record Backups(
     String to,
     List<String> lacking,
     Map<String, Instant> clocks,
-    Optional<String> toldBy,
+    @JsonProperty("toldBy") Optional<String> activeNode,
     List<Backup> made,
     Optional<Instant> archived,
     Optional<Instant> waitingSince,
@@ -78,7 +79,7 @@ public record Backups(
 
   /// The current time on the active node.
   public Optional<Instant> now() {
-    return toldBy.map(clocks::get);
+    return activeNode.map(clocks::get);
   }
 
   /// Whether the cluster still has the database, and the role toward the repository, that it had in

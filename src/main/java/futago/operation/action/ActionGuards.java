@@ -24,11 +24,11 @@ public final class ActionGuards {
   /// Creates a guard that lets a step start only if the action would not be refused.
   ///
   /// @param accepted the differences between the disks that the user has accepted
-  /// @param patience how long to wait for a retryable refusal to clear
+  /// @param timeout how long to wait for a retryable refusal to clear
   public static Guard allowing(
-      ClusterContext cluster, ActionRequest request, DiskDifferences accepted, Duration patience) {
+      ClusterContext cluster, ActionRequest request, DiskDifferences accepted, Duration timeout) {
     return cluster.refusingGuard(
-        patience,
+        timeout,
         status ->
             refusal(cluster.spec(), request, status).or(() -> accepted.refusalIfExceeded(status)));
   }

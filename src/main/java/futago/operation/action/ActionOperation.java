@@ -4,8 +4,8 @@ import futago.cluster.health.ClientFindings;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.engine.Guard;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
@@ -96,7 +96,7 @@ public record ActionOperation(ActionRequest request) implements Operation {
     var outcome = new OutcomeGuard(cluster, action);
     steps.add(StepBuilder.of(STAGE + ".check").on(nodes.getFirst()).always().guardedBy(outcome));
     NodeSpec act = active.map(cluster::node).orElse(cluster.spec().act());
-    var plan = new Plan(cluster.spec(), act, List.of(new InstallStage(STAGE, steps)), nodes);
+    var plan = new Plan(cluster.spec(), act, List.of(new Stage(STAGE, steps)), nodes);
     return Proposal.ready(plan, List.of(action.expectation()))
         .concluding(
             () ->
@@ -130,17 +130,17 @@ public record ActionOperation(ActionRequest request) implements Operation {
     }
 
     @Override
-    public Optional<Guard.Objection> evaluate() throws InterruptedException {
+    public Optional<Guard.Obstacle> evaluate() throws InterruptedException {
       after = cluster.status();
       Optional<Finding> clients = ActionVerdict.clientFailure(action, after);
       return ActionVerdict.unmetPostcondition(action, after)
           .or(() -> clients)
-          .map(why -> new Guard.Objection(why.what(), why.cure(), clients.isPresent()));
+          .map(why -> new Guard.Obstacle(why.what(), why.remedy(), clients.isPresent()));
     }
 
     /// The client checks need a moment to notice a database that has just started.
     @Override
-    public Duration patience() {
+    public Duration timeout() {
       return Duration.ofSeconds(30);
     }
 

@@ -75,7 +75,7 @@ final class ActionVerdict {
         };
     return ClientFindings.ofAccess(after)
         .filter(_ -> promisesDatabase && after.groupOn().isPresent())
-        .map(failure -> Finding.of("cluster.failed.no-clients", failure.what(), failure.cure()));
+        .map(failure -> Finding.of("cluster.failed.no-clients", failure.what(), failure.remedy()));
   }
 
   /// Checks a postcondition that needs Pacemaker's view, and fails if that view is unavailable.

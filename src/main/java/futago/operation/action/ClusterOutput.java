@@ -32,7 +32,7 @@ public class ClusterOutput implements OutputReader {
                 line)
             : Finding.of(
                 "cluster.failed.command", failure.node(), failure.status().orElseThrow(), line);
-    return failure.explainedAs(why.what(), why.cure());
+    return failure.explainedAs(why.what(), why.remedy());
   }
 
   /// Returns the last non-blank line of standard error, or of standard output if standard error is

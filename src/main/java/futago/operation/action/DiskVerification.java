@@ -5,8 +5,8 @@ import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
 import futago.command.Content;
 import futago.command.Run;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.Proposal;
@@ -130,7 +130,7 @@ public record DiskVerification(ClusterNodes nodes, String active, String standby
             .always()
             .runs(StorageProgram.call("resync", Long.toString(confirmed.kib())).within(DEADLINE))
             .readBy(new StorageFailures());
-    List<InstallStage> stages = List.of(new InstallStage("action", List.of(overwrite)));
+    List<Stage> stages = List.of(new Stage("action", List.of(overwrite)));
     return Proposal.ready(new Plan(cluster.spec(), source, stages, List.of(source)), List.of());
   }
 

@@ -28,7 +28,7 @@ final class FreeSpaceOutput extends ClusterOutput {
   public StepFailure explain(StepFailure failure, Action action) {
     return codes
         .failure(failure.node())
-        .map(why -> failure.explainedAs(why.what(), why.cure()))
+        .map(why -> failure.explainedAs(why.what(), why.remedy()))
         .orElseGet(() -> super.explain(failure, action));
   }
 

@@ -26,7 +26,7 @@ public final class MoveOutput extends ClusterOutput {
               Optional.of(Finding.of("cluster.failed.move-not-returned", target, cause));
           default -> Optional.empty();
         };
-    return why.map(found -> failure.explainedAs(found.what(), found.cure()))
+    return why.map(found -> failure.explainedAs(found.what(), found.remedy()))
         .orElseGet(() -> super.explain(failure, action));
   }
 }

@@ -79,7 +79,7 @@ public record ReadinessCheck(ClusterContext cluster, String programs, String act
     return findings.stream()
         .map(Finding::what)
         .reduce((first, second) -> Message.of("cluster.now.but", first, second))
-        .map(all -> new Finding(all, findings.getFirst().cure()));
+        .map(all -> new Finding(all, findings.getFirst().remedy()));
   }
 
   /// Returns the lines before `end`; empty if the script did not get that far.
@@ -101,12 +101,12 @@ public record ReadinessCheck(ClusterContext cluster, String programs, String act
   }
 
   @Override
-  public Optional<Objection> evaluate() throws InterruptedException {
-    return obstacle().map(why -> new Objection(why.what(), why.cure(), false));
+  public Optional<Obstacle> evaluate() throws InterruptedException {
+    return obstacle().map(why -> new Obstacle(why.what(), why.remedy(), false));
   }
 
   @Override
-  public Duration patience() {
+  public Duration timeout() {
     return Duration.ZERO;
   }
 }

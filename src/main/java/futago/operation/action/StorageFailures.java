@@ -9,7 +9,7 @@ final class StorageFailures extends ClusterOutput {
   public StepFailure explain(StepFailure failure, Action action) {
     return new StorageOutput(failure.output().lines().toList())
         .failure(failure.node())
-        .map(why -> failure.explainedAs(why.what(), why.cure()))
+        .map(why -> failure.explainedAs(why.what(), why.remedy()))
         .orElseGet(() -> super.explain(failure, action));
   }
 }

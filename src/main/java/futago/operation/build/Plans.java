@@ -1,7 +1,7 @@
 package futago.operation.build;
 
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.stage.ChangeReview;
 import futago.stage.PlanInput;
@@ -46,18 +46,18 @@ public final class Plans {
   public static Plan installation(PlanInput input, BackupInput backups) {
     var stages = new ArrayList<>(coreStages(input));
     if (input.spec().backup().isPresent()) {
-      stages.add(new InstallStage("backup", new BackupSteps(input, backups).inOrder()));
+      stages.add(new Stage("backup", new BackupSteps(input, backups).inOrder()));
     } else if (input.backedUp()) {
-      stages.add(new InstallStage("backup", List.of(BackupSteps.disable(input.spec()))));
+      stages.add(new Stage("backup", List.of(BackupSteps.disable(input.spec()))));
     }
     List<Step> alerts = new AlertSteps(input).inOrder();
     if (!alerts.isEmpty()) {
-      stages.add(new InstallStage("alert", alerts));
+      stages.add(new Stage("alert", alerts));
     }
     return new Plan(input.spec(), input.act(), stages);
   }
 
-  private static List<InstallStage> coreStages(PlanInput input) {
+  private static List<Stage> coreStages(PlanInput input) {
     boolean corosync = input.platform().name().hasCorosync();
     var settings = new SettingsSteps(input);
     List<Step> drbd = new DrbdSteps(input).inOrder();
@@ -70,15 +70,15 @@ public final class Plans {
     pacemaker.addAll(postgresql.afterStart());
     pacemaker.addAll(StepBuilder.inOrder(settings.closeOldPorts()));
     return List.of(
-        new InstallStage("install", install),
-        new InstallStage("ossettings", corosync ? settings.inOrder() : settings.inOrderOfTalk()),
+        new Stage("install", install),
+        new Stage("ossettings", corosync ? settings.inOrder() : settings.inOrderOfTalk()),
         corosync
-            ? new InstallStage("messaging", new CorosyncSteps(input).inOrder())
-            : new InstallStage("heartbeat", new HeartbeatSteps(input).inOrder()),
-        new InstallStage("drbd", drbd),
-        new InstallStage("postgresql", postgresql.inOrder()),
-        new InstallStage("pacemaker", pacemaker),
-        new InstallStage("verify", new VerifySteps(input).inOrder()));
+            ? new Stage("messaging", new CorosyncSteps(input).inOrder())
+            : new Stage("heartbeat", new HeartbeatSteps(input).inOrder()),
+        new Stage("drbd", drbd),
+        new Stage("postgresql", postgresql.inOrder()),
+        new Stage("pacemaker", pacemaker),
+        new Stage("verify", new VerifySteps(input).inOrder()));
   }
 
   /// Returns the uninstall plan. It keeps the packages, and keeps the data unless `eraseData` is
@@ -105,6 +105,6 @@ public final class Plans {
             RemoveResource.step(input, eraseData),
             corosync ? settings.undo() : settings.undoOfTalk(),
             corosync ? PackagingRemoval.step() : PackagingRemoval.stepOfTalk());
-    return new Plan(input.spec(), input.act(), List.of(new InstallStage("remove", steps)));
+    return new Plan(input.spec(), input.act(), List.of(new Stage("remove", steps)));
   }
 }

@@ -1,5 +1,6 @@
 package futago.operation.drill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import futago.text.Message;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.Optional;
 /// @param redundancyMillis the time from the fault until the cluster was fully redundant again;
 ///   empty if it never was
 /// @param rows the client's row counts; empty if the rows could not be read back
-/// @param whole whether the cluster was healthy at the end, regardless of which node was active
+/// @param healthy whether the cluster was healthy at the end, regardless of which node was active
 /// @param unmet the unmet expectations; empty if the drill passed
 /// @param findings the status findings seen during the drill, and the drill's risk to the data
 /// @param platform the platform of the nodes, such as `debian-corosync`; empty if unknown
@@ -36,7 +37,7 @@ public record DrillResult(
     List<Long> outagesMillis,
     Optional<Long> redundancyMillis,
     Optional<Rows> rows,
-    boolean whole,
+    @JsonProperty("whole") boolean healthy,
     List<Message> unmet,
     List<Message> findings,
     Optional<String> platform) {

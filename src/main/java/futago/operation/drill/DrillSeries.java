@@ -1,5 +1,6 @@
 package futago.operation.drill;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -10,10 +11,16 @@ import java.util.stream.LongStream;
 ///   cluster unhealthy
 /// @param run the number of drills run
 /// @param met the number that met their expectations
-/// @param whole the number that left the cluster healthy
+/// @param healthy the number that left the cluster healthy
 /// @param lost the total of acknowledged rows that were lost
 /// @param kinds a summary for each kind of drill, in order of first run
-public record DrillSeries(int planned, int run, long met, long whole, long lost, List<Kind> kinds) {
+public record DrillSeries(
+    int planned,
+    int run,
+    long met,
+    @JsonProperty("whole") long healthy,
+    long lost,
+    List<Kind> kinds) {
   /// The summary for one kind of drill.
   ///
   /// @param drill the drill
@@ -71,7 +78,7 @@ public record DrillSeries(int planned, int run, long met, long whole, long lost,
         planned,
         results.size(),
         results.stream().filter(DrillResult::met).count(),
-        results.stream().filter(DrillResult::whole).count(),
+        results.stream().filter(DrillResult::healthy).count(),
         lost(results),
         results.stream()
             .map(DrillResult::drill)

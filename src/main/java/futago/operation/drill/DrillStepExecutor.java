@@ -3,10 +3,10 @@ package futago.operation.drill;
 import futago.cluster.model.Finding;
 import futago.cluster.model.PacemakerView;
 import futago.engine.EventListener;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
 import futago.engine.RunOutcome;
 import futago.engine.Runner;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.OperationResult;
@@ -120,7 +120,7 @@ final class DrillStepExecutor {
         new Plan(
             cluster.spec(),
             cluster.spec().act(),
-            List.of(new InstallStage("action", List.of(step))),
+            List.of(new Stage("action", List.of(step))),
             List.of(host));
     Runner runner =
         cluster.runner(

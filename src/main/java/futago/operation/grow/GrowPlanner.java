@@ -7,8 +7,8 @@ import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeReport;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.Proposal;
@@ -125,7 +125,7 @@ record GrowPlanner(ClusterContext cluster, ClusterStatus status, DiskSpace space
             cluster.spec(), Platforms.planned(status.platform().orElseThrow(), cluster.spec()));
     List<Step> steps = new GrowSteps(cluster, program, node).inOrder(space);
     return Proposal.ready(
-            new Plan(cluster.spec(), node, List.of(new InstallStage("grow", steps))), announcement)
+            new Plan(cluster.spec(), node, List.of(new Stage("grow", steps))), announcement)
         .concluding(
             () ->
                 cluster.status().dataDisk().stream()

@@ -28,7 +28,7 @@ record Obstacles(PlanInput input, Survivor survivor, Optional<Long> newDiskBytes
                 .filter(_ -> ReplacementPlan.retiresOldNode(replacement, survivor)),
             // Once the old node is gone, the survivor might need the new node to regain quorum.
             survivor
-                .objectionToLeaving(input.spec(), replacement)
+                .obstacleToLeaving(input.spec(), replacement)
                 .filter(_ -> !replacement.hasReached(Replacement.Progress.DETACHED)))
         .flatMap(Optional::stream)
         .toList();

@@ -218,6 +218,6 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
     return refused(
         new Finding(
             Change.joined(obstacles.stream().map(Finding::what).toList()).orElseThrow(),
-            Change.joined(obstacles.stream().map(Finding::cure).toList()).orElseThrow()));
+            Change.joined(obstacles.stream().map(Finding::remedy).toList()).orElseThrow()));
   }
 }

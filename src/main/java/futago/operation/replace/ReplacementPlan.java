@@ -2,8 +2,8 @@ package futago.operation.replace;
 
 import futago.cluster.health.ClusterHealth;
 import futago.engine.Guard;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.action.ReadinessCheck;
@@ -63,18 +63,17 @@ final class ReplacementPlan {
   }
 
   Plan build() {
-    List<InstallStage> stages =
+    List<Stage> stages =
         Stream.of(
-                new InstallStage("install", prepare()),
-                new InstallStage("replace", removeOldNode()),
-                new InstallStage("ossettings", settings()),
-                new InstallStage("drbd", replicate()),
-                new InstallStage("messaging", join()),
-                new InstallStage("pacemaker", loadResources()),
-                new InstallStage(
-                    "backup", input.backedUp() ? only(List.of("backup.timer")) : List.of()),
-                new InstallStage("alert", alerts()),
-                new InstallStage("verify", verify()))
+                new Stage("install", prepare()),
+                new Stage("replace", removeOldNode()),
+                new Stage("ossettings", settings()),
+                new Stage("drbd", replicate()),
+                new Stage("messaging", join()),
+                new Stage("pacemaker", loadResources()),
+                new Stage("backup", input.backedUp() ? only(List.of("backup.timer")) : List.of()),
+                new Stage("alert", alerts()),
+                new Stage("verify", verify()))
             .filter(stage -> !stage.steps().isEmpty())
             .toList();
     return new Plan(input.spec(), input.act(), stages);
@@ -106,10 +105,10 @@ final class ReplacementPlan {
   private List<Step> removeOldNode() {
     var oldNode = new OldNodeSteps(input, replacement);
     var mayLeave =
-        new SurvivorGuard(cluster, input, now -> now.objectionToLeaving(input.spec(), replacement));
+        new SurvivorGuard(cluster, input, now -> now.obstacleToLeaving(input.spec(), replacement));
     var hasLeft =
         new SurvivorGuard(
-            cluster, input, now -> now.objectionToDetaching(input.spec(), replacement));
+            cluster, input, now -> now.obstacleToDetaching(input.spec(), replacement));
     return StepBuilder.inOrder(
         oldNode.retire().plannedIf(retiresOldNode(replacement, survivor)).guardedBy(mayLeave),
         oldNode.awaitLeavingWitness(),

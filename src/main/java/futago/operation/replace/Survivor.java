@@ -89,7 +89,7 @@ record Survivor(
   }
 
   /// Returns why the old node must not leave the cluster now.
-  Optional<Finding> objectionToLeaving(ClusterSpec spec, Replacement replacement) {
+  Optional<Finding> obstacleToLeaving(ClusterSpec spec, Replacement replacement) {
     String name = replacement.survivor().name();
     String old = replacement.old().name();
     if (!serving) {
@@ -103,8 +103,8 @@ record Survivor(
 
   /// Returns why the old node must not be deleted from the configuration now. A running node that
   /// is cut off would consider itself the only survivor.
-  Optional<Finding> objectionToDetaching(ClusterSpec spec, Replacement replacement) {
-    return objectionToLeaving(spec, replacement)
+  Optional<Finding> obstacleToDetaching(ClusterSpec spec, Replacement replacement) {
+    return obstacleToLeaving(spec, replacement)
         .or(
             () ->
                 Optional.of(Finding.of("replacement.old-is-back", replacement.old().name()))

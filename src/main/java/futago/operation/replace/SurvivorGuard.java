@@ -22,23 +22,23 @@ record SurvivorGuard(
     ClusterContext cluster, PlanInput input, Function<Survivor, Optional<Finding>> problem)
     implements Guard {
   @Override
-  public Optional<Objection> evaluate() throws InterruptedException {
+  public Optional<Obstacle> evaluate() throws InterruptedException {
     NodeSpec node = input.hosts().replacement().orElseThrow().survivor();
     Probe probe = Survivor.probe(input, node);
     try {
       return problem
           .apply(Survivor.parse(cluster.probe(node, List.of(probe)).text(probe)))
-          .map(found -> new Objection(found.what(), found.cure(), true));
+          .map(found -> new Obstacle(found.what(), found.remedy(), true));
     } catch (RemoteException e) {
-      return Optional.of(new Objection(e.userMessage(), e.remedy(), true));
+      return Optional.of(new Obstacle(e.userMessage(), e.remedy(), true));
     } catch (UnansweredProbeException e) {
-      return Optional.of(new Objection(e.userMessage(), Message.of("remote.untold.cure"), true));
+      return Optional.of(new Obstacle(e.userMessage(), Message.of("remote.untold.cure"), true));
     }
   }
 
   /// Long enough for Corosync to notice that the old node has stopped.
   @Override
-  public Duration patience() {
+  public Duration timeout() {
     return Duration.ofMinutes(1);
   }
 }

@@ -3,8 +3,8 @@ package futago.operation.update;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeState;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.Proposal;
 import futago.operation.action.ActionGuards;
@@ -169,8 +169,7 @@ record UpdatePlanner(
         .anyMatch(each -> each.name().matches("postgresql-?[0-9]+(-server)?"))) {
       conclusion.add(Message.of("updates.done.release-notes"));
     }
-    return Proposal.ready(
-            new Plan(spec(), second, List.of(new InstallStage("update", all))), announcement)
+    return Proposal.ready(new Plan(spec(), second, List.of(new Stage("update", all))), announcement)
         .concluding(() -> conclusion)
         .advising(
             List.of(

@@ -20,13 +20,13 @@ public final class SimulatedDrills {
   ///
   /// @param nodes the connections to the nodes
   /// @param password the password of the superuser `postgres` with which the cluster was built
-  public static DrillEnvironment ground(
+  public static DrillEnvironment environment(
       SimulatedHosts simulation, ClusterNodes nodes, Secret password) {
-    return ground(simulation, simulation.spec(), nodes, password, simulation.speed());
+    return environment(simulation, simulation.spec(), nodes, password, simulation.speed());
   }
 
   /// Returns the drill environment for a simulation that will run at this speed during the drill.
-  public static DrillEnvironment ground(
+  public static DrillEnvironment environment(
       SimulatedHosts simulation,
       ClusterSpec spec,
       ClusterNodes nodes,

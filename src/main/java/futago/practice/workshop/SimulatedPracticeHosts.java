@@ -92,7 +92,7 @@ public final class SimulatedPracticeHosts implements PracticeHosts {
 
   @Override
   public DrillEnvironment drillEnvironment(ClusterSpec spec, ClusterNodes nodes) {
-    return SimulatedDrills.ground(simulation, spec, nodes, password, speed);
+    return SimulatedDrills.environment(simulation, spec, nodes, password, speed);
   }
 
   @Override

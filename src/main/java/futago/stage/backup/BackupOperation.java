@@ -2,8 +2,8 @@ package futago.stage.backup;
 
 import futago.command.Probe;
 import futago.command.Run;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.program.BackupProgram;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// the meantime, `futago-backup` refuses to continue.
 ///
 /// @param name the command that starts the operation, for the journal
-public record BackupOperation(String name, InstallStage stage) {
+public record BackupOperation(String name, Stage stage) {
   /// Creates a backup immediately.
   public static BackupOperation backUp(boolean full) {
     return of(
@@ -182,6 +182,6 @@ public record BackupOperation(String name, InstallStage stage) {
             .runs(BackupFiles.parts());
     StepBuilder[] all =
         Stream.concat(Stream.of(update), Stream.of(steps)).toArray(StepBuilder[]::new);
-    return new BackupOperation(stage, new InstallStage(stage, StepBuilder.inOrder(all)));
+    return new BackupOperation(stage, new Stage(stage, StepBuilder.inOrder(all)));
   }
 }

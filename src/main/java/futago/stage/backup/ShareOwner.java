@@ -4,8 +4,8 @@ import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.Template;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.StepState;
 import futago.spec.BackupRepository;
 import futago.stage.CheckContext;
@@ -37,7 +37,7 @@ public final class ShareOwner {
         || !(check instanceof RepositoryCheck.HasBackups)) {
       return installation;
     }
-    var first = new InstallStage("restore", StepBuilder.inOrder(step(place)));
+    var first = new Stage("restore", StepBuilder.inOrder(step(place)));
     return new Plan(
         installation.spec(),
         installation.act(),

@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.OnlyIf;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.command.Template;
 import futago.command.WaitFor;
 import futago.engine.StepState;
 import futago.platform.Services;
@@ -16,6 +17,7 @@ import futago.stage.ServiceConfigDigest;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -64,23 +66,17 @@ record SecondLink(PlanInput input) {
     return new OnlyIf(
         Message.of("stage.condition.corosync-reloads"),
         Run.script(
-            """
-            %s
-            runs corosync && runs pacemaker || exit 1
-            (
-            %s
-            ) || exit
-            now=$(
-            %s
-            ) || exit 2
-            wanted=%s
-            [ -z "$now" ] || [ -z "$wanted" ] || [ "$now" = "$wanted" ]
-            """
-                .formatted(
+            Template.render(
+                "scripts/corosync-can-reload.sh",
+                Map.of(
+                    "runs",
                     Services.RUNS,
+                    "started",
                     STARTED.probe().script(),
+                    "secondLink",
                     CommonProbes.secondLink().script(),
-                    Shell.quote(wanted()))),
+                    "wanted",
+                    Shell.quote(wanted())))),
         List.of(Run.asRoot("corosync-cfgtool", "-R"), Run.asRoot("touch", pidFile)));
   }
 

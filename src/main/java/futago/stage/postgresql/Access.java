@@ -4,6 +4,7 @@ import futago.command.Content;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.command.Template;
 import futago.engine.Target;
 import futago.platform.Superuser;
 import futago.platform.program.HealthProgram;
@@ -15,6 +16,7 @@ import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import java.util.ArrayList;
+import java.util.Map;
 
 /// Configures database access: the `pg_hba.conf` rules, the application role and the database that
 /// it owns. An existing role or database is left unchanged.
@@ -54,27 +56,15 @@ public final class Access {
     return Probe.text(
         "application",
         "(tried|stopped|running( owner)?( database)?)?",
-        """
-        data=%s
-        [ -s "$data/PG_VERSION" ] || exit 0
-        server=
-        [ ! -f "$data/postmaster.pid" ] || read -r server <"$data/postmaster.pid"
-        case $server in 0* | *[!0-9]*) server= ;; esac
-        if [ -n "$server" ] && kill -0 "$server"; then
-          port=$(sed -n 4p "$data/postmaster.pid")
-          case $port in '' | *[!0-9]*) exit 2 ;; esac
-          found=$(su - postgres -s /bin/sh -c %s" -p $port") || exit 2
-          echo running $found
-        elif [ -e %s ]; then
-          echo tried
-        else
-          echo stopped
-        fi
-        """
-            .formatted(
+        Template.render(
+            "scripts/application-state.sh",
+            Map.of(
+                "data",
                 Shell.quote(spec.drbd().mount() + "/data"),
+                "query",
                 Shell.quote(Shell.quote(Superuser.psql(spec, "psql", "-At", "-c", select).argv())),
-                REACHED));
+                "marker",
+                REACHED)));
   }
 
   /// Returns whether nothing needs to be created: the object exists, or the database is stopped and

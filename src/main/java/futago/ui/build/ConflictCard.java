@@ -71,7 +71,7 @@ public final class ConflictCard {
       card.getChildren().add(buttons);
       return card;
     }
-    card.getChildren().add(Widgets.wrappingLabel(language.format("ui.conflict.cure"), "cure"));
+    card.getChildren().add(Widgets.wrappingLabel(language.format("ui.conflict.cure"), "remedy"));
     var fields = new ArrayList<TextField>();
     Button go =
         Widgets.button(

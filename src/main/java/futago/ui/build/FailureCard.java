@@ -52,7 +52,7 @@ public record FailureCard(Language language, Function<StepId, String> titles) {
             6,
             Widgets.heading(Icon.FAILED, title(failure)),
             Widgets.wrappingLabel(language.format(failure.what())),
-            Widgets.wrappingLabel(remedy(failure), "cure"));
+            Widgets.wrappingLabel(remedy(failure), "remedy"));
     String log = log(failure);
     if (!log.isBlank()) {
       part.getChildren().add(Widgets.wrappingLabel(log, "notice-log"));
@@ -65,7 +65,7 @@ public record FailureCard(Language language, Function<StepId, String> titles) {
   }
 
   private String remedy(StepFailure failure) {
-    return language.format("ui.failure.cure", language.format(failure.cure()));
+    return language.format("ui.failure.cure", language.format(failure.remedy()));
   }
 
   private String log(StepFailure failure) {

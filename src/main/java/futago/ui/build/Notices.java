@@ -103,7 +103,7 @@ final class Notices {
             new FailureCard(language, titles)
                 .of(
                     failed.failures(),
-                    form(first.node(), first.cure(), first.what()),
+                    form(first.node(), first.remedy(), first.what()),
                     skip(first.step())));
       }
       case RunOutcome.Refused refused ->

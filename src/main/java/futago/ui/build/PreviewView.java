@@ -41,7 +41,7 @@ public final class PreviewView extends BorderPane {
                 Icon.PREVIOUS.of(18), language.bind("ui.preview.back"), back, "#preview-back"),
             Widgets.growWidth(
                 Widgets.wrappingLabel(
-                    language.bind("ui.preview.text", platform), "#preview-note", "cure")));
+                    language.bind("ui.preview.text", platform), "#preview-note", "remedy")));
     VBox centre =
         Widgets.styled(
             new VBox(

@@ -196,7 +196,7 @@ public final class RunModel {
       case RunEvent.Finished finished -> finished(finished);
       case RunEvent.RunFinished finished -> {
         if (phase.get() != Phase.LOOKING) {
-          took = took.plus(finished.outcome().summary().whole());
+          took = took.plus(finished.outcome().summary().duration());
         }
         // Publish the last step before the outcome, so that views following the run are already
         // there.

@@ -1,8 +1,8 @@
 package futago.ui.build;
 
-import futago.engine.InstallStage;
 import futago.engine.Plan;
 import futago.engine.RunOutcome;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.StepId;
 import futago.slide.Slide;
@@ -70,7 +70,7 @@ public final class WorkModel {
   /// The explanation of the selected stage, as Markdown.
   public Optional<String> explanation(Locale language) {
     Plan plan = slides.plan();
-    InstallStage stage = plan.stages().get(slides.current().get().stageNumber() - 1);
+    Stage stage = plan.stages().get(slides.current().get().stageNumber() - 1);
     return StageExplanation.of(stage, plan.spec(), language);
   }
 

@@ -26,7 +26,7 @@ record ActionOffer(String id, Message label, ActionRequest request, Optional<Act
     return switch (plan.get()) {
       case ActionPlan.Ready _ -> List.of();
       case ActionPlan.NothingToDo nothing -> List.of(nothing.message());
-      case ActionPlan.Refused refused -> List.of(refused.why().what(), refused.why().cure());
+      case ActionPlan.Refused refused -> List.of(refused.why().what(), refused.why().remedy());
     };
   }
 }

@@ -29,7 +29,7 @@ final class AttentionView extends VBox {
                     finding ->
                         Widgets.finding(
                             Widgets.wrappingLabel(language.format(finding.what()), "finding-what"),
-                            language.format(finding.cure())))
+                            language.format(finding.remedy())))
                 .toList());
   }
 }

@@ -63,7 +63,7 @@ final class EventsView extends VBox {
     ToggleButton fold = Widgets.sectionToggle(new SimpleStringProperty("crm_mon -r"), "#crm-fold");
     Label usage =
         Widgets.wrappingLabel(
-            language.bindText(this::usage, model.usage(), model.age()), "#cluster-usage", "cure");
+            language.bindText(this::usage, model.usage(), model.age()), "#cluster-usage", "remedy");
     Widgets.setChildren(
         this,
         Widgets.showWhen(new VBox(6, usage, rule()), usage.textProperty().isNotEmpty()),
@@ -154,7 +154,7 @@ final class EventsView extends VBox {
   }
 
   private Region fencing(Advice advice, Runnable protection) {
-    Hyperlink link = Widgets.link("", protection, "#fencing-cure");
+    Hyperlink link = Widgets.link("", protection, "#fencing-remedy");
     link.textProperty().bind(language.bind("ui.cluster.fencing.link"));
     Label survives =
         Widgets.wrappingLabel(

@@ -15,7 +15,7 @@ import javafx.scene.layout.VBox;
 /// The cluster's headline: its status in one sentence, and what to do.
 final class HeadlineView extends HBox {
 
-  private final Label remedy = Widgets.wrappingLabel("", "cure");
+  private final Label remedy = Widgets.wrappingLabel("", "remedy");
 
   HeadlineView(ClusterModel model, Language language) {
     super(10);
@@ -36,7 +36,7 @@ final class HeadlineView extends HBox {
         () -> {
           Finding finding = model.headline().get().map(Headline::summary).orElse(loading);
           what.setText(language.format(finding.what()));
-          remedy.setText(language.format(finding.cure()));
+          remedy.setText(language.format(finding.remedy()));
           getStyleClass()
               .setAll(
                   "card",

@@ -18,7 +18,7 @@ import javafx.scene.layout.VBox;
 final class SplitBrainComparisonView extends VBox {
   private final Language language;
   private final GridPane columns = new GridPane(10, 0);
-  private final Label identifiers = Widgets.wrappingLabel("", "cure");
+  private final Label identifiers = Widgets.wrappingLabel("", "remedy");
 
   SplitBrainComparisonView(Language language) {
     super(6);
@@ -38,7 +38,7 @@ final class SplitBrainComparisonView extends VBox {
     columns.addRow(0, sides.stream().map(this::column).toArray(Node[]::new));
     if (sides.isEmpty()) {
       columns.add(
-          Widgets.wrappingLabel(language.format("ui.cluster.action.sides"), "cure"), 0, 0, 2, 1);
+          Widgets.wrappingLabel(language.format("ui.cluster.action.sides"), "remedy"), 0, 0, 2, 1);
     }
     identifiers.setText(
         sides.stream()
@@ -53,7 +53,8 @@ final class SplitBrainComparisonView extends VBox {
     var column = new VBox(2, Widgets.label(side.node(), "notice-title"));
     side.lines(ZoneId.systemDefault())
         .forEach(
-            line -> column.getChildren().add(Widgets.wrappingLabel(language.format(line), "cure")));
+            line ->
+                column.getChildren().add(Widgets.wrappingLabel(language.format(line), "remedy")));
     return column;
   }
 }

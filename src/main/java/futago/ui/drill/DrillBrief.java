@@ -79,7 +79,7 @@ record DrillBrief(DrillModel model, Language language) {
     block
         .getChildren()
         .addAll(
-            Widgets.wrappingLabel(language.format("drill.text.on", node), "cure"),
+            Widgets.wrappingLabel(language.format("drill.text.on", node), "remedy"),
             CodeBlock.of(commands, model.spec(), language.texts()));
   }
 
@@ -95,7 +95,7 @@ record DrillBrief(DrillModel model, Language language) {
           .add(
               Widgets.finding(
                   Widgets.wrappingLabel(language.format(finding.what())),
-                  language.format(finding.cure())));
+                  language.format(finding.remedy())));
     }
     return Widgets.styled(all, "#drill-obstacle", "drill-obstacle");
   }

@@ -23,7 +23,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 
 /// The selected drill and its state. Use on the JavaFX thread only; a drill runs on its own thread.
 public final class DrillModel {
-  private final DrillEnvironment ground;
+  private final DrillEnvironment environment;
   private final DrillRunner runner;
   private final DrillOptions options;
   private final DrillHistory history;
@@ -60,18 +60,18 @@ public final class DrillModel {
     record Refused(List<Finding> why) implements State {}
   }
 
-  /// @param ground the cluster to run drills on
+  /// @param environment the cluster to run drills on
   /// @param log stores the results
   /// @param busyElsewhere whether another operation is running on the cluster
   /// @param fxExecutor schedules a task on the JavaFX thread
   public DrillModel(
-      DrillEnvironment ground,
+      DrillEnvironment environment,
       DrillOptions options,
       DrillLog log,
       BooleanSupplier busyElsewhere,
       Executor fxExecutor) {
-    this.ground = ground;
-    this.runner = new DrillRunner(ground);
+    this.environment = environment;
+    this.runner = new DrillRunner(environment);
     this.options = options;
     this.history = new DrillHistory(log, fxExecutor);
     this.progress = new DrillProgressModel(fxExecutor);
@@ -105,11 +105,11 @@ public final class DrillModel {
 
   /// The nodes' power control, if available.
   Optional<PowerControl> power() {
-    return ground.power();
+    return environment.power();
   }
 
   ClusterSpec spec() {
-    return ground.spec();
+    return environment.spec();
   }
 
   /// Whether a drill is running.

@@ -34,7 +34,7 @@ record DrillOutcome(DrillModel model, Language language, ZoneId zone) {
     var head = new HBox(10, (result.met() ? Icon.CHECK : Icon.WARNING).of(22), title);
     VBox expected = column("drill.text.expected");
     text.expected(result.drill())
-        .forEach(line -> expected.getChildren().add(Widgets.wrappingLabel(line, "cure")));
+        .forEach(line -> expected.getChildren().add(Widgets.wrappingLabel(line, "remedy")));
     var all = new VBox(12, head, observations(lines), expected);
     ended
         .saveError()

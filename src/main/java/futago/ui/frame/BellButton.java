@@ -58,7 +58,7 @@ final class BellButton extends Button {
       Widgets.setChildren(
           list,
           Widgets.label(language.format("ui.bell.none"), "finding-what"),
-          Widgets.wrappingLabel(language.format("ui.bell.none.text"), "cure"));
+          Widgets.wrappingLabel(language.format("ui.bell.none.text"), "remedy"));
     }
     ScrollPane pane = Widgets.scroll(list);
     pane.setPrefViewportWidth(LIST_WIDTH);
@@ -86,7 +86,7 @@ final class BellButton extends Button {
                 cluster.name(),
                 cluster.hosts(),
                 language.format(finding.what()),
-                language.format(finding.cure()));
+                language.format(finding.remedy()));
     Button button =
         Widgets.button(
             Widgets.dot("toned", cluster.state().getValue().tone().style()),

@@ -83,12 +83,12 @@ final class ClusterController {
   private Optional<UpkeepViews> upkeepViews = Optional.empty();
   private Optional<StatusPoller> poller = Optional.empty();
 
-  /// @param ground the cluster; the caller remains responsible for closing its connections
+  /// @param environment the cluster; the caller remains responsible for closing its connections
   /// @param time the nodes' clock
   /// @param fxExecutor schedules a task on the JavaFX thread
   /// @param practice the hosts, if faults may be injected into them
   ClusterController(
-      DrillEnvironment ground,
+      DrillEnvironment environment,
       Language language,
       WindowContext context,
       NodeTime time,
@@ -96,28 +96,28 @@ final class ClusterController {
       Runnable protection,
       Optional<PracticeHosts> practice,
       SecretResolver secrets) {
-    this.spec = ground.spec();
-    this.nodes = ground.nodes();
+    this.spec = environment.spec();
+    this.nodes = environment.nodes();
     this.fxExecutor = fxExecutor;
     this.language = language;
     // A simulated clock does not support changing its zone.
     InstantSource nodesTime = () -> time.clock().instant();
     this.clock = nodesTime.withZone(context.clock().getZone());
-    this.speed = ground.pace();
+    this.speed = environment.pace();
     this.model = new ClusterModel(spec, clock, speed);
     var cluster = new ClusterContext(spec, nodes, time.clock(), speed, secrets);
     Optional<Path> journals = Optional.of(time.state());
     this.actions =
         new ActionModel(model, new ClusterActions(cluster, journals), time.clock(), fxExecutor);
-    if (ground.simulated()) {
+    if (environment.simulated()) {
       actions.disableSaving();
     }
     Duration pace = pace(speed);
-    this.target = ground.target();
-    this.probe = new ProbeModel(target, ground.time(), pace, clock, fxExecutor);
+    this.target = environment.target();
+    this.probe = new ProbeModel(target, environment.time(), pace, clock, fxExecutor);
     this.drills =
         new DrillModel(
-            ground,
+            environment,
             new DrillOptions(false, pace, DrillOptions.DEFAULT.timeout()),
             new DrillLog(time.state(), spec.name()),
             this::isChangingCluster,
@@ -130,7 +130,8 @@ final class ClusterController {
                     now instanceof DrillModel.State.Running running
                         ? Optional.of(Message.of("cluster.now.drill", running.drill().title()))
                         : Optional.empty()));
-    this.offeredDrills = ground.simulated() ? Drill.suiting(spec) : Drill.suitingRealNodes(spec);
+    this.offeredDrills =
+        environment.simulated() ? Drill.suiting(spec) : Drill.suitingRealNodes(spec);
     this.callbacks =
         new ClusterView.Callbacks(
             this::report,

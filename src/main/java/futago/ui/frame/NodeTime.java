@@ -33,7 +33,7 @@ record NodeTime(Clock clock, double pace, Path state, Optional<Simulated> simula
   }
 
   /// Creates the environment for probes and drills on the user's own hosts.
-  static DrillEnvironment ground(ClusterSpec spec, ClusterNodes nodes, WindowContext context) {
+  static DrillEnvironment environment(ClusterSpec spec, ClusterNodes nodes, WindowContext context) {
     List<String> routes =
         Stream.concat(Stream.of(RoleTarget.DIRECTLY), spec.nodes().stream().map(NodeSpec::name))
             .toList();

@@ -38,7 +38,7 @@ final class OpenCluster {
   private final ClusterController controller;
   private final Runnable disconnect;
   private final Optional<ClusterSpec> written;
-  private final DrillEnvironment ground;
+  private final DrillEnvironment environment;
   private final Optional<Practice> practice;
   private Optional<WorkshopController> workshop = Optional.empty();
   private Optional<TalkController> talk = Optional.empty();
@@ -97,10 +97,10 @@ final class OpenCluster {
       Optional<Practice> practice) {
     this.shared = shared;
     this.practice = practice;
-    ground =
+    environment =
         practice
             .map(each -> each.hosts().drillEnvironment(spec, nodes))
-            .orElseGet(() -> NodeTime.ground(spec, nodes, shared.context()));
+            .orElseGet(() -> NodeTime.environment(spec, nodes, shared.context()));
     this.spec = spec;
     this.file = file;
     written = file.flatMap(DraftStore::spec);
@@ -109,7 +109,7 @@ final class OpenCluster {
     disconnect = close;
     controller =
         new ClusterController(
-            ground,
+            environment,
             language,
             shared.context(),
             time,
@@ -168,7 +168,13 @@ final class OpenCluster {
       workshop =
           Optional.of(
               new WorkshopController(
-                  ground, controller, practice, password, host, language, shared.fxExecutor()));
+                  environment,
+                  controller,
+                  practice,
+                  password,
+                  host,
+                  language,
+                  shared.fxExecutor()));
     }
     return workshop.get();
   }
@@ -179,7 +185,7 @@ final class OpenCluster {
       talk =
           Optional.of(
               new TalkController(
-                  shared.frame(), this, ground.nodes(), language, shared.fxExecutor()));
+                  shared.frame(), this, environment.nodes(), language, shared.fxExecutor()));
     }
     return talk;
   }
@@ -268,7 +274,7 @@ final class OpenCluster {
               controller.report();
             },
             messages -> form().ifPresent(form -> form.open("", messages)));
-    return new OperationsPage(shared, this, context, ground.nodes());
+    return new OperationsPage(shared, this, context, environment.nodes());
   }
 
   /// Handles Esc on a page: stops the running operation, or closes a confirmation or result.

@@ -107,7 +107,7 @@ record SampleViews(
                 () -> {
                   throw sampled(node);
                 });
-    DrillEnvironment ground =
+    DrillEnvironment environment =
         DrillEnvironment.real(
             plan.spec(),
             nodes,
@@ -116,7 +116,7 @@ record SampleViews(
             },
             Optional.empty());
     return new ClusterController(
-        ground,
+        environment,
         language,
         context,
         NodeTime.realTime(context),

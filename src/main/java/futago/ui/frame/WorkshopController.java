@@ -38,7 +38,7 @@ final class WorkshopController {
   /// @param password the password of the application's role, if it is known
   /// @param host adds protections to a practice cluster
   WorkshopController(
-      DrillEnvironment ground,
+      DrillEnvironment environment,
       ClusterController cluster,
       Optional<Practice> practice,
       Optional<Secret> password,
@@ -47,16 +47,16 @@ final class WorkshopController {
       Executor fxExecutor) {
     this.cluster = cluster;
     this.language = language;
-    ClusterSpec spec = ground.spec();
+    ClusterSpec spec = environment.spec();
     WorkshopState state = practice.map(Practice::state).orElseGet(WorkshopState::new);
     Optional<GuestBook> simulated = practice.flatMap(each -> each.hosts().simulatedGuestBook());
-    var client = new ApplicationClient(spec, ground.nodes()::get, password);
+    var client = new ApplicationClient(spec, environment.nodes()::get, password);
     guestBook =
         new GuestBookModel(
             simulated.orElseGet(() -> new DatabaseGuestBook(client)),
             Optional.of(client).filter(_ -> simulated.isEmpty()),
             state.book(),
-            ground.clock(),
+            environment.clock(),
             fxExecutor);
     reportedLosses = state.book().get().lost().size();
     workshop =

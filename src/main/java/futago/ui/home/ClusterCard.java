@@ -38,8 +38,8 @@ public final class ClusterCard extends HBox {
     following = (_, _, now) -> state.set(now);
     cluster.state().addListener(new WeakChangeListener<>(following));
     Label statusLabel = Widgets.wrappingLabel("", "cluster-state");
-    Label remedy = Widgets.wrappingLabel("", "cure");
-    Label backup = Widgets.wrappingLabel("", "cure", "card-backup");
+    Label remedy = Widgets.wrappingLabel("", "remedy");
+    Label backup = Widgets.wrappingLabel("", "remedy", "card-backup");
     Label where = Widgets.label("", "faint");
     where.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
     HBox title =
@@ -66,7 +66,7 @@ public final class ClusterCard extends HBox {
                   .map(
                       each ->
                           language.format(
-                              each.what().equals(now.message()) ? each.cure() : each.what()))
+                              each.what().equals(now.message()) ? each.remedy() : each.what()))
                   .collect(Collectors.joining("\n")));
           Widgets.setShown(remedy, !now.findings().isEmpty());
           backup.setText(now.backup().map(language::format).orElse(""));

@@ -21,7 +21,7 @@ public final class AlertView extends VBox {
 
   public AlertView(AlertModel model, Language language) {
     super(8);
-    Label channels = Widgets.wrappingLabel("", "#alert-ways", "cure");
+    Label channels = Widgets.wrappingLabel("", "#alert-ways", "remedy");
     var findings = Widgets.styled(new VBox(6), "#alert-findings");
     Label testStatus = Widgets.wrappingLabel("", "#alert-said", "finding-what");
     Button send =
@@ -55,7 +55,7 @@ public final class AlertView extends VBox {
                               Widgets.finding(
                                   Widgets.wrappingLabel(
                                       language.format(each.what()), "finding-what"),
-                                  language.format(each.cure())))
+                                  language.format(each.remedy())))
                       .toList());
           testStatus.setText(
               switch (test) {

@@ -62,7 +62,7 @@ public final class BackupModel {
 
   /// @param tokens the confirmation tokens that the user has given
   void begin(BackupOperation work, Set<String> tokens) {
-    Optional<String> active = backups.get().flatMap(Backups::toldBy);
+    Optional<String> active = backups.get().flatMap(Backups::activeNode);
     if (active.isEmpty()) {
       return;
     }

@@ -46,7 +46,7 @@ public final class BackupView extends VBox {
                               Widgets.finding(
                                   Widgets.wrappingLabel(
                                       language.format(each.what()), "finding-what"),
-                                  language.format(each.cure())))
+                                  language.format(each.remedy())))
                       .toList());
           Widgets.setShown(findings, !findings.getChildren().isEmpty());
         },
@@ -86,7 +86,7 @@ public final class BackupView extends VBox {
     language.observe(
         () ->
             buttons.setDisable(
-                model.isBusy() || model.backups().get().flatMap(Backups::toldBy).isEmpty()),
+                model.isBusy() || model.backups().get().flatMap(Backups::activeNode).isEmpty()),
         model.operation().state(),
         model.backups());
     restore.disableProperty().bind(buttons.disableProperty());
@@ -97,7 +97,7 @@ public final class BackupView extends VBox {
         findings,
         buttons,
         OperationPanel.of("backup", model.operation(), language),
-        messageLabel(BackupMessages::recoverySummary, "cure"),
+        messageLabel(BackupMessages::recoverySummary, "remedy"),
         restore,
         new HBox(all),
         Widgets.showWhen(
@@ -106,7 +106,7 @@ public final class BackupView extends VBox {
                     backups.made().reversed().stream()
                         .map(each -> BackupMessages.row(backups, each))
                         .toList(),
-                "cure",
+                "remedy",
                 "mono"),
             all.selectedProperty()));
   }

@@ -54,7 +54,7 @@ public final class KeyOffer extends VBox {
                 () -> text.get().stream().map(language::format).collect(Collectors.joining("\n")),
                 text),
             "#key-offer",
-            "cure"),
+            "remedy"),
         install);
   }
 

@@ -21,7 +21,7 @@ public final class NextStepsView extends VBox {
             "#use-report",
             "small"),
         Widgets.wrappingLabel(
-            language.bindText(() -> language.format(cluster.advice().next())), "cure"));
+            language.bindText(() -> language.format(cluster.advice().next())), "remedy"));
     OperationsView.protect(cluster, language).ifPresent(getChildren()::add);
   }
 }

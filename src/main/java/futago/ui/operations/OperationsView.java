@@ -223,6 +223,6 @@ public final class OperationsView extends StackPane {
   }
 
   private Label noteLabel(Message message) {
-    return Widgets.wrappingLabel(language.bindText(() -> language.format(message)), "cure");
+    return Widgets.wrappingLabel(language.bindText(() -> language.format(message)), "remedy");
   }
 }

@@ -50,7 +50,7 @@ public final class UpkeepModel {
     if (unsupported.isPresent()) {
       return new OperationState.Impossible(
           Message.of("operation.card.updates.pending"),
-          List.of(unsupported.get().what(), unsupported.get().cure()));
+          List.of(unsupported.get().what(), unsupported.get().remedy()));
     }
     return describe(PendingUpdates.read(cluster, status));
   }

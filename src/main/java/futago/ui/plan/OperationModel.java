@@ -183,7 +183,7 @@ public final class OperationModel implements OperationControls {
         selected.title(),
         selected.operation().get()::propose,
         current ->
-            Recheck.objection(selected.proposal(), current)
+            Recheck.obstacle(selected.proposal(), current)
                 .ifPresentOrElse(
                     why -> impossible(selected.title(), why), () -> execute(breakLock)));
   }
@@ -218,7 +218,7 @@ public final class OperationModel implements OperationControls {
   }
 
   private void impossible(Message title, Finding why) {
-    show(new OperationState.Impossible(title, List.of(why.what(), why.cure())));
+    show(new OperationState.Impossible(title, List.of(why.what(), why.remedy())));
   }
 
   private void show(OperationState next) {

@@ -246,8 +246,9 @@ public class OperationPanel extends VBox {
     getChildren()
         .add(
             Widgets.wrappingLabel(
-                language.format("ui.failure.cure", why.cure()), id("cure"), "cure"));
-    advice.forEach(line -> getChildren().add(Widgets.wrappingLabel(language.format(line), "cure")));
+                language.format("ui.failure.cure", why.remedy()), id("remedy"), "remedy"));
+    advice.forEach(
+        line -> getChildren().add(Widgets.wrappingLabel(language.format(line), "remedy")));
   }
 
   /// Adds the final messages, after the notices of the run if the panel shows them.

@@ -33,7 +33,7 @@ public final class PlanViews {
           all.getChildren()
               .add(
                   Widgets.wrappingLabel(
-                      language.format("ui.cluster.action.commands", above), "cure"));
+                      language.format("ui.cluster.action.commands", above), "remedy"));
         }
         all.getChildren().add(CodeBlock.of(actions, plan.spec(), language.texts()));
       }

@@ -50,7 +50,7 @@ public final class ProbeView extends VBox {
           case State.Failed failed -> language.format("ui.probe.failed", failed.reason());
         });
     Widgets.toggleStyle(note, "bad", state instanceof State.Failed);
-    Widgets.toggleStyle(note, "cure", !(state instanceof State.Failed));
+    Widgets.toggleStyle(note, "remedy", !(state instanceof State.Failed));
     // Hide the hint on how to cause an outage after the first one.
     Widgets.setShown(
         note, !(state instanceof State.Running) || model.timeline().shown().get().outages() == 0);

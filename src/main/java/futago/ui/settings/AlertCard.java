@@ -51,7 +51,7 @@ final class AlertCard {
     var fields =
         new VBox(
             10,
-            Widgets.wrappingLabel(form.language().bind("ui.alert.form"), "cure"),
+            Widgets.wrappingLabel(form.language().bind("ui.alert.form"), "remedy"),
             form.grid(List.of(50, 50), AlertFields.MAIL, AlertFields.BY),
             Widgets.showWhen(
                 form.grid(List.of(50, 50), AlertFields.USER, AlertFields.FROM),
@@ -84,7 +84,7 @@ final class AlertCard {
                 AlertFields.LANGUAGE,
                 List.of("en", "ja"),
                 language.map(it -> it.isEmpty() ? "en" : it)),
-            Widgets.wrappingLabel(form.language().bind("ui.alert.outside"), "cure"),
+            Widgets.wrappingLabel(form.language().bind("ui.alert.outside"), "remedy"),
             form.grid(List.of(50, 50), AlertFields.ALIVE, AlertFields.WATCH),
             form.field(AlertFields.PROMETHEUS));
     // When the user enters the first channel, default the alert language to the GUI's.

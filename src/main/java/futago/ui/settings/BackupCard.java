@@ -62,7 +62,7 @@ final class BackupCard {
     return new VBox(
         10,
         kinds,
-        Widgets.wrappingLabel(textOfKind("about"), "cure"),
+        Widgets.wrappingLabel(textOfKind("about"), "remedy"),
         new HBox(
             12,
             Widgets.showWhen(part("server", input.server()), remote),
@@ -74,7 +74,7 @@ final class BackupCard {
             isNeeded(FormField.BACKUP_REGION, kind -> kind == Kind.S3)),
         form.grid(
             List.of(60, 20, 20), FormField.BACKUP, FormField.BACKUP_DAYS, FormField.BACKUP_AT),
-        Widgets.wrappingLabel(language.bind("ui.backup.form"), "cure"),
+        Widgets.wrappingLabel(language.bind("ui.backup.form"), "remedy"),
         test());
   }
 

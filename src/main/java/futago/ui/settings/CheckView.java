@@ -146,6 +146,6 @@ final class CheckView extends VBox {
   }
 
   private void addNote(String message) {
-    getChildren().add(Widgets.wrappingLabel(message, "cure"));
+    getChildren().add(Widgets.wrappingLabel(message, "remedy"));
   }
 }

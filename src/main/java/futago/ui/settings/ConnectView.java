@@ -179,7 +179,7 @@ public final class ConnectView extends Columns {
             Widgets.wrappingLabel(
                 language.bindText(this::testSummary, form.model().check(0), form.model().check(1)),
                 "#connect-test-result",
-                "cure"),
+                "remedy"),
             test,
             preview,
             go),
@@ -246,7 +246,7 @@ public final class ConnectView extends Columns {
                         .orElse(""),
                 spec),
             "#connect-advice",
-            "cure");
+            "remedy");
     return Widgets.showWhen(label, label.textProperty().isNotEmpty());
   }
 

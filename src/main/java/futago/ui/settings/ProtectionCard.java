@@ -58,6 +58,6 @@ final class ProtectionCard {
   }
 
   private static Label noteLabel(Form form, String key) {
-    return Widgets.wrappingLabel(form.language().bind(key), "cure");
+    return Widgets.wrappingLabel(form.language().bind(key), "remedy");
   }
 }

@@ -115,7 +115,7 @@ final class BuildDemo {
   private List<Message> failure() {
     return switch (work.run().outcome().get().orElse(null)) {
       case RunOutcome.Failed failed ->
-          List.of(failed.failures().getFirst().what(), failed.failures().getFirst().cure());
+          List.of(failed.failures().getFirst().what(), failed.failures().getFirst().remedy());
       case RunOutcome.Refused refused -> List.of(refused.refusals().getFirst().conflict().found());
       case null, default -> work.control().error().get().stream().toList();
     };

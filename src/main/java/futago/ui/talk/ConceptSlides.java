@@ -108,7 +108,7 @@ record ConceptSlides(
       all.getChildren()
           .add(
               Widgets.wrappingLabel(
-                  language.format("talk.closing.unmeasured"), "#talk-unmeasured", "cure"));
+                  language.format("talk.closing.unmeasured"), "#talk-unmeasured", "remedy"));
     }
     for (String point :
         List.of("talk.closing.failover", "talk.closing.split-brain", "talk.closing.backups")) {
@@ -120,7 +120,7 @@ record ConceptSlides(
   private static Node figure(String id, String value, String meaning) {
     return Widgets.styled(
         new VBox(
-            2, Widgets.label(value, id, "talk-figure"), Widgets.wrappingLabel(meaning, "cure")),
+            2, Widgets.label(value, id, "talk-figure"), Widgets.wrappingLabel(meaning, "remedy")),
         "card");
   }
 }

@@ -147,7 +147,7 @@ public final class Widgets {
   public static HBox finding(Label what, String remedy) {
     return styled(
         new HBox(
-            10, Icon.WARNING.of(18), growWidth(new VBox(2, what, wrappingLabel(remedy, "cure")))),
+            10, Icon.WARNING.of(18), growWidth(new VBox(2, what, wrappingLabel(remedy, "remedy")))),
         "finding");
   }
 

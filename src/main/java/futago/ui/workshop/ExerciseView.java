@@ -99,7 +99,7 @@ public final class ExerciseView extends VBox {
   }
 
   private void prediction(Exercise exercise) {
-    add(text(exercise.goal(), "cure"), text(exercise.question(), "finding-what"));
+    add(text(exercise.goal(), "remedy"), text(exercise.question(), "finding-what"));
     for (int index = 0; index < Exercise.CHOICES; index++) {
       int choice = index;
       Button button =
@@ -181,7 +181,7 @@ public final class ExerciseView extends VBox {
                 () -> workshop.select(ALL.get(next)),
                 "#exercise-next",
                 "small")
-            : text(Message.of("workshop.finished"), "#exercise-finished", "cure"));
+            : text(Message.of("workshop.finished"), "#exercise-finished", "remedy"));
   }
 
   private Label text(Message message, String... names) {

@@ -37,7 +37,7 @@ public interface Timeline {
 
   /// The timeout after which an operation counts as hung. It is at least `time`, and longer if
   /// `time` is so short in real time that load on the real computer could exceed it.
-  default Duration patience(Duration time) {
+  default Duration timeout(Duration time) {
     return time;
   }
 

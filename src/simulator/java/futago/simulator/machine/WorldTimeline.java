@@ -41,7 +41,7 @@ public final class WorldTimeline implements Timeline, AutoCloseable {
   }
 
   @Override
-  public Duration patience(Duration time) {
+  public Duration timeout(Duration time) {
     return clock.real(time).compareTo(BUSY_COMPUTER) < 0
         ? Duration.ofMillis((long) (BUSY_COMPUTER.toMillis() * clock.speed()))
         : time;

@@ -130,7 +130,7 @@ public final class Corosync extends Membership {
     }
     CorosyncConf configuration = configuration();
     Instant now = wire.timeline().now();
-    Duration patience =
+    Duration timeout =
         Duration.ofMillis((long) (configuration.token().toMillis() * (1 + CONSENSUS)));
     var seen = new TreeSet<>(Set.of(self.name()));
     for (CorosyncConf.Node peer : configuration.nodes()) {
@@ -140,7 +140,7 @@ public final class Corosync extends Membership {
       if (IntStream.range(0, configuration.links()).anyMatch(link -> hears(peer, link))) {
         hearing.heard(peer.name());
       } else {
-        hearing.silent(peer.name(), now, patience);
+        hearing.silent(peer.name(), now, timeout);
       }
       if (hearing.isAlive(peer.name())) {
         seen.add(peer.name());

@@ -61,7 +61,7 @@ final class AgentCalls {
         };
     answered.set(
         timeline.after(
-            timeline.patience(timeout),
+            timeline.timeout(timeout),
             () -> {
               SimProcess hanging = process.get();
               if (hanging != null) {

@@ -57,7 +57,7 @@ class ApplyCommandTest {
     "HOST_KEY_UNKNOWN, 3",
     "HOST_KEY_CHANGED, 3",
   })
-  void bothNodesTroublesAreToldWithTheirCures(Kind kind, int status) {
+  void theFailuresOfBothNodesAreReportedWithTheirRemedies(Kind kind, int status) {
     cli.connector =
         cli.failing(TestCli.trouble("alice", kind), TestCli.trouble("bob", Kind.UNREACHABLE));
     for (String command : new String[] {"check", "apply", "remove"}) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterTextsTest {
   @Test
-  void everyFindingHasACure() throws Exception {
+  void everyFindingHasARemedy() throws Exception {
     var texts = new Properties();
     try (var reader =
         Files.newBufferedReader(Path.of("installer-resources/text/cluster.properties"))) {

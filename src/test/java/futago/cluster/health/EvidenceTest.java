@@ -278,7 +278,8 @@ class EvidenceTest {
     ClusterHealth health = ClusterHealth.of(cut, past);
 
     assertThat(headline(health)).doesNotContain("is back");
-    assertThat(ENGLISH.format(health.headline().summary().cure())).doesNotContain("Nothing to do");
+    assertThat(ENGLISH.format(health.headline().summary().remedy()))
+        .doesNotContain("Nothing to do");
   }
 
   /// An authentication failure shows that the node is up.

@@ -43,7 +43,7 @@ class HeadlineTest {
     for (Locale language : List.of(Locale.ENGLISH, Locale.JAPANESE)) {
       Texts texts = Texts.in(language);
       lines.add(
-          "    " + texts.format(now.summary().what()) + " " + texts.format(now.summary().cure()));
+          "    " + texts.format(now.summary().what()) + " " + texts.format(now.summary().remedy()));
     }
     lines.add("    " + now.tone());
     now.rest().forEach(each -> lines.add("    * " + Texts.in(Locale.ENGLISH).format(each.what())));

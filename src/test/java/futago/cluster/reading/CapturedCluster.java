@@ -138,9 +138,8 @@ public final class CapturedCluster {
   /// Returns a watch with long timeouts. The nodes respond immediately, so only a busy test machine
   /// can delay them.
   public ClusterWatch watch() {
-    Duration patience = Duration.ofSeconds(20);
-    return new ClusterWatch(
-        Example.SPEC, nodes, InstantSource.system(), patience, patience, patience);
+    Duration timeout = Duration.ofSeconds(20);
+    return new ClusterWatch(Example.SPEC, nodes, InstantSource.system(), timeout, timeout, timeout);
   }
 
   /// Returns the nodes by name.

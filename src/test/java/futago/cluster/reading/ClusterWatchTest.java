@@ -34,9 +34,9 @@ class ClusterWatchTest {
   /// Has a short timeout, for tests with hanging nodes.
   @AutoClose private final ClusterWatch hurried = watch(Duration.ofSeconds(2), () -> Example.NOW);
 
-  private ClusterWatch watch(Duration patience, InstantSource clock) {
+  private ClusterWatch watch(Duration timeout, InstantSource clock) {
     return new ClusterWatch(
-        Example.SPEC, Example.nodes(() -> alice, () -> bob), clock, patience, patience, patience);
+        Example.SPEC, Example.nodes(() -> alice, () -> bob), clock, timeout, timeout, timeout);
   }
 
   @Test

@@ -169,7 +169,7 @@ class ClusterActionsTest {
   }
 
   @Test
-  void patienceHasAnEnd() throws Exception {
+  void theWaitEndsAtItsTimeout() throws Exception {
     scoreBobAfter(Duration.ofDays(1));
     var said = new ArrayList<Finding>();
     assertThat(proposeSwitchover(said)).isEqualTo(new Proposal.Refused(said.getFirst(), true));

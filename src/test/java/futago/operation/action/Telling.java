@@ -107,7 +107,7 @@ record Telling(ClusterSpec spec, ClusterStatus status, boolean whole) {
       case Refused refused ->
           List.of(
               (refused.retryable() ? "refused for now: " : "refused: ") + say(refused.why().what()),
-              say(refused.why().cure()));
+              say(refused.why().remedy()));
       case NothingToDo nothing -> List.of("nothing to do: " + say(nothing.message()));
       case Ready ready -> {
         var lines = new ArrayList<>(List.of(say(ready.expectation())));

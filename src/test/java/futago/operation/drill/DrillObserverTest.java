@@ -12,10 +12,10 @@ class DrillObserverTest {
   @Test
   void aNodeThatIsOffIsSilentOnceAndNothingIsSaidOfPorts() throws Exception {
     var cluster = new CapturedCluster("healthy").dies("bob");
-    var ground =
+    var environment =
         DrillEnvironment.real(
             CapturedCluster.spec(), cluster.connections(), null, Optional.empty());
-    try (var observer = new DrillObserver(ground, _ -> {})) {
+    try (var observer = new DrillObserver(environment, _ -> {})) {
       observer.poll();
       observer.poll();
       assertThat(observer.findings())

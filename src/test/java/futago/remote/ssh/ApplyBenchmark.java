@@ -6,7 +6,6 @@ import futago.command.Action;
 import futago.command.Facts;
 import futago.command.Run;
 import futago.engine.EventListener;
-import futago.engine.InstallStage;
 import futago.engine.Journal;
 import futago.engine.Plan;
 import futago.engine.RunEvent;
@@ -14,6 +13,7 @@ import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.RunSummary;
 import futago.engine.Runner;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.StepId;
 import futago.engine.StepState;
@@ -102,7 +102,7 @@ class ApplyBenchmark {
             };
         RunOutcome outcome =
             new Runner(
-                    new Plan(spec, List.of(new InstallStage("benchmark", steps))),
+                    new Plan(spec, List.of(new Stage("benchmark", steps))),
                     Map.of("alice", FreeLock.on(alice), "bob", FreeLock.on(bob)),
                     EventListener.all(journal, watch),
                     RunOptions.defaults(),
@@ -110,12 +110,12 @@ class ApplyBenchmark {
                 .run();
         assertThat(outcome).isInstanceOf(RunOutcome.Done.class);
         RunSummary summary = ((RunOutcome.Done) outcome).summary();
-        Duration outside = summary.whole().minus(summary.remote());
+        Duration outside = summary.duration().minus(summary.remote());
         System.out.printf(
             "%-52s %12.2f %13.1f%% %8d MiB %8d MiB%n",
             name,
-            summary.whole().toMillis() / 1000.0,
-            100.0 * outside.toNanos() / summary.whole().toNanos(),
+            summary.duration().toMillis() / 1000.0,
+            100.0 * outside.toNanos() / summary.duration().toNanos(),
             before >> 20,
             most.get() >> 20);
       }

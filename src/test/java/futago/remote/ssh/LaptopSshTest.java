@@ -43,13 +43,13 @@ class LaptopSshTest {
     var alice =
         new SshSpec(
             "alice", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
-    Message cure =
+    Message remedy =
         new LoginErrors("alice", new TargetResolver(files).resolve(alice))
             .noPassword(List.of())
             .remedy();
 
     for (Locale language : List.of(Locale.ENGLISH, Locale.JAPANESE)) {
-      assertThat(Texts.in(language).format(cure))
+      assertThat(Texts.in(language).format(remedy))
           .contains("authorized_keys", "root@alice")
           .doesNotContain("ssh-copy-id");
     }

@@ -32,7 +32,7 @@ class NamedPipeTest {
     }
   }
 
-  private static String openAfter(Duration patience, IOException... refusals) throws IOException {
+  private static String openAfter(Duration timeout, IOException... refusals) throws IOException {
     var left = new ArrayDeque<>(List.of(refusals));
     return NamedPipe.whenFree(
         () -> {
@@ -41,6 +41,6 @@ class NamedPipeTest {
           }
           throw left.remove();
         },
-        patience);
+        timeout);
   }
 }

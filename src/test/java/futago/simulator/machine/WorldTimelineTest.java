@@ -84,7 +84,7 @@ class WorldTimelineTest {
 
   @Test
   void aBusyComputerIsNoReasonToCallSomethingHanging() {
-    assertThat(timeline.patience(Duration.ofSeconds(20))).isEqualTo(Duration.ofSeconds(3000));
-    assertThat(timeline.patience(Duration.ofHours(2))).isEqualTo(Duration.ofHours(2));
+    assertThat(timeline.timeout(Duration.ofSeconds(20))).isEqualTo(Duration.ofSeconds(3000));
+    assertThat(timeline.timeout(Duration.ofHours(2))).isEqualTo(Duration.ofHours(2));
   }
 }

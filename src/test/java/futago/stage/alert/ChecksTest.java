@@ -101,7 +101,7 @@ class ChecksTest {
     String time = "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d(:\\d\\d)?( [A-Z+][A-Z0-9:+-]*[A-Z0-9])?";
     assertThat(line.get(4).replaceAll(time, "T"))
         .isEqualTo(TEXTS.format(judged.what()).replaceAll(time, "T"));
-    assertThat(line.get(5)).isEqualTo(TEXTS.format(judged.cure()));
+    assertThat(line.get(5)).isEqualTo(TEXTS.format(judged.remedy()));
   }
 
   @ParameterizedTest

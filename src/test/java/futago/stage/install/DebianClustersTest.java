@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Run;
 import futago.engine.Confirmations;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
 import futago.engine.Refusal;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.Runner;
+import futago.engine.Stage;
 import futago.engine.StepState;
 import futago.remote.CommandResult;
 import futago.remote.ScriptedNode;
@@ -170,7 +170,7 @@ class DebianClustersTest {
 
   private RunOutcome apply(Confirmations confirmations) throws Exception {
     return new Runner(
-            new Plan(spec, List.of(new InstallStage("install", List.of(step)))),
+            new Plan(spec, List.of(new Stage("install", List.of(step)))),
             Map.of("alice", host.node("alice"), "bob", new ScriptedNode("bob")),
             _ -> {},
             RunOptions.defaults().confirming(confirmations),

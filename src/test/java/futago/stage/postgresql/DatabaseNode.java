@@ -8,12 +8,12 @@ import futago.command.LocalShell;
 import futago.command.Run;
 import futago.command.WriteFile;
 import futago.engine.EventListener;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
 import futago.engine.RunEvent;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.Runner;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.StepState;
 import futago.operation.build.Plans;
@@ -179,7 +179,7 @@ final class DatabaseNode implements AutoCloseable {
         Plans.installation(input).steps().stream()
             .filter(step -> ids.matcher(step.id().value()).matches())
             .toList();
-    var plan = new Plan(input.spec(), List.of(new InstallStage("postgresql", steps)));
+    var plan = new Plan(input.spec(), List.of(new Stage("postgresql", steps)));
     var said = new StringBuilder();
     EventListener listener =
         event -> message(event).ifPresent(text -> said.append(TEXTS.format(text)).append('\n'));
@@ -202,7 +202,7 @@ final class DatabaseNode implements AutoCloseable {
           Optional.of(why);
       case RunEvent.Checked checked when checked.state() instanceof StepState.Conflict conflict ->
           Optional.of(conflict.found());
-      case RunEvent.Failed failed -> Optional.of(failed.failure().cure());
+      case RunEvent.Failed failed -> Optional.of(failed.failure().remedy());
       default -> Optional.empty();
     };
   }

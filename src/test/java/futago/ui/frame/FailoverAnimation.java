@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// it with `mvn -q test -Dtest=FailoverAnimation`.
 class FailoverAnimation extends WindowFixture {
   private static final Path FILE = Path.of("docs/failover.gif");
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final int WIDTH = 1000;
   private static final int HEIGHT = 630;
   private static final Duration BRIEFLY = Duration.ofMillis(1100);
@@ -24,27 +24,27 @@ class FailoverAnimation extends WindowFixture {
 
   @Test
   void record() throws Exception {
-    var steps = new WorkshopSteps(window, PATIENCE, _ -> {});
+    var steps = new WorkshopSteps(window, TIMEOUT, _ -> {});
     long begun = System.nanoTime();
     window.click("#enter-today");
     steps.build();
     window.click("#start-guest-book");
     steps.insert("Will this row survive?");
-    window.await(PATIENCE, () -> window.says("#now", "All is well"));
+    window.await(TIMEOUT, () -> window.says("#now", "All is well"));
     // Encode afterward, because the failover does not wait.
     var frames = new ArrayList<>(List.of(frame()));
     window.fire("#power-alice");
-    window.await(PATIENCE, () -> window.says("#now", "The database is down"));
+    window.await(TIMEOUT, () -> window.says("#now", "The database is down"));
     frames.add(frame());
     while (!window.says("#guest-book", "Read from bob")) {
       String before = state();
-      window.await(PATIENCE, () -> !state().equals(before) && hasVirtualIpArrived());
+      window.await(TIMEOUT, () -> !state().equals(before) && hasVirtualIpArrived());
       frames.add(frame());
     }
     System.out.printf(
         "From Home to the surviving row: %d s%n",
         Duration.ofNanos(System.nanoTime() - begun).toSeconds());
-    window.await(PATIENCE, () -> window.says("#now", "bob took over") && hasVirtualIpArrived());
+    window.await(TIMEOUT, () -> window.says("#now", "bob took over") && hasVirtualIpArrived());
     frames.add(frame());
     try (var gif = new GifFile(FILE)) {
       for (int i = 0; i < frames.size(); i++) {

@@ -13,7 +13,7 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /// Sends key presses to a window.
 final class Keyboard {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /// How long to wait for key releases, which never arrive if the window has lost the focus.
   private static final Duration FOCUS = Duration.ofSeconds(2);
@@ -26,7 +26,7 @@ final class Keyboard {
     var seen = new AtomicInteger();
     EventHandler<KeyEvent> counting = _ -> seen.incrementAndGet();
     WaitForAsyncUtils.waitForAsyncFx(
-        PATIENCE.toMillis(),
+        TIMEOUT.toMillis(),
         () -> {
           stage.addEventFilter(KeyEvent.KEY_RELEASED, counting);
           var robot = new Robot();
@@ -39,6 +39,6 @@ final class Keyboard {
       WaitForAsyncUtils.waitForFxEvents();
     }
     WaitForAsyncUtils.waitForAsyncFx(
-        PATIENCE.toMillis(), () -> stage.removeEventFilter(KeyEvent.KEY_RELEASED, counting));
+        TIMEOUT.toMillis(), () -> stage.removeEventFilter(KeyEvent.KEY_RELEASED, counting));
   }
 }

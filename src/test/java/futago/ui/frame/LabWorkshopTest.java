@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 @Tag("workshop")
 class LabWorkshopTest extends WindowFixture {
   private static final Duration START = Duration.ofMinutes(30);
-  private static final Duration PATIENCE = Duration.ofMinutes(8);
+  private static final Duration TIMEOUT = Duration.ofMinutes(8);
 
   private final Instant begun = Instant.now();
 
@@ -40,7 +40,7 @@ class LabWorkshopTest extends WindowFixture {
       window.on(() -> window.frame().home());
       window.click("#lab-delete");
       window.click("#dialog-yes");
-      window.await(PATIENCE, () -> window.has("#lab-start"));
+      window.await(TIMEOUT, () -> window.has("#lab-start"));
       assertThat(window.says("#lab", "The practice lab is not running.")).isTrue();
     } finally {
       super.close();
@@ -61,8 +61,8 @@ class LabWorkshopTest extends WindowFixture {
     new WorkshopSteps(window, START, pictures).build();
     report("the cluster is built");
 
-    var steps = new WorkshopSteps(window, PATIENCE, pictures);
-    window.await(PATIENCE, () -> window.text("#cluster-usage").contains("Connections: "));
+    var steps = new WorkshopSteps(window, TIMEOUT, pictures);
+    window.await(TIMEOUT, () -> window.text("#cluster-usage").contains("Connections: "));
     assertThat(window.text("#cluster-usage"))
         .contains("Disk space: ", "Database size: ", " of 100");
     pictures.accept("usage");
@@ -133,8 +133,8 @@ class LabWorkshopTest extends WindowFixture {
 
   private void backupsAndAlertsWork(PictureSeries pictures) {
     window.turnTo(ClusterPage.CARE);
-    window.await(PATIENCE, () -> window.says("#alert-inbox", "bob"));
-    window.await(PATIENCE, () -> window.says("#care", "Last backup"));
+    window.await(TIMEOUT, () -> window.says("#alert-inbox", "bob"));
+    window.await(TIMEOUT, () -> window.says("#care", "Last backup"));
     pictures.accept("operations");
     window.turnTo(ClusterPage.CLUSTER);
   }
@@ -142,7 +142,7 @@ class LabWorkshopTest extends WindowFixture {
   private String sql(String statement) {
     window.write("#sql-text", statement);
     window.fire("#sql-run");
-    window.await(PATIENCE, () -> !window.text("#sql-result").equals("Running…"));
+    window.await(TIMEOUT, () -> !window.text("#sql-result").equals("Running…"));
     return window.text("#sql-result");
   }
 

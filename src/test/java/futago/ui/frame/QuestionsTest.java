@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.cluster.reading.CapturedCluster;
 import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
-import futago.engine.InstallStage;
+import futago.engine.Stage;
 import futago.remote.ssh.SecretRequest;
 import futago.remote.ssh.UnknownHostKey;
 import futago.slide.StageExplanation;
@@ -171,7 +171,7 @@ class QuestionsTest extends WindowFixture {
     window.on(
         () -> {
           for (Locale language : Language.ALL) {
-            for (InstallStage stage : plan.stages()) {
+            for (Stage stage : plan.stages()) {
               String text = StageExplanation.of(stage, plan.spec(), language).orElseThrow();
               assertThat(Markdown.of(text).getChildren()).as(stage.name()).hasSizeGreaterThan(4);
             }

@@ -21,7 +21,7 @@ import org.testfx.api.FxRobot;
 
 /// Gives the talk with a presentation remote.
 class TalkTest extends WindowFixture {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final int CLICKS_TO_THE_FAILOVER = 15;
   private static final List<int[]> PROJECTORS =
       List.of(new int[] {1920, 1080}, new int[] {1024, 768});
@@ -35,7 +35,7 @@ class TalkTest extends WindowFixture {
   private void click() {
     window.press(KeyCode.PAGE_DOWN);
     try {
-      window.await(PATIENCE, () -> !window.has("#talk-hint.waiting"));
+      window.await(TIMEOUT, () -> !window.has("#talk-hint.waiting"));
     } catch (AssertionError e) {
       throw new AssertionError("the slide shows " + window.words("#talk"), e);
     }

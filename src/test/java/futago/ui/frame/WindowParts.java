@@ -21,7 +21,7 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /// Queries and operates a window's controls by CSS selector, on the JavaFX thread.
 class WindowParts {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /// The number of times that a chain of updates can be requeued on the JavaFX thread.
   private static final int TURNS = 4;
@@ -135,16 +135,16 @@ class WindowParts {
 
   /// Waits for a condition, which is evaluated on the JavaFX thread.
   final void await(BooleanSupplier condition) {
-    await(PATIENCE, condition);
+    await(TIMEOUT, condition);
   }
 
   /// Waits for a condition, which is evaluated on the JavaFX thread.
   ///
-  /// @param patience the timeout
-  final void await(Duration patience, BooleanSupplier condition) {
-    Instant deadline = Instant.now().plus(patience);
+  /// @param timeout the timeout
+  final void await(Duration timeout, BooleanSupplier condition) {
+    Instant deadline = Instant.now().plus(timeout);
     while (!ask(condition::getAsBoolean)) {
-      assertThat(Instant.now()).as("did not come to be within " + patience).isBefore(deadline);
+      assertThat(Instant.now()).as("did not come to be within " + timeout).isBefore(deadline);
       WaitForAsyncUtils.waitForFxEvents();
     }
   }
@@ -174,7 +174,7 @@ class WindowParts {
 
   static <T> T get(Callable<T> question) {
     try {
-      return WaitForAsyncUtils.waitForAsyncFx(PATIENCE.toMillis(), question);
+      return WaitForAsyncUtils.waitForAsyncFx(TIMEOUT.toMillis(), question);
     } catch (RuntimeException e) {
       throw new AssertionError(e.getCause() == null ? e : e.getCause());
     }

@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 /// exercises: `mvn test -Dfutago.groups=benchmark -Dtest=WorkshopBenchmark`.
 @Tag("benchmark")
 class WorkshopBenchmark extends WindowFixture {
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   @Test
   void allSixExercisesAtNormalSpeed() {
-    var steps = new WorkshopSteps(window, PATIENCE, _ -> {});
+    var steps = new WorkshopSteps(window, TIMEOUT, _ -> {});
     long begun = System.nanoTime();
     window.click("#enter-today");
     steps.build();

@@ -11,9 +11,9 @@ import javafx.scene.Node;
 /// Does the workshop's exercises with the controls that a participant uses, in a simulation or in
 /// the lab.
 ///
-/// @param patience the deadline for each reaction of the cluster
+/// @param timeout the deadline for each reaction of the cluster
 /// @param picture saves a screenshot under a name, or does nothing
-record WorkshopSteps(TestWindow window, Duration patience, Consumer<String> picture) {
+record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> picture) {
   private static final List<String> NODES = List.of("alice", "bob");
 
   void build() {
@@ -204,7 +204,7 @@ record WorkshopSteps(TestWindow window, Duration patience, Consumer<String> pict
 
   private void await(BooleanSupplier condition) {
     try {
-      window.await(patience, condition);
+      window.await(timeout, condition);
     } catch (AssertionError e) {
       picture.accept("timeout");
       throw new AssertionError("the window shows " + window.words(".futago"), e);

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 /// The workshop in a simulation, as a participant does it.
 @Tag("slow")
 class WorkshopTest extends WindowFixture {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private WorkshopSteps steps(String series) {
-    return new WorkshopSteps(window, PATIENCE, new PictureSeries(window, series));
+    return new WorkshopSteps(window, TIMEOUT, new PictureSeries(window, series));
   }
 
   @Test
@@ -65,7 +65,7 @@ class WorkshopTest extends WindowFixture {
 
     window.click("#tab-sql");
     window.click("#power-line");
-    window.await(PATIENCE, () -> window.has(".link-cut") || window.has(".link-waiting"));
+    window.await(TIMEOUT, () -> window.has(".link-cut") || window.has(".link-waiting"));
     assertThat(steps.insert("while replication is cut")).isEqualTo("alice");
     assertThat(window.has("#book-bob")).isFalse();
     window.click("#power-line");

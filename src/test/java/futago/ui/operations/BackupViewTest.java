@@ -158,7 +158,7 @@ class BackupViewTest {
   void aFullRepositoryIsNotTakenForTheNodesDisk() throws Exception {
     alice.on("backup backup", 1, "futago-backup: [28] No space left on device");
     press("#backup-now");
-    assertThat(said("#backup-cure")).contains("the repository is full");
+    assertThat(said("#backup-remedy")).contains("the repository is full");
   }
 
   @Test

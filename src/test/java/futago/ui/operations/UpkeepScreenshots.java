@@ -2,8 +2,8 @@ package futago.ui.operations;
 
 import futago.cluster.reading.Example;
 import futago.command.Run;
-import futago.engine.InstallStage;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
@@ -97,7 +97,7 @@ class UpkeepScreenshots {
                         .runs(Run.asRoot(name.equals("resync") ? command : name)))
             .toList();
     return Proposal.ready(
-            new Plan(SPEC, List.of(new InstallStage("action", steps))),
+            new Plan(SPEC, List.of(new Stage("action", steps))),
             List.of(Message.of("cluster.expect.switchover", "alice", "bob")))
         .advising(List.of(Message.of("operation.after-error")));
   }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.reading.Example;
 import futago.command.Run;
-import futago.engine.InstallStage;
 import futago.engine.JournalReader;
 import futago.engine.Plan;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.StepState;
 import futago.operation.ClusterContext;
@@ -78,7 +78,7 @@ class OperationPanelTest {
   }
 
   private Proposal.Ready ready(Step... steps) {
-    var plan = new Plan(spec, List.of(new InstallStage("action", List.of(steps))));
+    var plan = new Plan(spec, List.of(new Stage("action", List.of(steps))));
     return Proposal.ready(plan, List.of()).advising(List.of(ADVICE));
   }
 

@@ -23,7 +23,7 @@ public final class FenceAgent implements Program {
 
   private static final Set<String> OTHERS = Set.of("action", "nodename", "verbose", "port");
   private static final Duration ASKING = Duration.ofMillis(500);
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final int OFF = 2;
 
   private final Timeline timeline;
@@ -48,7 +48,7 @@ public final class FenceAgent implements Program {
     Map<String, String> options = options(call);
     PowerSwitches switches = call.machine().part(PowerSwitches.class);
     Optional<Machine> target = switches.at(options.getOrDefault("ip", ""));
-    timeline.sleep(target.isPresent() ? ASKING : PATIENCE);
+    timeline.sleep(target.isPresent() ? ASKING : TIMEOUT);
     if (target.isEmpty()) {
       return failed(call, "Connection timed out");
     }

@@ -175,12 +175,12 @@ final class CrmResource {
     if (old) {
       throw new NotModelledException();
     }
-    Duration patience =
+    Duration timeout =
         Options.of(call, LETTERS, NAMES.split(" "))
             .value('T')
             .map(text -> Model.duration(text, Duration.ofHours(1)))
             .orElse(Duration.ofHours(1));
-    Instant end = pacemaker.timeline.now().plus(patience);
+    Instant end = pacemaker.timeline.now().plus(timeout);
     while (true) {
       pacemaker.timeline.sleep(Duration.ofSeconds(1));
       synchronized (pacemaker.timeline) {

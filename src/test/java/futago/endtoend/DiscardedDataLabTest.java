@@ -9,56 +9,56 @@ import org.junit.jupiter.api.Test;
 
 /// Tests split-brain recovery: the operator discards one node's writes, and all other writes
 /// survive.
-class GivenUpDataLabTest extends DoubleFailure {
+class DiscardedDataLabTest extends DoubleFailure {
   @Test
   @Order(1)
-  void theNewestDataAreLostForGood() throws Exception {
-    String gone = looks.active();
+  void theNodeWithTheLatestDataIsPermanentlyLost() throws Exception {
+    String gone = inspector.active();
     String left = peerOf(gone);
-    try (ClientRun client = writing(1)) {
-      writesAlone(client, 5);
+    try (ClientRun client = startWriting(1)) {
+      writeWithoutReplication(client, 5);
       cluster.lab().powerOff(gone);
-      nobodyServes(client);
+      assertNoNodeIsActive(client);
       Instant decided = Instant.now();
       succeeds("serve-old-data", "--on", left);
-      servedAgain("serve-old-data", client, decided);
+      awaitWritesResumed("serve-old-data", client, decided);
       // The node that was presumed destroyed comes back.
-      mend(left);
+      restoreReplication(left);
       cluster.lab().powerOn(gone);
-      givesUp(gone, client, decided);
+      discardChangesOf(gone, client, decided);
     }
   }
 
   @Test
   @Order(2)
-  void aNodeThatStartsAloneIsToldToServe() throws Exception {
-    String gone = looks.active();
+  void aNodeThatBootsAloneCanBeForcedToServe() throws Exception {
+    String gone = inspector.active();
     String left = peerOf(gone);
-    try (ClientRun client = writing(1)) {
+    try (ClientRun client = startWriting(1)) {
       cluster.lab().powerOff(left);
       cluster.lab().powerOff(gone);
       cluster.lab().powerOn(left);
-      nobodyServes(client);
+      assertNoNodeIsActive(client);
       Instant decided = Instant.now();
       succeeds("serve-old-data", "--on", left);
-      servedAgain("one of two is back; serve-old-data", client, decided);
+      awaitWritesResumed("one of two is back; serve-old-data", client, decided);
       cluster.lab().powerOn(gone);
-      givesUp(gone, client, decided);
+      discardChangesOf(gone, client, decided);
     }
   }
 
   @Test
   @Order(3)
-  void theOnlyLinkIsCutAltogether() throws Exception {
-    String active = looks.active();
+  void theOnlyLinkIsCutCompletely() throws Exception {
+    String active = inspector.active();
     // Stop the client before reconnecting, so that it cannot write to the side that is discarded,
     // whichever node the cluster picks.
-    ClientRun client = writing(5);
+    ClientRun client = startWriting(5);
     try (client) {
       cluster.lab().links().connect(peerOf(active), false);
-      TimeUnit.SECONDS.sleep(TEMPTED.toSeconds());
+      TimeUnit.SECONDS.sleep(FAILOVER_WATCH_TIME.toSeconds());
     }
     cluster.lab().links().connect(peerOf(active), true);
-    givesUp(peerOf(active), client, Instant.EPOCH);
+    discardChangesOf(peerOf(active), client, Instant.EPOCH);
   }
 }

@@ -1,6 +1,6 @@
 package futago.endtoend;
 
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.engine.RunEvent;
@@ -15,10 +15,10 @@ import java.util.Random;
 
 /// Kills successive `futago` processes at random points, spread evenly over the measured duration
 /// of an uninterrupted `apply` in the lab.
-final class Kills {
+final class KillSchedule {
   private static final Path MEASURED = Path.of("src/test/resources/endtoend/undisturbed-steps.txt");
 
-  private Kills() {}
+  private KillSchedule() {}
 
   /// A point at which to kill the process.
   ///
@@ -31,22 +31,22 @@ final class Kills {
     }
   }
 
-  private record Came(double second, String step) {}
+  private record StepStart(double second, String step) {}
 
   /// Draws kill points in order, one from each of `count` equal time intervals.
   static List<Kill> draw(Random random, int count) throws IOException {
-    List<Came> timetable =
+    List<StepStart> timetable =
         Files.readAllLines(MEASURED, StandardCharsets.UTF_8).stream()
             .filter(line -> !line.startsWith("#"))
             .map(line -> line.split(" ", -1))
-            .map(words -> new Came(Double.parseDouble(words[0]), words[1]))
+            .map(words -> new StepStart(Double.parseDouble(words[0]), words[1]))
             .toList();
     double first = timetable.getFirst().second();
     double all = timetable.getLast().second() - first;
     var kills = new ArrayList<Kill>();
     for (int i = 0; i < count; i++) {
       double moment = first + all * (i + random.nextDouble()) / count;
-      Came step =
+      StepStart step =
           timetable.stream()
               .filter(came -> came.second() <= moment)
               .reduce((_, later) -> later)
@@ -74,22 +74,26 @@ final class Kills {
   /// @param pace timeline seconds per real second
   /// @return the number of runs killed, which is lower than requested if a run finished first
   static int survive(
-      List<Kill> kills, FutagoRun.Way way, List<String> arguments, double pace, Duration deadline)
+      List<Kill> kills,
+      FutagoRun.Launch way,
+      List<String> arguments,
+      double pace,
+      Duration deadline)
       throws Exception {
     int killed = 0;
     for (Kill kill : kills) {
       FutagoRun run = way.start(arguments);
-      boolean came = run.await(FutagoRun.cameTo(kill.step()));
+      boolean came = run.await(FutagoRun.hasReached(kill.step()));
       if (!came || !run.killAfter(Duration.ofMillis((long) (kill.after().toMillis() / pace)))) {
         assertThat(run.end(deadline)).as(run.output()).isZero();
-        say("not killed: it was done before " + kill);
+        log("not killed: it was done before " + kill);
         return killed;
       }
       killed++;
       // The journal must be readable even if the process was killed during a write.
       List<RunEvent> journal = run.events();
       assertThat(journal.getFirst()).isInstanceOf(RunEvent.RunStarted.class);
-      say("killed at " + kill + ": " + run.cameAsFarAs());
+      log("killed at " + kill + ": " + run.lastStartedAction());
     }
     FutagoRun last = way.start(arguments);
     assertThat(last.end(deadline)).as(last.output()).isZero();

@@ -2,11 +2,11 @@ package futago.endtoend;
 
 /// Builds shell commands that make a node drop incoming packets. They use `tc` because the User
 /// Mode Linux kernel does not support IPv4 `nft` rules.
-final class Drops {
+final class PacketDrops {
   /// Removes the filters that `begin` added.
   static final String END = "for link in eth0 eth2; do tc qdisc del dev $link clsact; done";
 
-  private Drops() {}
+  private PacketDrops() {}
 
   /// Returns the command that starts dropping packets.
   ///

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /// All connections drop at a chosen crash point: when one of Futago's scripts starts a program, or
 /// before a command is sent. Running commands continue with nobody reading their output, and no
 /// further command is sent.
-final class ActionDeath implements AutoCloseable {
+final class SimulatedCrash implements AutoCloseable {
   /// A possible crash point, usually the start of a program.
   ///
   /// @param line the command line, with the parts that vary between runs masked
@@ -46,7 +46,7 @@ final class ActionDeath implements AutoCloseable {
   private volatile boolean armed;
 
   /// @param chooses decides at each crash point whether to crash
-  ActionDeath(SimulatedCluster cluster, Predicate<Moment> chooses) {
+  SimulatedCrash(SimulatedCluster cluster, Predicate<Moment> chooses) {
     this.cluster = cluster;
     this.chooses = chooses;
     for (NodeSpec node : cluster.simulation.spec().nodes()) {
@@ -120,7 +120,7 @@ final class ActionDeath implements AutoCloseable {
 
     @Override
     protected boolean isDead() {
-      return ActionDeath.this.isDead();
+      return SimulatedCrash.this.isDead();
     }
 
     @Override

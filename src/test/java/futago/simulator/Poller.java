@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 
 /// Paces a polling loop: 20 ms between polls, with a timeout of one minute.
-final class Patience {
+final class Poller {
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private final long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();

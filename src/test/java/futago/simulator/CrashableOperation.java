@@ -1,7 +1,7 @@
 package futago.simulator;
 
 /// An operation on a running cluster during which Futago can crash.
-interface Deed {
+interface CrashableOperation {
   /// Returns the name to use in assertion messages.
   String name();
 
@@ -9,7 +9,7 @@ interface Deed {
   /// crashes.
   ///
   /// @return the check to run afterward
-  Aftermath begin(ActionDeath death) throws Exception;
+  Aftermath begin(SimulatedCrash crash) throws Exception;
 
   /// The check after an operation, whether it completed or crashed.
   @FunctionalInterface

@@ -19,24 +19,24 @@ import futago.operation.action.ClusterActions;
 ///
 /// @param cluster the cluster to act on
 /// @param acted the action
-record ActionDeed(SimulatedCluster cluster, Acted acted) implements Deed {
+record CrashableAction(SimulatedCluster cluster, TestedAction acted) implements CrashableOperation {
   @Override
   public String name() {
     return acted.toString();
   }
 
   @Override
-  public Aftermath begin(ActionDeath death) throws Exception {
+  public Aftermath begin(SimulatedCrash crash) throws Exception {
     ActionRequest request = acted.request(cluster, whole());
     Simulation simulation = cluster.simulation;
-    try (var nodes = new ClusterNodes(simulation.spec(), death::to)) {
+    try (var nodes = new ClusterNodes(simulation.spec(), crash::to)) {
       var actions =
           new ClusterActions(simulation.spec(), nodes, simulation.clock(), simulation.speed());
       ActionPlan plan = actions.plan(request);
       assertThat(plan).isInstanceOf(ActionPlan.Ready.class);
-      death.arm();
+      crash.arm();
       OperationResult result = actions.execute((ActionPlan.Ready) plan, EventListener.NONE);
-      if (!death.isDead()) {
+      if (!crash.isDead()) {
         assertThat(result).isInstanceOf(OperationResult.Done.class);
       }
     }
@@ -49,10 +49,10 @@ record ActionDeed(SimulatedCluster cluster, Acted acted) implements Deed {
   private void again(ActionRequest request, String when) throws InterruptedException {
     assertThat(cluster.read().pacemaker()).as(when).isPresent();
     nothingIsLeft(when);
-    var patience = new Patience();
+    var poller = new Poller();
     ActionPlan plan = cluster.plan(request);
     while (plan instanceof ActionPlan.Refused) {
-      patience.pause("%s: %s", when, plan);
+      poller.pause("%s: %s", when, plan);
       plan = cluster.plan(request);
     }
     if (plan instanceof ActionPlan.Ready ready) {

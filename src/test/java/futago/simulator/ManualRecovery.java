@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Optional;
 
 /// The manual recovery steps after Futago has crashed during a drill.
-final class Mending {
+final class ManualRecovery {
   private final SimulatedCluster cluster;
 
-  Mending(SimulatedCluster cluster) {
+  ManualRecovery(SimulatedCluster cluster) {
     this.cluster = cluster;
   }
 
@@ -37,34 +37,34 @@ final class Mending {
     // Wait for the links first. Until then, the cluster might look healthy only because it has not
     // detected the partition yet.
     mendedByTheirTimers(what);
-    cluster.until(what + ": both nodes are members", Mending::bothOnline);
+    cluster.until(what + ": both nodes are members", ManualRecovery::bothOnline);
     cleanUp(Optional.of(ResourceNames.GROUP));
-    var patience = new Patience();
+    var poller = new Poller();
     for (ClusterStatus status = cluster.read(); !isWhole(status); status = cluster.read()) {
       cleanUp(Optional.empty());
-      patience.pause("%s; last seen: %s", what, status);
+      poller.pause("%s; last seen: %s", what, status);
     }
-    takeTheTableAway(what, patience);
+    takeTheTableAway(what, poller);
   }
 
   /// Retries because Pacemaker notices a lost virtual IP only at its next monitor operation.
-  private void takeTheTableAway(String what, Patience patience) throws InterruptedException {
+  private void takeTheTableAway(String what, Poller poller) throws InterruptedException {
     while (true) {
       try (ProbeConnection client = cluster.database().open()) {
         client.dropTable();
         return;
       } catch (ProbeException e) {
-        patience.pause("%s; %s", what, e.getMessage());
+        poller.pause("%s; %s", what, e.getMessage());
       }
     }
   }
 
   /// Waits until the firewall rules that blocked a link, and their timers, are gone.
   private void mendedByTheirTimers(String what) throws InterruptedException {
-    var patience = new Patience();
+    var poller = new Poller();
     List<String> left = leftOfCuts();
     while (!left.isEmpty()) {
-      patience.pause("%s; still there: %s", what, left);
+      poller.pause("%s; still there: %s", what, left);
       left = leftOfCuts();
     }
   }

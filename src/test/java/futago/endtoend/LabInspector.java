@@ -1,7 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
@@ -13,11 +13,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Inspects the cluster's state directly on the lab's nodes.
-record LabLooks(LabCluster cluster) {
+record LabInspector(LabCluster cluster) {
   /// Returns the node that has the replicated file system mounted, or an empty string.
   String active() throws Exception {
     for (String node : List.of("alice", "bob")) {
-      if (cluster.ifUp(node, "mountpoint -q /mnt/pgsql-data && echo yes").equals("yes")) {
+      if (cluster.runIfUp(node, "mountpoint -q /mnt/pgsql-data && echo yes").equals("yes")) {
         return node;
       }
     }
@@ -25,19 +25,20 @@ record LabLooks(LabCluster cluster) {
   }
 
   /// Waits until the cluster is healthy.
-  void awaitWhole(Duration deadline) throws Exception {
-    await("both are whole", deadline, this::isWhole);
+  void awaitHealthy(Duration deadline) throws Exception {
+    await("both are whole", deadline, this::isHealthy);
   }
 
   /// Whether both nodes are online and in sync, and nothing blocks a failover.
-  boolean isWhole() throws Exception {
-    return isWholeOn("alice");
+  boolean isHealthy() throws Exception {
+    return isHealthyOn("alice");
   }
 
   /// Whether the given node reports a healthy cluster.
-  boolean isWholeOn(String node) throws Exception {
+  boolean isHealthyOn(String node) throws Exception {
     String seen =
-        cluster.ifUp(node, "crm_mon -1 -r; cat /proc/drbd; cibadmin --query --scope constraints");
+        cluster.runIfUp(
+            node, "crm_mon -1 -r; cat /proc/drbd; cibadmin --query --scope constraints");
     return seen.contains("Online: [ alice bob ]")
         && seen.matches("(?s).*filesystem\\s.*Started.*ipaddr\\s.*Started.*pgsql\\s.*Started.*")
         && seen.matches("(?s).*Promoted: \\[ \\w+ \\].*Unpromoted: \\[ \\w+ \\].*")
@@ -54,12 +55,12 @@ record LabLooks(LabCluster cluster) {
   }
 
   /// Asserts that every acknowledged row exists.
-  void nothingIsLost(ClientRun client) throws Exception {
-    nothingIsLost(client, Instant.EPOCH);
+  void assertNothingIsLost(ClientRun client) throws Exception {
+    assertNothingIsLost(client, Instant.EPOCH);
   }
 
   /// Asserts that every row acknowledged since the given time exists.
-  void nothingIsLost(ClientRun client, Instant since) throws Exception {
+  void assertNothingIsLost(ClientRun client, Instant since) throws Exception {
     // The client might still be writing, so read its acknowledgments before the table.
     Set<Long> lost = new TreeSet<>(client.acknowledgedSince(since));
     assertThat(lost).as("acknowledged").isNotEmpty();
@@ -67,7 +68,7 @@ record LabLooks(LabCluster cluster) {
         sql("SELECT n FROM client_rows").lines().map(Long::valueOf).collect(Collectors.toSet());
     int acknowledged = lost.size();
     lost.removeAll(there);
-    say("rows acknowledged %d, lost %d".formatted(acknowledged, lost.size()));
+    log("rows acknowledged %d, lost %d".formatted(acknowledged, lost.size()));
     assertThat(lost).as("acknowledged and lost").isEmpty();
   }
 }

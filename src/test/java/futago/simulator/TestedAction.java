@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// The cluster actions under test, each with the setup that makes it applicable to a healthy
 /// cluster.
-enum Acted {
+enum TestedAction {
   SWITCHOVER {
     @Override
     ActionRequest request(SimulatedCluster cluster, ClusterStatus whole) {

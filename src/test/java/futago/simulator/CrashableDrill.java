@@ -17,12 +17,12 @@ import futago.text.Message;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A drill to interrupt with a crash. Afterward, the manual steps in {@link Mending} must make the
-/// cluster healthy.
+/// A drill to interrupt with a crash. Afterward, the manual steps in {@link ManualRecovery} must
+/// make the cluster healthy.
 ///
 /// @param cluster the cluster to run the drill on
 /// @param drill the drill
-record DrillDeed(SimulatedCluster cluster, Drill drill) implements Deed {
+record CrashableDrill(SimulatedCluster cluster, Drill drill) implements CrashableOperation {
   private static final DrillOptions OPTIONS =
       new DrillOptions(true, Duration.ofSeconds(1), Duration.ofMinutes(30));
 
@@ -32,49 +32,49 @@ record DrillDeed(SimulatedCluster cluster, Drill drill) implements Deed {
   }
 
   @Override
-  public Aftermath begin(ActionDeath death) throws InterruptedException {
-    try (var nodes = new ClusterNodes(cluster.simulation.spec(), death::to)) {
-      DrillEnvironment ground = cluster.ground(nodes);
-      var runner = new DrillRunner(mortal(ground, death));
+  public Aftermath begin(SimulatedCrash crash) throws InterruptedException {
+    try (var nodes = new ClusterNodes(cluster.simulation.spec(), crash::to)) {
+      DrillEnvironment environment = cluster.environment(nodes);
+      var runner = new DrillRunner(mortal(environment, crash));
       DrillPlan plan = runner.plan(drill);
       assertThat(plan).as(drill.id()).isInstanceOf(DrillPlan.Ready.class);
-      death.arm();
-      Thread drilling = Thread.ofVirtual().start(() -> run(runner, (DrillPlan.Ready) plan, death));
+      crash.arm();
+      Thread drilling = Thread.ofVirtual().start(() -> run(runner, (DrillPlan.Ready) plan, crash));
       while (!drilling.join(Duration.ofMillis(5))) {
-        if (death.isDead()) {
+        if (crash.isDead()) {
           drilling.interrupt();
         }
       }
     }
-    return new Mending(cluster)::afterwards;
+    return new ManualRecovery(cluster)::afterwards;
   }
 
-  private static void run(DrillRunner runner, DrillPlan.Ready plan, ActionDeath death) {
+  private static void run(DrillRunner runner, DrillPlan.Ready plan, SimulatedCrash crash) {
     try {
       runner.run(
           plan,
           OPTIONS,
           event -> {
             if (event instanceof DrillEvent.PhaseBegan began) {
-              death.comes("phase " + began.phase());
+              crash.comes("phase " + began.phase());
             }
           });
     } catch (DrillRefusedException | InterruptedException e) {
-      if (!death.isDead()) {
+      if (!crash.isDead()) {
         throw new AssertionError(e);
       }
     }
   }
 
-  private static DrillEnvironment mortal(DrillEnvironment ground, ActionDeath death) {
-    PowerControl power = ground.power().orElseThrow();
+  private static DrillEnvironment mortal(DrillEnvironment environment, SimulatedCrash crash) {
+    PowerControl power = environment.power().orElseThrow();
     return new DrillEnvironment(
-        ground.spec(),
-        ground.nodes(),
-        ground.target(),
-        ground.time(),
-        ground.clock(),
-        ground.pace(),
+        environment.spec(),
+        environment.nodes(),
+        environment.target(),
+        environment.time(),
+        environment.clock(),
+        environment.pace(),
         Optional.of(
             new PowerControl() {
               @Override
@@ -95,7 +95,7 @@ record DrillDeed(SimulatedCluster cluster, Drill drill) implements Deed {
               }
 
               private void alive(String what) throws PowerException {
-                if (death.isDead() || death.comes("not switched " + what)) {
+                if (crash.isDead() || crash.comes("not switched " + what)) {
                   throw new PowerException(
                       new Finding(Message.of("killed"), Message.of("killed")), null);
                 }

@@ -6,8 +6,8 @@ import java.util.List;
 ///
 /// @param name the stage's key, such as `drbd`
 /// @param steps the steps, in order
-public record InstallStage(String name, List<Step> steps) {
-  public InstallStage {
+public record Stage(String name, List<Step> steps) {
+  public Stage {
     steps = List.copyOf(steps);
   }
 }

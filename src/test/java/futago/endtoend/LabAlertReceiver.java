@@ -14,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Uses the lab's third machine to receive alerts. It runs nginx and a Postfix that requires TLS
 /// and a password.
-record LabPost(LabCluster cluster) {
+record LabAlertReceiver(LabCluster cluster) {
   static final String PASSWORD = "post canary \"Pa55\\' $HOME";
   static final String HOOK = "http://192.168.137.9/hook/canary-T0";
 
@@ -45,15 +45,15 @@ record LabPost(LabCluster cluster) {
       """;
 
   void setUp() throws Exception {
-    cluster.mustOn("witness", SET_UP.replace("SECRET", Shell.quote(PASSWORD)));
-    cluster.mustOnBoth(
+    cluster.runOrFail("witness", SET_UP.replace("SECRET", Shell.quote(PASSWORD)));
+    cluster.runOnBothOrFail(
         "dpkg -s ca-certificates >/dev/null || apt-get -qy install ca-certificates; echo '%s' >/usr/local/share/ca-certificates/post.crt && update-ca-certificates"
             .formatted(cluster.on("witness", "cat /srv/post.crt")));
   }
 
   /// Deletes all received emails and webhook requests.
   void empty() throws Exception {
-    cluster.mustOn("witness", "rm -f ~nosudo/Maildir/new/*; : >/var/log/nginx/hook.log");
+    cluster.runOrFail("witness", "rm -f ~nosudo/Maildir/new/*; : >/var/log/nginx/hook.log");
   }
 
   /// Returns the bodies of the received emails, oldest first.
@@ -86,7 +86,7 @@ record LabPost(LabCluster cluster) {
   }
 
   /// Returns the texts that the webhook has received.
-  List<String> hooks() throws Exception {
+  List<String> webhookMessages() throws Exception {
     return cluster
         .on("witness", "cat /var/log/nginx/hook.log")
         .lines()

@@ -1,6 +1,6 @@
 package futago.endtoend;
 
-import static futago.endtoend.LabCluster.say;
+import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.app.Futago;
@@ -20,17 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 /// Measures `check` and `status` over SSH against a running cluster of two hosts in namespaces.
 /// `check` runs the same probes as an `apply` that has nothing to do.
 @Tag("benchmark")
-class LookBenchmark {
+class InspectionBenchmark {
   private static final int RUNS = 7;
 
   @TempDir private Path home;
 
   @Test
-  void howLongALookTakes() throws Exception {
+  void durationOfCheckAndStatus() throws Exception {
     try (var hosts = new TwoHosts()) {
       var cluster = new futago.endtoend.Futago(hosts);
       cluster.build();
-      cluster.awaitWhole();
+      cluster.awaitHealthy();
       openToSsh(hosts);
       Path spec = home.resolve("cluster.json");
       Files.writeString(
@@ -41,7 +41,7 @@ class LookBenchmark {
           times.add(millis(hosts, look, spec.toString()));
         }
         times.sort(null);
-        say(
+        log(
             "%s: %d ms (%d to %d)"
                 .formatted(look, times.get(RUNS / 2), times.getFirst(), times.getLast()));
       }

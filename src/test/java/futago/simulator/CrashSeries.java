@@ -13,12 +13,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// Repeats an operation on a running cluster, crashing Futago at a different point each time.
-final class Deaths {
+final class CrashSeries {
   private final SimulatedCluster cluster;
   private final Set<String> questions;
 
   /// @param cluster a cluster that is already built
-  Deaths(SimulatedCluster cluster) throws InterruptedException {
+  CrashSeries(SimulatedCluster cluster) throws InterruptedException {
     this.cluster = cluster;
     this.questions = questions(cluster);
   }
@@ -28,20 +28,20 @@ final class Deaths {
   /// @param wanted selects the crash points; called in a stable order, and never for commands that
   ///   only read the cluster status
   /// @return the number of crashes
-  int in(Deed deed, Predicate<ActionDeath.Moment> wanted) throws Exception {
-    Run undisturbed = run(deed, _ -> false, deed.name() + " undisturbed");
+  int in(CrashableOperation operation, Predicate<SimulatedCrash.Moment> wanted) throws Exception {
+    Run undisturbed = run(operation, _ -> false, operation.name() + " undisturbed");
     assertThat(undisturbed.died()).isEmpty();
-    List<ActionDeath.Moment> moments =
+    List<SimulatedCrash.Moment> moments =
         undisturbed.seen().stream()
             .filter(moment -> !questions.contains(moment.line()))
-            .sorted(Comparator.comparing(ActionDeath.Moment::line))
+            .sorted(Comparator.comparing(SimulatedCrash.Moment::line))
             .filter(wanted)
             .toList();
     int died = 0;
-    for (ActionDeath.Moment moment : moments) {
+    for (SimulatedCrash.Moment moment : moments) {
       // A polling command might run fewer times than before, so the crash point might not be
       // reached.
-      if (run(deed, moment::equals, deed.name() + " at " + moment).died().isPresent()) {
+      if (run(operation, moment::equals, operation.name() + " at " + moment).died().isPresent()) {
         died++;
       }
     }
@@ -50,14 +50,16 @@ final class Deaths {
 
   /// @param died the crash point, or empty if the operation completed
   /// @param seen the crash points reached
-  private record Run(Optional<ActionDeath.Moment> died, Set<ActionDeath.Moment> seen) {}
+  private record Run(Optional<SimulatedCrash.Moment> died, Set<SimulatedCrash.Moment> seen) {}
 
-  private Run run(Deed deed, Predicate<ActionDeath.Moment> chooses, String when) throws Exception {
-    Deed.Aftermath aftermath;
+  private Run run(
+      CrashableOperation operation, Predicate<SimulatedCrash.Moment> chooses, String when)
+      throws Exception {
+    CrashableOperation.Aftermath aftermath;
     Run run;
-    try (var death = new ActionDeath(cluster, chooses)) {
-      aftermath = deed.begin(death);
-      run = new Run(death.moment(), death.seen());
+    try (var crash = new SimulatedCrash(cluster, chooses)) {
+      aftermath = operation.begin(crash);
+      run = new Run(crash.moment(), crash.seen());
     }
     aftermath.prove(when);
     return run;
@@ -67,12 +69,12 @@ final class Deaths {
   private static Set<String> questions(SimulatedCluster cluster) throws InterruptedException {
     ClusterSpec spec = cluster.simulation.spec();
     var lines = new TreeSet<String>();
-    try (var death = new ActionDeath(cluster, _ -> false);
-        var nodes = new ClusterNodes(spec, death::to)) {
-      death.arm();
+    try (var crash = new SimulatedCrash(cluster, _ -> false);
+        var nodes = new ClusterNodes(spec, crash::to)) {
+      crash.arm();
       assertThat(new ClusterReader(spec, nodes, cluster.simulation.clock()).read().pacemaker())
           .isPresent();
-      death.seen().forEach(moment -> lines.add(moment.line()));
+      crash.seen().forEach(moment -> lines.add(moment.line()));
     }
     return lines;
   }

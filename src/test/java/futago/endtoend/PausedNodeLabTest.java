@@ -15,20 +15,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Pauses the active virtual machine, as a snapshot or VM backup does. The peer considers it dead.
 /// When it resumes, it is unaware of that and might still send pending acknowledgments.
-class SleepingNodeLabTest extends DoubleFailure {
+class PausedNodeLabTest extends DoubleFailure {
   /// The pauses end just before the failover and long after it.
   @ParameterizedTest
   @ValueSource(ints = {12, 60})
-  void theActiveNodeSleeps(int seconds) throws Exception {
-    String active = looks.active();
-    try (ClientRun client = writing(20)) {
+  void theActiveNodeIsPaused(int seconds) throws Exception {
+    String active = inspector.active();
+    try (ClientRun client = startWriting(20)) {
       virtualMachine(active, "stop");
       try {
         TimeUnit.SECONDS.sleep(seconds);
       } finally {
         virtualMachine(active, "cont");
       }
-      servedAndWhole("the active node slept for " + seconds + " s", client, Instant.now());
+      awaitRecovery("the active node slept for " + seconds + " s", client, Instant.now());
     }
   }
 
