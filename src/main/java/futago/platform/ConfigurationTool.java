@@ -2,9 +2,11 @@ package futago.platform;
 
 import futago.command.Run;
 import futago.command.Shell;
+import futago.command.Template;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The distribution's tool for writing Pacemaker's configuration. Both tools start slowly: 15 s was
@@ -46,24 +48,7 @@ public enum ConfigurationTool {
     // constraint.
     @Override
     Run load(String file) {
-      return Run.script(
-              withoutRestart(
-                  """
-                  set -e
-                  work=$(mktemp -d)
-                  trap 'rm -rf "$work"' EXIT
-                  cibadmin --empty >"$work/ours"
-                  sh "$1" "$work/ours"
-                  cibadmin --query >"$work/old"
-                  cp "$work/old" "$work/new"
-                  ours() { CIB_file="$work/ours" cibadmin --query --scope "$1"; }
-                  CIB_file="$work/new" cibadmin --replace --scope resources --xml-text "$(ours resources)"
-                  for part in crm_config rsc_defaults constraints; do
-                    CIB_file="$work/new" cibadmin --modify --allow-create --scope $part --xml-text "$(ours $part)"
-                  done
-                  pcs cluster cib-push "$work/new" diff-against="$work/old"
-                  """),
-              file)
+      return Run.script(withoutRestart(Template.render("scripts/pcs-load.sh", Map.of())), file)
           .withBrief(
               Message.of("platform.brief.pcs"),
               "pcs cluster cib CIB",
@@ -100,43 +85,17 @@ public enum ConfigurationTool {
         + " || exit\n"
         + DISABLE_LINK_CHECK
         + ")\n"
-        + """
-        crm_resource --resource %1$s --locate 2>/dev/null | grep -q 'is running on' || { load "$1"; exit; }
-        look_again() { cibadmin --delete --xml-text '<cluster_property_set id="futago-alone"/>'; }
-        trap look_again EXIT
-        trap 'exit 130' HUP INT TERM
-        trap '' PIPE
-        look_again
-        # What a person has set comes before the rule. To be left alone is what is wanted here, too.
-        case $(crm_attribute --name maintenance-mode --query --quiet 2>/dev/null) in
-          [Ff][Aa][Ll][Ss][Ee] | [Nn][Oo] | [Oo][Ff][Ff] | [Nn] | 0) crm_attribute --name maintenance-mode --delete ;;
-        esac
-        cibadmin --modify --allow-create --scope crm_config --xml-text "
-          <cluster_property_set id='futago-alone'>
-            <rule id='futago-alone-rule' score='INFINITY'>
-              <date_expression id='futago-alone-end' operation='lt' end='$(date -u -d '6 minutes' +%%FT%%TZ)'/>
-            </rule>
-            <nvpair id='futago-alone-mode' name='maintenance-mode' value='true'/>
-          </cluster_property_set>" || exit
-        endpoint() {
-          crm_resource --resource %2$s --get-parameter pgport
-          for name in %4$s; do crm_resource --resource %3$s --get-parameter $name 2>/dev/null; done
-        }
-        old_endpoint=$(endpoint)
-        load "$1" || exit
-        crm_resource --wait --timeout=60s
-        # A new port or address needs the restart that follows the maintenance. A refresh clears the history of
-        # the whole group, so Pacemaker would never remove the old address.
-        [ "$(endpoint)" != "$old_endpoint" ] || crm_resource --refresh --resource %2$s || exit
-        crm_resource --wait --timeout=60s
-        look_again
-        crm_resource --wait --timeout=90s || :
-        """
-            .formatted(
+        + Template.render(
+            "scripts/load-without-restart.sh",
+            Map.of(
+                "group",
                 ResourceNames.GROUP,
+                "postgresql",
                 ResourceNames.POSTGRESQL,
+                "address",
                 ResourceNames.ADDRESS,
-                addressParameters);
+                "addressParameters",
+                addressParameters));
   }
 
   /// Disables IPaddr2's link check. Since resource-agents 4.17, IPaddr2 fails if any interface is

@@ -3,10 +3,12 @@ package futago.platform;
 import futago.command.Action;
 import futago.command.OnlyIf;
 import futago.command.Run;
+import futago.command.Template;
 import futago.command.WaitFor;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /// Pacemaker 1.0 with its bundled `crm` shell, as on the slides. The shell's exit status is never
 /// trusted, because it is 0 even if nothing was done.
@@ -21,21 +23,7 @@ final class CrmShell10 implements ClusterShell {
     // Uses `replace`, as on the slides, unless resources are running: `replace` then fails ("can't
     // delete it", "CIB erase aborted"), so `update` is used. The output must be checked, because
     // with an unknown parameter, agent or resource crm commits nothing but exits with 0.
-    return Run.script(
-            """
-            if crm_mon -1 2>/dev/null | grep -Eq '\\(ocf::|(Masters|Slaves|Started): \\['; then
-              said=$(crm configure load update "$1" 2>&1); status=$?
-            else
-              said=$(crm configure load replace "$1" 2>&1); status=$?
-            fi
-            [ -z "$said" ] || echo "$said"
-            [ "$status" = 0 ] || exit "$status"
-            if echo "$said" | grep -Eq '^ERROR:|^Errors found|aborted'; then
-              echo "crm committed nothing of $1, although it says that it succeeded" >&2
-              exit 1
-            fi
-            """,
-            file)
+    return Run.script(Template.render("scripts/crm10-load.sh", Map.of()), file)
         .withBrief(Message.of("platform.brief.load"), "crm configure load replace " + file);
   }
 

@@ -26,23 +26,7 @@ final class DebianDisks implements Disks {
   @Override
   public String users() {
     // The first row is the device itself, and every row starts with a name.
-    return """
-    seen=$(lsblk -nro NAME,TYPE,MOUNTPOINT "$device") && [ -n "$seen" ] || exit 2
-    mounts= children= own=yes
-    while read -r name type mount; do
-      mounts="$mounts${mount:+$mount }"
-      case $own$name in yes* | drbd*) ;; *) children="$children$name $type " ;; esac
-      own=
-    done <<ROWS
-    $seen
-    ROWS
-    if [ -n "$mounts" ]; then echo "mounted at $mounts"
-    elif [ -n "$children" ]; then
-      # Where nobody asked for it multipathd takes each disk that it does not know.
-      case " $children" in *" mpath "*) children="$children(free it: multipath -f ${children%% *})" ;; esac
-      echo "in use: $children"
-    fi
-    """;
+    return Template.render("scripts/disk-users.sh", Map.of());
   }
 
   @Override

@@ -6,10 +6,12 @@ import futago.command.OnlyIf;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.command.Template;
 import futago.spec.IpFamily;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Debian's firewalls: ufw(8), nftables(8) with its rules in `/etc/nftables.conf`, and firewalld.
@@ -51,55 +53,17 @@ final class DebianFirewall implements Firewall {
       """;
 
   /// Defines `forget`, which prints nft commands that delete all live rules with the comment `$1`.
-  private static final String NFT_DELETE_RULES =
-      """
-      name=$1
-      forget() {
-        nft -a list ruleset | while read -r kind one two rest; do
-          case $kind in
-            table) table="$one $two" ;;
-            chain) chain=$one ;;
-            *) case $rest in *"\\"$name\\""*'handle '*) echo "delete rule $table $chain handle ${rest##* }" ;; esac ;;
-          esac
-        done
-      }
-      """;
+  private static final String NFT_DELETE_RULES = Template.render("scripts/nft-forget.sh", Map.of());
 
   /// Defines `wanted`, which prints the nft commands that insert the rules. An accept in a separate
   /// chain would not override a drop in the host's chain, so each rule goes into the first input
   /// chain for its address family. Without such a chain, there is nothing to open.
-  private static final String WANTED =
-      """
-      wanted() {
-        for rule; do
-          case $rule in 'ip '*) kinds='inet|ip' ;; 'ip6 '*) kinds='inet|ip6' ;; *) kinds='inet|ip|ip6' ;; esac
-          chain=$(nft list ruleset | awk -v kinds="^($kinds)$" '
-            /^table/ { table = $2 " " $3; fits = $2 ~ kinds }
-            $1 == "chain" { chain = $2 }
-            fits && /type filter hook input/ && !found { found = 1; print table, chain }')
-          [ -z "$chain" ] || echo "insert rule $chain $rule comment \\"$name\\""
-        done
-      }
-      """;
+  private static final String WANTED = Template.render("scripts/nft-wanted.sh", Map.of());
 
   /// Appends the rules to `nftables.conf`, so that their chains already exist at boot. The live
   /// ruleset gains the new rules and loses the old ones in one transaction.
   private static final String OPEN =
-      NFT_DELETE_RULES
-          + WANTED
-          + """
-          block=$2
-          shift 2
-          text=$(wanted "$@")
-          [ -n "$text" ] || exit 0
-          mkdir -p -m 0700 /var/lib/futago && mkdir -p /var/lib/futago/original/etc || exit
-          [ -e /var/lib/futago/original%1$s ] || cp -p %1$s /var/lib/futago/original%1$s || exit
-          sed "/^# futago $block begin/,/^# futago $block end/d" %1$s >%1$s.new && [ -s %1$s.new ] || exit
-          printf '# futago %%s begin\\n%%s\\n# futago %%s end\\n' "$block" "$text" "$block" >>%1$s.new
-          # The kernel is told of these rules alone: to load the file would take all others away.
-          nft -c -f %1$s.new && cat %1$s.new >%1$s && rm %1$s.new && { printf '%%s\\n' "$text"; forget; } | nft -f -
-          """
-              .formatted(RULES);
+      NFT_DELETE_RULES + WANTED + Template.render("scripts/nft-open.sh", Map.of("file", RULES));
 
   @Override
   public List<Action> open(RuleSet ruleSet) {
@@ -168,34 +132,17 @@ final class DebianFirewall implements Firewall {
         "ufw|nftables|firewalld",
         Services.RUNS
             + WANTED
-            + """
-            name='%1$s'
-            # The rules of that name, without what the firewall writes around them.
-            bare() { sed -En "s/^[[:blank:]]*(ufw |insert rule [^ ]+ [^ ]+ [^ ]+ )?(.*) comment ['\\"]$name['\\"]$/\\2/p" | sort; }
-            ufw=
-            ! command -v ufw >/dev/null || ufw=$(ufw status) || exit 2
-            case $ufw in
-              '' | *'Status: inactive'*) ;;
-              *'Status: active'*)
-                added=$(ufw show added) || exit 2
-                [ "$(printf '%%s\\n' "$added" | bare)" = "$(printf '%%s\\n' %2$s | sort)" ] || { echo ufw; exit 1; }
-                exit 0 ;;
-              *) exit 2 ;;
-            esac
-            if runs nftables; then
-              text=$(cat %4$s) && rules=$(nft list ruleset) || exit 2
-              wanted=$(wanted %3$s | bare)
-              for each in "$text" "$rules"; do
-                [ "$(printf '%%s\\n' "$each" | bare)" = "$wanted" ] || { echo nftables; exit 1; }
-              done
-              exit 0
-            fi
-            """
-                .formatted(
+            + Template.render(
+                "scripts/debian-firewall-state.sh",
+                Map.of(
+                    "name",
                     ruleSet.comment(),
+                    "ufwRules",
                     Shell.quote(allowed(ruleSet)),
+                    "nftRules",
                     Shell.quote(rules(ruleSet)),
-                    RULES)
+                    "file",
+                    RULES))
             + FIREWALLD.isOpen(ruleSet).script());
   }
 

@@ -2,9 +2,11 @@ package futago.remote;
 
 import futago.command.Probe;
 import futago.command.Run;
+import futago.command.Template;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -132,20 +134,11 @@ public record NodeLock(RemoteNode node, LockHolder holder) {
     CommandResult result =
         node.run(
             Run.script(
-                    """
-                    umask 022
-                    mkdir "$1.$2" && printf '%s\\n' "$3" >"$1.$2/holder" || exit
-                    if [ -n "$4" ]; then
-                      now=$(head -n 1 "$1/holder" 2>/dev/null)
-                      [ "${now:--}" != "$4" ] || mv -T "$1" "$1.$2.before" 2>/dev/null
-                      rm -rf "$1.$2.before"
-                    fi
-                    if mv -T "$1.$2" "$1" 2>/dev/null; then echo taken; exit 0; fi
-                    rm -rf "$1.$2"
-                    echo $(($(date +%s) - $(stat -c %Y "$1/holder" || date +%s)))
-                    cat "$1/holder"
-                    """,
-                    PATH, holder.id(), holder.write(), from)
+                    Template.render("scripts/lock.sh", Map.of()),
+                    PATH,
+                    holder.id(),
+                    holder.write(),
+                    from)
                 .within(TIMEOUT));
     if (!result.succeeded()) {
       throw new LockFailedException(node.name(), result);

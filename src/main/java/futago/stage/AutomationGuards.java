@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.FileScripts;
 import futago.command.Probe;
 import futago.command.Run;
+import futago.command.Template;
 import futago.command.WriteFile;
 import futago.platform.SystemAutomation;
 import futago.text.Message;
@@ -32,18 +33,7 @@ public final class AutomationGuards {
       Probe.text(
           "networks-that-forget",
           "(?s).*",
-          """
-          for file in /run/systemd/network/*.network /etc/systemd/network/*.network; do
-            [ -e "$file" ] || continue
-            keep=/etc/systemd/network/${file##*/}.d/futago.conf
-            known=
-            [ ! -e "$keep" ] || while read -r line; do
-              [ "$line" != IgnoreCarrierLoss=yes ] || known=yes
-            done <"$keep"
-            [ -n "$known" ] || echo "${file##*/}"
-          done
-          [ ! -d /etc/NetworkManager/conf.d ] || [ -e /etc/NetworkManager/conf.d/futago.conf ] || echo NetworkManager
-          """);
+          Template.render("scripts/unprotected-networks.sh", Map.of()));
 
   private AutomationGuards() {}
 

@@ -198,22 +198,7 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
         // Prints the status as one line. StandAlone ends the wait, because DRBD does not leave that
         // state automatically.
         Run.script(
-                """
-                read -r word version rest </proc/drbd
-                case $version in
-                  9.*)
-                    seen=$(drbdsetup status "$3" --verbose)
-                    device=$seen
-                    ;;
-                  *)
-                    seen=$(sed -n "/^ *$1: cs:/,\\$p" /proc/drbd | grep -E "cs:|sync'ed:|finish:")
-                    device=$(echo "$seen" | head -n 1)
-                    ;;
-                esac
-                set -f; echo $seen
-                case $device in *cs:StandAlone* | *connection:StandAlone*) exit 0 ;; esac
-                [ -n "$device" ] && ! echo "$device" | grep -Eq "$2"
-                """,
+                Template.render("scripts/drbd-wait.sh", Map.of()),
                 Integer.toString(spec.drbd().minor()),
                 pendingStates,
                 resource())

@@ -1,8 +1,10 @@
 package futago.operation.drill;
 
 import futago.command.Run;
+import futago.command.Template;
 import futago.spec.IpFamily;
 import java.time.Duration;
+import java.util.Map;
 
 /// Cuts one link by dropping incoming packets from the peer on the given ports. The rule expires
 /// after {@link #LONGEST}, so a drill that is killed does not leave the link cut. SSH from the
@@ -23,20 +25,7 @@ record LinkCut(Filter filter, String peer, String protocol, String port) {
   /// A fallback that drops the peer's packets with `tc` if the kernel has no nftables support for
   /// IPv4, as in User Mode Linux. It fails if an interface already has a `clsact` qdisc that Futago
   /// did not add.
-  private static final String DROP =
-      """
-      drop() {
-        for link in $(ls /sys/class/net); do
-          grep -qx $link /var/run/futago-drill.links 2>/dev/null || {
-            tc qdisc add dev $link clsact && echo $link >>/var/run/futago-drill.links || exit 1
-          }
-          for from in $(echo "$peer" | tr -d '{,}'); do
-            tc filter add dev $link ingress protocol ip flower src_ip $from "$@" action drop || exit 1
-          done
-        done
-      }
-      peer=$1
-      """;
+  private static final String DROP = Template.render("scripts/drop-packets.sh", Map.of());
 
   /// The packet filter command and its rules. CentOS 6 has no nft, and Debian has no iptables by
   /// default.

@@ -4,9 +4,11 @@ import futago.command.EditFile;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.command.Template;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.util.List;
+import java.util.Map;
 
 /// Sets up TLS for client connections with a key and a self-signed certificate. Both are in the
 /// replicated data directory, so they are the same on both nodes.
@@ -27,20 +29,7 @@ record Encryption(ClusterSpec spec, String data) {
     return Probe.text(
         "postgresql-encryption",
         "on|off|off-with-certificate|unset",
-        """
-        sets() {
-          grep -Eiq "^[[:space:]]*ssl[[:space:]=]+'?($1)" %1$s/postgresql.conf
-          case $? in 0) ;; 1) return 1 ;; *) exit 2 ;; esac
-        }
-        [ -e %1$s/postgresql.conf ] || { echo unset; exit; }
-        if sets 'on|true|yes|1'; then echo on
-        elif [ -s %1$s/server.crt ] && grep -q '^ssl_cert_file' %1$s/postgresql.conf; then echo off-with-certificate
-        elif ! sets 'off|false|no|0'; then echo unset
-        elif [ -s %1$s/server.crt ]; then echo off-with-certificate
-        else echo off
-        fi
-        """
-            .formatted(Shell.quote(data)));
+        Template.render("scripts/tls-state.sh", Map.of("data", Shell.quote(data))));
   }
 
   /// Returns whether nothing needs to be done. The user's `ssl = off` stays unless TLS is required.
@@ -78,23 +67,7 @@ record Encryption(ClusterSpec spec, String data) {
   Run certificate() {
     String names = names();
     return Run.script(
-            """
-            umask 077
-            cd "$1" || exit
-            if [ ! -s server.key ]; then
-              openssl ecparam -name prime256v1 -genkey -noout -out server.key.new && sync && mv server.key.new server.key || exit
-            fi
-            if [ ! -s server.crt ]; then
-              openssl req -new -x509 -key server.key -days %s -subj "/CN=$2" -addext "subjectAltName=$3" -out server.crt.new && sync &&
-                mv server.crt.new server.crt || exit
-            fi
-            own=$(openssl pkey -in server.key -passin pass: -pubout) && chmod 0600 server.key || exit
-            if [ "$own" != "$(openssl x509 -in server.crt -noout -pubkey)" ]; then
-              echo "$1/server.crt is no certificate of $1/server.key: move both away, and Futago makes new ones" >&2
-              exit 1
-            fi
-            """
-                .formatted(DAYS),
+            Template.render("scripts/tls-certificate.sh", Map.of("days", DAYS)),
             data,
             spec.name(),
             names)
