@@ -8,7 +8,7 @@ import futago.cli.context.ExitStatus;
 import futago.cli.context.RemoteFailures;
 import futago.engine.NoSuchStepException;
 import futago.log.DebugLog;
-import futago.operation.build.HostSurvey;
+import futago.operation.PlanningException;
 import futago.practice.lab.LabException;
 import futago.remote.RemoteException;
 import futago.text.Message;
@@ -95,10 +95,9 @@ record CommandFailures(Cli cli) implements IParameterExceptionHandler, IExecutio
       case RemoteException remote -> RemoteFailures.of(remote);
       case LabException lab ->
           new CliFailure(ExitStatus.FAILED, List.of(CliError.of(lab.userMessage(), lab.remedy())));
-      case HostSurvey.UnansweredHostException silent ->
-          new CliFailure(ExitStatus.REFUSED, List.of(CliError.of(silent.userMessage())));
-      case HostSurvey.UnsupportedHostException hosts ->
-          new CliFailure(ExitStatus.FAILED, List.of(CliError.of(hosts.userMessage())));
+      case PlanningException planning ->
+          new CliFailure(
+              exitStatus(planning.kind()), planning.problems().stream().map(CliError::of).toList());
       case NoSuchStepException unknown ->
           new CliFailure(ExitStatus.BAD_INPUT, List.of(CliError.of(unknown.userMessage())));
       case InterruptedException _ -> new CliFailure(ExitStatus.CANCELLED, "cli.failure.cancelled");
@@ -106,6 +105,14 @@ record CommandFailures(Cli cli) implements IParameterExceptionHandler, IExecutio
           new CliFailure(ExitStatus.BAD_INPUT, "cli.failure.path", name.getInput());
       case IOException io -> new CliFailure(ExitStatus.FAILED, "cli.failure.io", io.toString());
       default -> asInternalError(failure);
+    };
+  }
+
+  private static int exitStatus(PlanningException.Kind kind) {
+    return switch (kind) {
+      case INVALID_INPUT -> ExitStatus.BAD_INPUT;
+      case UNSUPPORTED_HOST -> ExitStatus.FAILED;
+      case UNANSWERED -> ExitStatus.REFUSED;
     };
   }
 }

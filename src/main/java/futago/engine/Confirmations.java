@@ -1,6 +1,10 @@
 package futago.engine;
 
+import futago.remote.NodeLock;
+import futago.spec.NodeSpec;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,6 +35,13 @@ public record Confirmations(Set<String> tokens, Optional<Set<StepState.Conflict>
   /// Returns a copy that covers these conflicts only for as long as they stay the same.
   public Confirmations asShown(Collection<StepState.Conflict> conflicts) {
     return new Confirmations(tokens, Optional.of(Set.copyOf(conflicts)));
+  }
+
+  /// Returns a copy that may also break the nodes' stale locks.
+  public Confirmations breakingLocksOf(List<NodeSpec> nodes) {
+    var all = new HashSet<>(tokens);
+    nodes.forEach(node -> all.add(NodeLock.confirmationToken(node.name())));
+    return new Confirmations(all, shown);
   }
 
   /// Whether a conflict may be overwritten.

@@ -1,5 +1,6 @@
 package futago.engine;
 
+import futago.command.Action;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
@@ -51,6 +52,13 @@ public record Plan(
     return stages.stream().flatMap(stage -> stage.steps().stream()).toList();
   }
 
+  /// Returns the actions of all steps on all of their hosts, in order.
+  public List<Action> actions() {
+    return steps().stream()
+        .flatMap(step -> nodesOf(step).stream().flatMap(node -> step.actions(node).stream()))
+        .toList();
+  }
+
   /// Returns the hosts that a step runs on.
   public List<NodeSpec> nodesOf(Step step) {
     if (step.namedNode().isPresent()) {
@@ -67,6 +75,17 @@ public record Plan(
   /// Returns a copy that belongs to the named operation.
   public Plan named(String name) {
     return new Plan(spec, act, stages, nodes, Optional.of(name));
+  }
+
+  /// Returns a copy that begins with this stage.
+  public Plan precededBy(Stage first) {
+    return new Plan(
+        spec, act, Stream.concat(Stream.of(first), stages.stream()).toList(), nodes, operation);
+  }
+
+  /// Whether the plan has a stage of this name.
+  public boolean hasStage(String stage) {
+    return stages.stream().anyMatch(each -> each.name().equals(stage));
   }
 
   /// Returns a copy without the given stage.

@@ -105,6 +105,15 @@ public record RunOptions(
     return all.subList(first, last + 1).stream().filter(step -> !skip.contains(step.id())).toList();
   }
 
+  /// Whether any of the selected steps matches. Names that the plan lacks select nothing.
+  public boolean selects(Plan plan, Predicate<Step> wanted) {
+    try {
+      return stepsOf(plan).stream().anyMatch(wanted);
+    } catch (NoSuchStepException _) {
+      return false;
+    }
+  }
+
   private static List<Integer> indices(List<Step> steps, String name) throws NoSuchStepException {
     List<Integer> found =
         java.util.stream.IntStream.range(0, steps.size())

@@ -2,6 +2,7 @@ package futago.engine;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
+import java.util.List;
 
 /// The statistics of a run.
 ///
@@ -19,4 +20,16 @@ public record RunSummary(
     int changes,
     int roundTrips,
     @JsonProperty("whole") Duration duration,
-    Duration remote) {}
+    Duration remote) {
+  /// Adds up the runs that were parts of one task.
+  public static RunSummary total(List<RunSummary> parts, Duration duration) {
+    return new RunSummary(
+        parts.stream().mapToInt(RunSummary::satisfied).sum(),
+        parts.stream().mapToInt(RunSummary::applied).sum(),
+        parts.stream().mapToInt(RunSummary::failed).sum(),
+        parts.stream().mapToInt(RunSummary::changes).sum(),
+        parts.stream().mapToInt(RunSummary::roundTrips).sum(),
+        duration,
+        parts.stream().map(RunSummary::remote).reduce(Duration.ZERO, Duration::plus));
+  }
+}

@@ -87,8 +87,8 @@ public final class Runner {
     return execute(StepLoop::run);
   }
 
-  /// Like {@link #run}, but takes no locks. This is for failure drills, whose commands take down
-  /// the nodes that would hold them.
+  /// Like {@link #run}, but takes no locks. This is for a caller that holds them already, and for
+  /// steps that must not block other runs.
   public RunOutcome runWithoutLocks() {
     return execute(loop -> loop.withoutLocks().run());
   }

@@ -7,13 +7,7 @@ import futago.cluster.reading.ClusterReader;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Run;
-import futago.engine.Confirmations;
-import futago.engine.EventListener;
 import futago.engine.Guard;
-import futago.engine.NoSuchStepException;
-import futago.engine.Plan;
-import futago.engine.RunOptions;
-import futago.engine.Runner;
 import futago.remote.CommandResult;
 import futago.remote.OutputListener;
 import futago.remote.ProbeRunner;
@@ -21,17 +15,16 @@ import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
-import futago.text.Texts;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,6 +47,16 @@ public record ClusterContext(
   /// Creates a context that cannot obtain secrets.
   public ClusterContext(ClusterSpec spec, ClusterNodes nodes, InstantSource clock, double pace) {
     this(spec, nodes, clock, pace, SecretResolver.withoutUser(Map.of()));
+  }
+
+  /// Returns the same connections with another spec.
+  public ClusterContext withSpec(ClusterSpec other) {
+    return new ClusterContext(other, nodes, clock, pace, secrets);
+  }
+
+  /// Returns the user's time zone, or UTC if the clock has none.
+  public ZoneId zone() {
+    return clock instanceof Clock local ? local.getZone() : ZoneOffset.UTC;
   }
 
   /// Reads the current status from the nodes that answer.
@@ -81,27 +84,6 @@ public record ClusterContext(
         .collect(Collectors.toMap(name -> name, name -> new OnDemand(name, nodes)));
   }
 
-  /// Creates the engine's runner for all steps of a plan on this cluster.
-  ///
-  /// @param tokens the subjects of the conflicts that the user has confirmed
-  public Runner runner(Plan plan, Set<String> tokens, EventListener listener) {
-    return runner(plan, Confirmations.of(tokens), listener);
-  }
-
-  /// Like {@link #runner(Plan, Set, EventListener)}, for conflicts that a prompt might have shown.
-  public Runner runner(Plan plan, Confirmations confirmations, EventListener listener) {
-    RunOptions options =
-        RunOptions.defaults()
-            .withTexts(Texts.in(Locale.ENGLISH)::has)
-            .confirming(confirmations)
-            .atPace(pace);
-    try {
-      return new Runner(plan, hosts(), listener, options, clock.withZone(ZoneOffset.UTC));
-    } catch (NoSuchStepException e) {
-      throw new IllegalArgumentException("an operation needs at least one step", e);
-    }
-  }
-
   /// Creates a guard that judges the current status, and waits for as long as there is a problem.
   ///
   /// @param timeout how long to wait; zero checks once
@@ -122,7 +104,7 @@ public record ClusterContext(
   /// @param timeout how long to retry; zero means a single attempt
   /// @param onRetry receives each distinct reason that is being waited out
   public Proposal propose(Operation operation, Duration timeout, Consumer<Finding> onRetry)
-      throws RemoteException, InterruptedException {
+      throws PlanningException, RemoteException, InterruptedException {
     Instant end = clock.instant().plus(timeout);
     var reported = new HashSet<Finding>();
     while (true) {

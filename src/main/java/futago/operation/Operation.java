@@ -2,7 +2,8 @@ package futago.operation;
 
 import futago.remote.RemoteException;
 
-/// A change to a running cluster, such as a switchover or an update.
+/// A task that changes a cluster, such as a build, a switchover or a restore. It makes all of its
+/// decisions itself, so that the CLI and the GUI only collect input and display.
 ///
 /// An operation stores no progress. It derives what is left to do from the cluster, so running it
 /// again finishes an interrupted run.
@@ -14,5 +15,14 @@ public interface Operation {
   /// Inspects the cluster and decides what to do. Changes nothing, and can be called repeatedly.
   ///
   /// @throws RemoteException if a host that the operation needs cannot be reached
-  Proposal propose(ClusterContext cluster) throws RemoteException, InterruptedException;
+  Proposal propose(ClusterContext cluster)
+      throws PlanningException, RemoteException, InterruptedException;
+
+  /// An operation whose proposal has been made already, for example from the result of a run.
+  record Decided(String name, Proposal proposal) implements Operation {
+    @Override
+    public Proposal propose(ClusterContext cluster) {
+      return proposal;
+    }
+  }
 }

@@ -1,119 +1,138 @@
 package futago.operation;
 
-import futago.engine.Confirmations;
 import futago.engine.EventListener;
 import futago.engine.Journal;
+import futago.engine.NoSuchStepException;
 import futago.engine.Plan;
 import futago.engine.RunEvent;
+import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.Runner;
-import futago.remote.NodeLock;
 import futago.text.Message;
+import futago.text.Texts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
-import java.util.HashSet;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 
-/// One execution of an operation's plan on the engine. Both front ends use it.
+/// One execution of an operation on the engine, with its journal. Nothing else starts the engine or
+/// opens a journal.
 ///
-/// The run writes a journal if it can. Unlike an installation, it also runs if it cannot, because a
-/// full disk on the control machine must not prevent a switchover or a restore.
+/// The run continues if its journal cannot be written, because a full disk on the control machine
+/// must not prevent a switchover or a restore.
 public final class OperationRun {
-  private final Runner runner;
-  private final EventListener listener;
+  /// The events of these operations name no operation, and scripts can rely on that.
+  private static final Set<String> UNNAMED = Set.of("apply", "remove");
+
+  private final ClusterContext cluster;
+  private final String name;
   private final Optional<Path> state;
-  private final Plan plan;
-  private final Clock clock;
+  private Optional<Runner> runner = Optional.empty();
+  private boolean canceled;
   private Optional<Journal> journal = Optional.empty();
   private Optional<Message> journalProblem = Optional.empty();
 
-  /// Prepares the run.
-  ///
   /// @param name see {@link Operation#name}
-  /// @param breakLock whether to break the lock of a run that has stopped refreshing it
   /// @param state the state directory for the journal; empty writes none
-  public OperationRun(
-      ClusterContext cluster,
-      String name,
-      Proposal.Ready proposal,
-      boolean breakLock,
-      Optional<Path> state,
-      EventListener listener) {
-    this(cluster, name, proposal, Confirmations.of(proposal.tokens()), breakLock, state, listener);
-  }
-
-  /// Prepares a run with these confirmations instead of the proposal's tokens.
-  public OperationRun(
-      ClusterContext cluster,
-      String name,
-      Proposal.Ready proposal,
-      Confirmations confirmations,
-      boolean breakLock,
-      Optional<Path> state,
-      EventListener listener) {
-    this.plan = proposal.plan().named(name);
-    this.clock = cluster.clock().withZone(ZoneOffset.UTC);
+  public OperationRun(ClusterContext cluster, String name, Optional<Path> state) {
+    this.cluster = cluster;
+    this.name = name;
     this.state = state;
-    this.listener = listener;
-    this.runner =
-        cluster.runner(plan, breakLock ? withLocks(confirmations) : confirmations, this::onEvent);
   }
 
-  private Confirmations withLocks(Confirmations confirmations) {
-    var tokens = new HashSet<>(confirmations.tokens());
-    plan.nodes().forEach(node -> tokens.add(NodeLock.confirmationToken(node.name())));
-    return new Confirmations(tokens, confirmations.shown());
+  /// Checks the steps of a proposal, and writes no journal. See {@link Runner#dryRun}.
+  public RunOutcome dryRun(Proposal.Ready proposal, EventListener listener) {
+    return createRunner(proposal, listener).dryRun();
   }
 
-  /// Runs the plan. See {@link Runner#run}.
-  public RunOutcome run() {
+  /// Runs a proposal that the user has confirmed. See {@link Runner#run}.
+  public RunOutcome execute(Proposal.Ready proposal, EventListener listener) {
     try {
-      if (state.isPresent()) {
-        journal = Optional.of(Journal.begin(state.get(), plan.spec().name(), clock.instant()));
+      return run(proposal, EventListener.all(this::record, listener));
+    } finally {
+      closeJournal();
+    }
+  }
+
+  /// Runs one part of a longer task. The caller holds the node locks, and records the start and the
+  /// end of the whole task.
+  public RunOutcome executePart(Proposal.Ready part, EventListener listener) {
+    return run(
+        part.withoutLocks(),
+        event -> {
+          if (!(event instanceof RunEvent.RunStarted || event instanceof RunEvent.RunFinished)) {
+            record(event);
+          }
+          listener.onEvent(event);
+        });
+  }
+
+  private RunOutcome run(Proposal.Ready proposal, EventListener listener) {
+    Runner created = createRunner(proposal, listener);
+    return proposal.locksNodes() ? created.run() : created.runWithoutLocks();
+  }
+
+  private synchronized Runner createRunner(Proposal.Ready proposal, EventListener listener) {
+    RunOptions options =
+        proposal.options().withTexts(Texts.in(Locale.ENGLISH)::has).atPace(cluster.pace());
+    Plan plan = UNNAMED.contains(name) ? proposal.plan() : proposal.plan().named(name);
+    Clock clock = cluster.clock().withZone(ZoneOffset.UTC);
+    try {
+      runner = Optional.of(new Runner(plan, cluster.hosts(), listener, options, clock));
+    } catch (NoSuchStepException e) {
+      throw new IllegalArgumentException("the options select no step of the plan", e);
+    }
+    if (canceled) {
+      runner.get().cancel();
+    }
+    return runner.get();
+  }
+
+  /// Cancels the run, even if it has not started yet. See {@link Runner#cancel}.
+  public synchronized void cancel() {
+    canceled = true;
+    runner.ifPresent(Runner::cancel);
+  }
+
+  /// Appends an event to the journal. The start of a run opens the journal, and its end closes it.
+  public synchronized void record(RunEvent event) {
+    try {
+      if (event instanceof RunEvent.RunStarted && state.isPresent()) {
+        journal = Optional.of(Journal.begin(state.get(), cluster.spec().name(), event.at()));
       }
-    } catch (IOException e) {
+      journal.ifPresent(open -> open.onEvent(event));
+    } catch (IOException | UncheckedIOException e) {
       noteJournalProblem(e);
     }
-    try {
-      return runner.run();
-    } finally {
-      withJournal(Journal::close);
+    if (event instanceof RunEvent.RunFinished) {
+      closeJournal();
     }
   }
 
-  /// Cancels the run. See {@link Runner#cancel}.
-  public void cancel() {
-    runner.cancel();
+  private synchronized void closeJournal() {
+    try {
+      journal.ifPresent(Journal::close);
+    } catch (UncheckedIOException e) {
+      noteJournalProblem(e);
+    }
+  }
+
+  private void noteJournalProblem(Exception failure) {
+    Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
+    journalProblem = Optional.of(Message.of("operation.no-journal", cause.toString()));
   }
 
   /// Returns the journal of the finished run.
-  public Optional<Path> journal() {
+  public synchronized Optional<Path> journal() {
     return journal.map(Journal::file);
   }
 
   /// Returns why the journal of the finished run is missing or incomplete, if it is.
-  public Optional<Message> journalProblem() {
+  public synchronized Optional<Message> journalProblem() {
     return journalProblem;
-  }
-
-  private void onEvent(RunEvent event) {
-    withJournal(open -> open.onEvent(event));
-    listener.onEvent(event);
-  }
-
-  private void withJournal(Consumer<Journal> use) {
-    try {
-      journal.ifPresent(use);
-    } catch (UncheckedIOException e) {
-      noteJournalProblem(e.getCause());
-    }
-  }
-
-  private void noteJournalProblem(IOException cause) {
-    journalProblem = Optional.of(Message.of("operation.no-journal", cause.toString()));
   }
 }

@@ -2,10 +2,14 @@ package futago.operation;
 
 import futago.cluster.model.Finding;
 import futago.engine.Plan;
+import futago.engine.RunOptions;
+import futago.engine.RunOutcome;
 import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// What an {@link Operation} would do in the current state of the cluster.
 public sealed interface Proposal {
@@ -25,62 +29,153 @@ public sealed interface Proposal {
   /// The cluster is already in the requested state.
   record NothingToDo(Message message) implements Proposal {}
 
-  /// The operation can run.
-  ///
-  /// @param plan the steps
-  /// @param announcement what will happen, including any downtime; shown before the confirmation
-  /// @param confirmation what the user must type; empty if "yes" is enough
-  /// @param tokens the subjects of the step conflicts that the confirmation covers
-  /// @param conclusion what to tell the user after a successful run
-  /// @param advice how to continue or go back after a run that failed or was canceled
-  record Ready(
-      Plan plan,
-      List<Message> announcement,
-      Optional<TypedConfirmation> confirmation,
-      Set<String> tokens,
-      Conclusion conclusion,
-      List<Message> advice)
-      implements Proposal {
-    public Ready {
-      announcement = List.copyOf(announcement);
-      tokens = Set.copyOf(tokens);
-      advice = List.copyOf(advice);
+  /// The operation can run. An instance is immutable: each method that refines it returns a copy.
+  final class Ready implements Proposal {
+    private final Plan plan;
+    private final List<Message> announcement;
+    private List<Message> warnings = List.of();
+    private boolean needsConsent = true;
+    private List<TypedConfirmation> confirmations = List.of();
+    private List<Object> assumptions = List.of();
+    private RunOptions options = RunOptions.defaults();
+    private boolean locksNodes = true;
+    private Conclusion conclusion = List::of;
+    private List<Message> advice = List.of();
+    private FollowUp afterSuccess = Optional::empty;
+    private FollowUp afterFailure = Optional::empty;
+
+    private Ready(Plan plan, List<Message> announcement) {
+      this.plan = plan;
+      this.announcement = List.copyOf(announcement);
     }
 
-    /// Returns a copy that runs only after the user has typed the given text.
-    ///
-    /// @param question says what will be lost, and asks for the text
-    public Ready confirmedByTyping(String expected, Message question) {
-      return new Ready(
-          plan,
-          announcement,
-          Optional.of(new TypedConfirmation(expected, question)),
-          tokens,
-          conclusion,
-          advice);
+    private Ready with(Consumer<Ready> change) {
+      var copy = new Ready(plan, announcement);
+      copy.warnings = warnings;
+      copy.needsConsent = needsConsent;
+      copy.confirmations = confirmations;
+      copy.assumptions = assumptions;
+      copy.options = options;
+      copy.locksNodes = locksNodes;
+      copy.conclusion = conclusion;
+      copy.advice = advice;
+      copy.afterSuccess = afterSuccess;
+      copy.afterFailure = afterFailure;
+      change.accept(copy);
+      return copy;
     }
 
-    /// Returns a copy whose steps may overwrite the conflicts with these subjects.
+    /// Adds a warning, which is shown before the announcement.
+    public Ready warning(Message line) {
+      return with(
+          copy -> copy.warnings = Stream.concat(warnings.stream(), Stream.of(line)).toList());
+    }
+
+    /// Starts without a yes/no question, because the operation is harmless or continues one that
+    /// the user has confirmed. Typed confirmations still apply.
+    public Ready withoutConsent() {
+      return with(copy -> copy.needsConsent = false);
+    }
+
+    /// Adds a text that the user must type. It replaces the yes/no question.
+    public Ready confirmedByTyping(TypedConfirmation typed) {
+      return with(
+          copy ->
+              copy.confirmations =
+                  Stream.concat(confirmations.stream(), Stream.of(typed)).toList());
+    }
+
+    /// Names the facts on which the confirmation rests. If they differ after the prompt, the
+    /// operation does not start.
+    public Ready assuming(Object... facts) {
+      return with(copy -> copy.assumptions = List.of(facts));
+    }
+
+    /// Selects the steps to run, what they may overwrite, and the secrets to mask.
+    public Ready withOptions(RunOptions other) {
+      return with(copy -> copy.options = other);
+    }
+
+    /// Lets the steps overwrite the conflicts with these subjects.
     public Ready overwriting(Set<String> subjects) {
-      return new Ready(plan, announcement, confirmation, subjects, conclusion, advice);
+      return withOptions(options.erasing(subjects));
     }
 
-    /// Returns a copy with this conclusion.
+    /// Runs without the node locks, so that other operations are not blocked in the meantime.
+    public Ready withoutLocks() {
+      return with(copy -> copy.locksNodes = false);
+    }
+
+    /// Sets what the user is told after a successful run.
     public Ready concluding(Conclusion other) {
-      return new Ready(plan, announcement, confirmation, tokens, other, advice);
+      return with(copy -> copy.conclusion = other);
     }
 
-    /// Returns a copy with this advice.
+    /// Sets how to continue or go back after a run that failed or was canceled.
     public Ready advising(List<Message> lines) {
-      return new Ready(plan, announcement, confirmation, tokens, conclusion, lines);
+      return with(copy -> copy.advice = List.copyOf(lines));
     }
-  }
 
-  /// A text that the user must type, because "yes" is too easy to answer.
-  record TypedConfirmation(String expected, Message question) {
-    /// Whether the user's input confirms the operation.
-    public boolean accepts(String typed) {
-      return typed.strip().equals(expected);
+    /// Sets what follows a successful run.
+    public Ready followedBy(FollowUp next) {
+      return with(copy -> copy.afterSuccess = next);
+    }
+
+    /// Sets what follows a failed run.
+    public Ready followedOnFailureBy(FollowUp next) {
+      return with(copy -> copy.afterFailure = next);
+    }
+
+    public Plan plan() {
+      return plan;
+    }
+
+    /// What will happen, including any downtime; shown before the confirmation.
+    public List<Message> announcement() {
+      return announcement;
+    }
+
+    public List<Message> warnings() {
+      return warnings;
+    }
+
+    /// Whether the user must confirm the operation in any way.
+    public boolean needsConfirmation() {
+      return needsConsent || !confirmations.isEmpty();
+    }
+
+    /// The texts that the user must type, in order; empty if "yes" is enough.
+    public List<TypedConfirmation> confirmations() {
+      return confirmations;
+    }
+
+    List<Object> assumptions() {
+      return assumptions;
+    }
+
+    public RunOptions options() {
+      return options;
+    }
+
+    boolean locksNodes() {
+      return locksNodes;
+    }
+
+    public Conclusion conclusion() {
+      return conclusion;
+    }
+
+    public List<Message> advice() {
+      return advice;
+    }
+
+    /// Returns the operation that continues this one after a run, if any.
+    public Optional<Operation> followUp(RunOutcome outcome) throws InterruptedException {
+      return switch (outcome) {
+        case RunOutcome.Done _ -> afterSuccess.next();
+        case RunOutcome.Failed _ -> afterFailure.next();
+        case RunOutcome.Refused _, RunOutcome.Cancelled _ -> Optional.empty();
+      };
     }
   }
 
@@ -91,9 +186,25 @@ public sealed interface Proposal {
     List<Message> describe() throws InterruptedException;
   }
 
+  /// Chooses the next part of an operation whose later steps depend on the result of earlier ones.
+  /// That part is proposed, confirmed and journaled like any other operation.
+  @FunctionalInterface
+  interface FollowUp {
+    Optional<Operation> next() throws InterruptedException;
+  }
+
+  /// Returns what would run after all confirmations, including that of an override.
+  default Optional<Ready> runnable() {
+    return switch (this) {
+      case Ready ready -> Optional.of(ready);
+      case Overridable refused -> Optional.of(refused.anyway());
+      case Refused _, NothingToDo _ -> Optional.empty();
+    };
+  }
+
   /// Proposes a plan that needs only a yes/no confirmation.
   static Ready ready(Plan plan, List<Message> announcement) {
-    return new Ready(plan, announcement, Optional.empty(), Set.of(), List::of, List.of());
+    return new Ready(plan, announcement);
   }
 
   /// Refuses for a reason that waiting does not resolve. See {@link Finding#of}.

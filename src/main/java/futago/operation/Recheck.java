@@ -14,14 +14,19 @@ public final class Recheck {
   /// What the user has agreed to. The arguments of the announcement are left out, because figures
   /// such as the free space change all the time.
   private record Outline(
-      String active, List<String> steps, List<String> announcement, Optional<String> typed) {
+      String active,
+      List<String> steps,
+      List<String> announcement,
+      List<String> typed,
+      List<Object> assumptions) {
     static Outline of(Proposal.Ready proposal) {
       Plan plan = proposal.plan();
       return new Outline(
           plan.act().name(),
           plan.steps().stream().map(step -> step.id() + " " + plan.nodesOf(step)).toList(),
           proposal.announcement().stream().map(Message::key).toList(),
-          proposal.confirmation().map(Proposal.TypedConfirmation::expected));
+          proposal.confirmations().stream().map(TypedConfirmation::expected).toList(),
+          proposal.assumptions());
     }
   }
 

@@ -95,6 +95,22 @@ public final class SecretResolver {
     return known.isPresent() ? new Found(known.get()) : ask(need);
   }
 
+  /// Like {@link #resolve}, for a secret without which nothing can be planned.
+  ///
+  /// @param missing the error if no source has the secret
+  public Secret require(Need need, Message missing) throws PlanningException, InterruptedException {
+    return switch (resolve(need)) {
+      case Found(Secret secret) -> secret;
+      case Invalid(Message problem) -> throw PlanningException.invalidInput(problem);
+      case Missing() -> throw PlanningException.invalidInput(missing);
+    };
+  }
+
+  /// Asks the user, without remembering the answer. For a secret that only a host can validate.
+  public Optional<Secret> prompt(Message question) throws InterruptedException {
+    return user.ask(question, Optional.empty()).filter(typed -> !typed.isEmpty());
+  }
+
   private Resolution ask(Need need) throws InterruptedException {
     Optional<Message> rejection = Optional.empty();
     for (int tried = 0; tried < TRIES; tried++) {

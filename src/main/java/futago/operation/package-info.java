@@ -1,3 +1,3 @@
-/// What all operations on a running cluster share, independent of the front end. An `Operation`
-/// turns a `ClusterContext` into a `Proposal`, and an `OperationRun` executes it on the engine.
+/// What all operations share, independent of the front end. An `Operation` turns a `ClusterContext`
+/// into a `Proposal`, and an `OperationRun` executes it on the engine.
 package futago.operation;

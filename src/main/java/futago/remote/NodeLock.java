@@ -175,6 +175,13 @@ public record NodeLock(RemoteNode node, LockHolder holder) {
     return run("[ \"$(head -n 1 \"$1/holder\")\" = \"$2\" ] && touch \"$1/holder\"");
   }
 
+  /// Sends a heartbeat, or acquires the lock again if a reboot has cleared it.
+  void renew() throws RemoteException, InterruptedException, LockFailedException {
+    if (!heartbeat()) {
+      runLockScript(node, holder, "");
+    }
+  }
+
   /// Releases the lock if this run still holds it.
   public void release() throws RemoteException, InterruptedException {
     try {

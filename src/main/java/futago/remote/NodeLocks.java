@@ -1,6 +1,7 @@
 package futago.remote;
 
 import futago.text.Message;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +13,15 @@ import java.util.function.Predicate;
 /// The locks that one run holds on all its nodes. A background thread sends heartbeats until they
 /// are released.
 public final class NodeLocks {
+  private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(10);
+
   /// The speed of the nodes' clock: node seconds per real second.
   private final double pace;
 
   private final LockHolder holder;
-  private final Runnable lost;
+
+  /// Empty if a lock that has disappeared is acquired again.
+  private final Optional<Runnable> lost;
 
   /// The heartbeat thread can still be iterating while the locks are released.
   private final List<NodeLock> locks = new CopyOnWriteArrayList<>();
@@ -33,6 +38,16 @@ public final class NodeLocks {
   /// @param pace the speed of the nodes' clock: node seconds per real second
   /// @param lost called if another run breaks one of the locks
   public NodeLocks(LockHolder holder, double pace, Runnable lost) {
+    this(holder, pace, Optional.of(lost));
+  }
+
+  /// Creates the locks of a task during which the nodes lose power at unknown times. A reboot
+  /// clears a node's lock, so it is acquired again when the node is back.
+  public static NodeLocks survivingReboots(LockHolder holder, double pace) {
+    return new NodeLocks(holder, pace, Optional.empty());
+  }
+
+  private NodeLocks(LockHolder holder, double pace, Optional<Runnable> lost) {
     this.holder = holder;
     this.pace = pace;
     this.lost = lost;
@@ -71,7 +86,10 @@ public final class NodeLocks {
         }
       }
       done = true;
-      heartbeatThread = Thread.ofVirtual().name("futago-lock").start(this::sendHeartbeats);
+      heartbeatThread =
+          Thread.ofVirtual()
+              .name("futago-lock")
+              .start(lost.isPresent() ? this::sendHeartbeats : this::keepRenewing);
       return List.of();
     } finally {
       if (!done) {
@@ -118,8 +136,25 @@ public final class NodeLocks {
         for (NodeLock lock : locks) {
           if (!isOurs(lock)) {
             lostOn = Optional.of(lock.node().name());
-            lost.run();
+            lost.orElseThrow().run();
             return;
+          }
+        }
+      }
+    } catch (InterruptedException released) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void keepRenewing() {
+    try {
+      while (true) {
+        Thread.sleep((long) Math.max(1, RENEWAL_INTERVAL.toMillis() / pace));
+        for (NodeLock lock : locks) {
+          try {
+            lock.renew();
+          } catch (RemoteException | NodeLock.LockFailedException _) {
+            // The node is off or still booting. The next round tries again.
           }
         }
       }
@@ -146,6 +181,10 @@ public final class NodeLocks {
   /// is left to go stale.
   public void release() {
     heartbeatThread.interrupt();
+    if (lost.isEmpty()) {
+      // A renewal in progress could acquire a lock again after its release.
+      Uninterrupted.await(heartbeatThread::join);
+    }
     Thread release =
         Thread.ofVirtual()
             .start(

@@ -1,5 +1,6 @@
 package futago.spec;
 
+import futago.text.Message;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,5 +20,12 @@ public final class InvalidSpecException extends Exception {
   /// Returns the problems, each with its location.
   public List<Problem> problems() {
     return problems;
+  }
+
+  /// Returns one message per problem, which begins with its location.
+  public List<Message> locatedProblems() {
+    return problems().stream()
+        .map(problem -> Message.of("spec.located", problem.location(), problem.message()))
+        .toList();
   }
 }

@@ -7,8 +7,8 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.cli.plan.Consent;
-import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
+import futago.cli.plan.PlanOptions;
 import futago.cli.progress.Style;
 import futago.cluster.reading.Example;
 import futago.command.Run;
@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -152,11 +153,10 @@ class ChangesDuringPromptTest {
     var nowhere = new PrintStream(OutputStream.nullOutputStream());
     var terminal =
         new Cli(cli.typing().context(nowhere, nowhere), Texts.in(Locale.ENGLISH), Style.PLAIN);
-    return new OperationRunner(
-            terminal,
-            Example.SPEC,
-            Example.nodes(() -> alice, () -> bob),
-            OperationOptions.of(false, false, "futago test"))
+    var cluster =
+        new ClusterContext(
+            Example.SPEC, Example.nodes(() -> alice, () -> bob), Clock.systemUTC(), 1);
+    return new OperationRunner(terminal, cluster, new PlanOptions().resumedBy("futago test"))
         .run(operation, consent);
   }
 }

@@ -65,7 +65,7 @@ public final class TestCli {
   }
 
   /// Returns a host that is ready for installation and prints a line for every command.
-  static ScriptedNode host(String name) {
+  public static ScriptedNode host(String name) {
     return new ScriptedNode(name)
         .answers("disk:/dev/sdb1", 0, "blank")
         .answers("is-root", 0, "")

@@ -8,7 +8,7 @@ import futago.engine.RunEvent;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.operation.OperationResult;
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.remote.LockHolder;
 import futago.remote.NodeLock;
@@ -220,7 +220,7 @@ class LockTest {
     assertThat(noticed.getFirst().arguments()).contains(here.user() + "@" + here.host());
   }
 
-  private ActionPlan.Ready switchover() throws InterruptedException {
-    return (ActionPlan.Ready) cluster.plan(new ActionRequest.Switchover(Optional.empty()));
+  private Proposal.Ready switchover() throws InterruptedException {
+    return (Proposal.Ready) cluster.plan(new ActionRequest.Switchover(Optional.empty()));
   }
 }

@@ -64,7 +64,7 @@ public final class ScriptedNode implements RemoteNode {
           Map.entry("postgresql-configured", "differs"),
           Map.entry("time-now", "1798116446"));
 
-  private volatile Facts.Answer otherwise = new Facts.Answer(1, "");
+  private volatile Function<String, Facts.Answer> otherwise = _ -> new Facts.Answer(1, "");
   private volatile Behaviour asked = (run, _) -> answer(run, this::answer);
   private volatile boolean closed;
 
@@ -87,7 +87,12 @@ public final class ScriptedNode implements RemoteNode {
 
   /// Sets the default result for probes that are not configured.
   public ScriptedNode answersOthers(int status, String output) {
-    otherwise = new Facts.Answer(status, output);
+    return answersOthers(_ -> new Facts.Answer(status, output));
+  }
+
+  /// Computes the results of the probes that are not configured.
+  public ScriptedNode answersOthers(Function<String, Facts.Answer> answers) {
+    otherwise = answers;
     return this;
   }
 
@@ -164,7 +169,7 @@ public final class ScriptedNode implements RemoteNode {
             question,
             Optional.ofNullable(NO.get(question.replaceFirst("(?<=^(file|packages)):.*", "")))
                 .map(word -> new Facts.Answer(0, word))
-                .orElse(otherwise));
+                .orElseGet(() -> otherwise.apply(question)));
     return Optional.ofNullable(once.remove(question)).orElse(usual);
   }
 

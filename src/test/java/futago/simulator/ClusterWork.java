@@ -9,7 +9,7 @@ import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.guard.PairState;
 import futago.operation.OperationResult;
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillEvent;
@@ -107,9 +107,10 @@ record ClusterWork(SimulatedCluster cluster, Secret switches) {
 
   String act(String... words) throws InterruptedException {
     return switch (cluster.plan(request(words))) {
-      case ActionPlan.Refused(Finding why, _) -> refused(Stream.of("refused: " + words(why)));
-      case ActionPlan.NothingToDo(Message said) -> TEXTS.format(said) + "\n";
-      case ActionPlan.Ready ready ->
+      case Proposal.Refused(Finding why, _) -> refused(Stream.of("refused: " + words(why)));
+      case Proposal.Overridable(Finding why, _) -> refused(Stream.of("refused: " + words(why)));
+      case Proposal.NothingToDo(Message said) -> TEXTS.format(said) + "\n";
+      case Proposal.Ready ready ->
           switch (cluster.carryOut(ready)) {
             case OperationResult.Done(_, Message said, _, _) -> TEXTS.format(said) + "\n";
             case OperationResult.Refused(_, Finding why, _, _, _) -> refused(Stream.of(words(why)));

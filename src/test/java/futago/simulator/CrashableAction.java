@@ -8,7 +8,7 @@ import futago.cluster.model.PacemakerView;
 import futago.cluster.reading.ClusterNodes;
 import futago.engine.EventListener;
 import futago.operation.OperationResult;
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.operation.action.ClusterActions;
 
@@ -32,10 +32,10 @@ record CrashableAction(SimulatedCluster cluster, TestedAction acted) implements 
     try (var nodes = new ClusterNodes(simulation.spec(), crash::to)) {
       var actions =
           new ClusterActions(simulation.spec(), nodes, simulation.clock(), simulation.speed());
-      ActionPlan plan = actions.plan(request);
-      assertThat(plan).isInstanceOf(ActionPlan.Ready.class);
+      Proposal plan = actions.plan(request);
+      assertThat(plan).isInstanceOf(Proposal.Ready.class);
       crash.arm();
-      OperationResult result = actions.execute((ActionPlan.Ready) plan, EventListener.NONE);
+      OperationResult result = actions.execute((Proposal.Ready) plan, EventListener.NONE);
       if (!crash.isDead()) {
         assertThat(result).isInstanceOf(OperationResult.Done.class);
       }
@@ -50,12 +50,12 @@ record CrashableAction(SimulatedCluster cluster, TestedAction acted) implements 
     assertThat(cluster.read().pacemaker()).as(when).isPresent();
     nothingIsLeft(when);
     var poller = new Poller();
-    ActionPlan plan = cluster.plan(request);
-    while (plan instanceof ActionPlan.Refused) {
+    Proposal plan = cluster.plan(request);
+    while (plan instanceof Proposal.Refused) {
       poller.pause("%s: %s", when, plan);
       plan = cluster.plan(request);
     }
-    if (plan instanceof ActionPlan.Ready ready) {
+    if (plan instanceof Proposal.Ready ready) {
       assertThat(cluster.carryOut(ready)).as(when).isInstanceOf(OperationResult.Done.class);
     }
     nothingIsLeft(when);

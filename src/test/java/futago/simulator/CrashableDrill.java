@@ -35,7 +35,7 @@ record CrashableDrill(SimulatedCluster cluster, Drill drill) implements Crashabl
   public Aftermath begin(SimulatedCrash crash) throws InterruptedException {
     try (var nodes = new ClusterNodes(cluster.simulation.spec(), crash::to)) {
       DrillEnvironment environment = cluster.environment(nodes);
-      var runner = new DrillRunner(mortal(environment, crash));
+      var runner = new DrillRunner(mortal(environment, crash), Optional.empty());
       DrillPlan plan = runner.plan(drill);
       assertThat(plan).as(drill.id()).isInstanceOf(DrillPlan.Ready.class);
       crash.arm();

@@ -3,6 +3,9 @@ package futago.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.model.ClusterStatus;
+import futago.engine.JournalReader;
+import futago.engine.RunEvent;
+import futago.guard.SimulatedLock;
 import futago.operation.action.ActionRequest;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillEvent;
@@ -10,21 +13,27 @@ import futago.operation.drill.DrillOptions;
 import futago.operation.drill.DrillPlan;
 import futago.operation.drill.DrillRefusedException;
 import futago.operation.drill.DrillResult;
+import futago.operation.drill.DrillRunner;
 import futago.simulator.machine.PacketFilter;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
 import futago.text.Texts;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -75,6 +84,48 @@ class DrillsTest {
         .isGreaterThan(result.longestMillis());
     assertThat(result.rows().orElseThrow().lost()).isZero();
     assertThat(result.healthy()).isTrue();
+  }
+
+  @Test
+  void aDrillHoldsTheLocksThroughAPowerCutAndWritesOneJournal(@TempDir Path state)
+      throws Exception {
+    SimulatedCluster cluster = CLUSTERS.whole(PlatformName.DEBIAN_COROSYNC);
+    var runner = new DrillRunner(cluster.environment(cluster.nodes), Optional.of(state));
+    var locked = new ConcurrentHashMap<DrillEvent.Phase, List<String>>();
+
+    DrillResult result =
+        runner.run(
+            (DrillPlan.Ready) runner.plan(Drill.POWER_OFF),
+            ClusterWork.DRILLING,
+            event -> {
+              if (event instanceof DrillEvent.PhaseBegan began) {
+                locked.put(began.phase(), lockedNodes(cluster));
+              }
+            });
+
+    assertThat(result.returned()).as("switched back under the drill's own locks").isTrue();
+    assertThat(locked.get(DrillEvent.Phase.HARM)).containsExactly("alice", "bob");
+    assertThat(locked.get(DrillEvent.Phase.HEAL)).contains(result.ranOnAfter().orElseThrow());
+    assertThat(locked.get(DrillEvent.Phase.OVER)).containsExactly("alice", "bob");
+    assertThat(lockedNodes(cluster)).isEmpty();
+    List<Path> journals = JournalReader.all(state, cluster.simulation.spec().name());
+    assertThat(journals).hasSize(1);
+    List<RunEvent> events = JournalReader.read(journals.getFirst());
+    assertThat(((RunEvent.RunStarted) events.getFirst()).operation()).contains("drill power-off");
+    assertThat(events)
+        .filteredOn(RunEvent.ActionStarted.class::isInstance)
+        .asString()
+        .contains("action.move");
+    assertThat(events)
+        .filteredOn(RunEvent.RunFinished.class::isInstance)
+        .containsExactly(events.getLast());
+    cluster.everythingIsModelled();
+  }
+
+  private static List<String> lockedNodes(SimulatedCluster cluster) {
+    return Stream.of("alice", "bob")
+        .filter(node -> SimulatedLock.isOn(cluster.simulation, node))
+        .toList();
   }
 
   private static void killDatabase(SimulatedCluster cluster, String node) {

@@ -6,7 +6,7 @@ import futago.cluster.client.ProbeConnection;
 import futago.cluster.client.ProbeException;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeCondition;
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.platform.ResourceNames;
 import futago.simulator.machine.Machine;
@@ -90,7 +90,7 @@ final class ManualRecovery {
 
   /// Ignores the result. The caller sees any remaining failure in the status and cleans up again.
   private void cleanUp(Optional<String> resource) throws InterruptedException {
-    if (cluster.plan(new ActionRequest.Cleanup(resource)) instanceof ActionPlan.Ready ready) {
+    if (cluster.plan(new ActionRequest.Cleanup(resource)) instanceof Proposal.Ready ready) {
       var _ = cluster.carryOut(ready);
     }
   }

@@ -17,7 +17,7 @@ import futago.engine.RunOutcome;
 import futago.engine.RunSummary;
 import futago.engine.Runner;
 import futago.operation.OperationResult;
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.operation.action.ClusterActions;
 import futago.operation.build.Site;
@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -135,21 +136,21 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /// Plans and executes an action, and asserts success.
   OperationResult.Done act(ActionRequest request) throws InterruptedException {
-    ActionPlan plan = plan(request);
-    assertThat(plan).isInstanceOf(ActionPlan.Ready.class);
-    OperationResult result = carryOut((ActionPlan.Ready) plan);
+    Proposal plan = plan(request);
+    assertThat(plan).isInstanceOf(Proposal.Ready.class);
+    OperationResult result = carryOut((Proposal.Ready) plan);
     assertThat(result).isInstanceOf(OperationResult.Done.class);
     everythingIsModelled();
     return (OperationResult.Done) result;
   }
 
   /// Executes a planned action and returns the result, even a failure.
-  OperationResult carryOut(ActionPlan.Ready plan) throws InterruptedException {
+  OperationResult carryOut(Proposal.Ready plan) throws InterruptedException {
     return carryOut(plan, EventListener.NONE);
   }
 
   /// Executes a planned action and reports its progress to `listener`.
-  public OperationResult carryOut(ActionPlan.Ready plan, EventListener listener)
+  public OperationResult carryOut(Proposal.Ready plan, EventListener listener)
       throws InterruptedException {
     return actions().execute(plan, listener);
   }
@@ -177,13 +178,13 @@ public final class SimulatedCluster implements AutoCloseable {
   }
 
   /// Plans an action against the current cluster state.
-  public ActionPlan plan(ActionRequest request) throws InterruptedException {
+  public Proposal plan(ActionRequest request) throws InterruptedException {
     return actions().plan(request);
   }
 
   /// Returns a drill runner whose test client connects through the virtual IP.
   DrillRunner drills() {
-    return new DrillRunner(environment(nodes));
+    return new DrillRunner(environment(nodes), Optional.empty());
   }
 
   /// Returns a drill environment that reaches the nodes through the given connections.

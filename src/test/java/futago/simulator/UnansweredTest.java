@@ -7,7 +7,7 @@ import futago.command.Secret;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.Runner;
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.operation.build.HostSurvey;
 import futago.operation.build.Site;
@@ -135,7 +135,7 @@ class UnansweredTest {
                 List.of(new ActionRequest.Repair(node), new ActionRequest.ServeOldData(node))) {
               assertThat(cluster.plan(request))
                   .as("%s with %s %s", request, program, trouble)
-                  .isNotInstanceOf(ActionPlan.Ready.class);
+                  .isNotInstanceOf(Proposal.Ready.class);
             }
           }
           undo.forEach(Runnable::run);

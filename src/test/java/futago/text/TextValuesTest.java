@@ -73,10 +73,8 @@ class TextValuesTest {
         left.removeIf(key -> program.contains("\"" + key.replace(".cure", "") + "\""));
       }
     }
-    // Only the alert program of commit 02821d5b reports "alerts.key". SpecFile collects its
-    // arguments in a list.
-    assertThat(left)
-        .containsExactly("alerts.key", "alerts.key.cure", "cli.spec.bad", "cli.spec.unfit");
+    // Only the alert program of commit 02821d5b reports "alerts.key".
+    assertThat(left).containsExactly("alerts.key", "alerts.key.cure");
   }
 
   @Test
@@ -84,7 +82,8 @@ class TextValuesTest {
     Files.writeString(
         sources.resolve("Bad.java"),
         """
-                class Bad {
+        import futago.text.Message;
+        class Bad {
           void say(boolean brief) {
             String key = brief ? "slide.seconds" : "report.drills.millis";
             Message.of(key, "39,002");

@@ -6,14 +6,10 @@ import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
-import futago.spec.PlatformName;
-import futago.spec.PlatformRules;
 import futago.spec.SpecReader;
 import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Parameters;
 
@@ -45,38 +41,12 @@ public final class SpecFile {
           ? SpecReader.read(cli.context().in(), STANDARD_INPUT)
           : SpecReader.read(Path.of(file));
     } catch (InvalidSpecException e) {
-      throw toFailure(e, "cli.spec.bad", file);
+      Message heading = Message.of("cli.spec.bad", file, Integer.toString(e.problems().size()));
+      throw new CliFailure(
+          ExitStatus.BAD_INPUT,
+          Stream.concat(Stream.of(heading), e.locatedProblems().stream())
+              .map(CliError::of)
+              .toList());
     }
-  }
-
-  /// Requires that the spec is compatible with the platform.
-  ///
-  /// @throws CliFailure if it is not; it lists every incompatible field
-  public static void requireFit(ClusterSpec spec, PlatformName platform) throws CliFailure {
-    try {
-      PlatformRules.requireCompatible(spec, platform);
-    } catch (InvalidSpecException e) {
-      throw unfit(spec, platform, e);
-    }
-  }
-
-  /// Returns the failure that lists every field that is incompatible with the platform.
-  public static CliFailure unfit(
-      ClusterSpec spec, PlatformName platform, InvalidSpecException bad) {
-    return toFailure(bad, "cli.spec.unfit", spec.name(), platform.id());
-  }
-
-  /// Returns a failure with a heading and one line per problem.
-  ///
-  /// @param arguments the heading's arguments, to which the number of problems is appended
-  private static CliFailure toFailure(InvalidSpecException bad, String key, String... arguments) {
-    List<Object> all = new ArrayList<>(List.of(arguments));
-    all.add(Integer.toString(bad.problems().size()));
-    Stream<Message> problems =
-        bad.problems().stream()
-            .map(problem -> Message.of("cli.spec.problem", problem.location(), problem.message()));
-    return new CliFailure(
-        ExitStatus.BAD_INPUT,
-        Stream.concat(Stream.of(new Message(key, all)), problems).map(CliError::of).toList());
   }
 }

@@ -1,29 +1,28 @@
 package futago.cli.build;
 
-import futago.cli.ask.BackupPrompts;
 import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cli.plan.CliSite;
+import futago.cli.plan.CliConnections;
 import futago.cli.plan.DryRunResult;
 import futago.cli.progress.StepNames;
 import futago.cluster.health.AlertMessages;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.StatusText;
 import futago.cluster.model.ClusterStatus;
-import futago.cluster.reading.ClusterNodes;
-import futago.cluster.reading.ClusterReader;
 import futago.engine.Plan;
 import futago.engine.Refusal;
 import futago.engine.RunEvent;
-import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.StepId;
 import futago.engine.StepState;
+import futago.operation.ClusterContext;
+import futago.operation.Proposal;
 import futago.operation.build.AlertSecrets;
+import futago.operation.build.ChangeList;
 import futago.operation.build.PostgresPassword;
 import futago.operation.build.Site;
 import futago.slide.RunEventFormatter;
@@ -32,6 +31,7 @@ import futago.spec.Advice;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.stage.pacemaker.PingTargets;
+import futago.text.Message;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,23 +57,24 @@ public final class CheckCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ClusterSpec spec = file.read(cli);
-    CliSite.printWarnings(cli, spec);
-    cli.context().connector().prepare();
-    try (Site site = CliSite.open(cli, spec, hostKeys.accept())) {
-      CliSite.describe(cli, site);
+    HostNotices.printWarnings(cli, spec);
+    ClusterContext cluster = CliConnections.connectAll(cli, spec, hostKeys.accept());
+    try (var _ = cluster.nodes()) {
+      Site site = Site.of(cluster);
+      HostNotices.describe(cli, site);
       var prompts = new BackupPrompts(cli);
       Plan plan =
           site.withAlerts(new AlertSecrets(site, cli.context().environment()).fresh())
               .installation(
                   PostgresPassword.UNKNOWN, Map.of(), prompts.access(site).resolve(prompts));
-      DryRunResult dryRun = DryRunResult.run(cli, plan, site.nodes(), RunOptions.defaults());
+      DryRunResult dryRun = DryRunResult.run(cluster, Proposal.ready(plan, List.of()));
       print(dryRun, new StepNames(plan, cli.texts()));
-      List<String> changes = ChangeList.lines(cli, site);
+      List<Message> changes = ChangeList.describe(site.changes());
       if (!changes.isEmpty()) {
         cli.out("");
-        changes.forEach(cli::out);
+        changes.forEach(line -> cli.out(cli.texts().format(line)));
       }
-      attention(spec, site);
+      attention(cluster.status());
       Advice advice = Advice.of(spec, site.platform().name());
       cli.out("");
       cli.out(cli.texts().format(advice.survives()));
@@ -108,9 +109,7 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /// Prints the problems that `futago status` would report, if the cluster already exists.
-  private void attention(ClusterSpec spec, Site site) throws InterruptedException {
-    var nodes = new ClusterNodes(spec, node -> () -> site.nodes().get(node.name()));
-    ClusterStatus status = new ClusterReader(spec, nodes).read();
+  private void attention(ClusterStatus status) {
     if (status.pacemaker().filter(view -> !view.resources().isEmpty()).isPresent()) {
       cli.out("");
       var text = new StatusText(cli.texts()::format, cli.context().clock().getZone());

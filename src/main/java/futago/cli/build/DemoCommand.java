@@ -4,25 +4,24 @@ import futago.cli.ask.PlatformOption;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cli.plan.CliSite;
-import futago.cli.plan.PlanRun;
-import futago.cli.plan.RunSettings;
+import futago.cli.plan.Consent;
+import futago.cli.plan.OperationRunner;
+import futago.cli.plan.PlanOptions;
 import futago.cli.progress.Style;
 import futago.command.Secret;
-import futago.engine.NoSuchStepException;
 import futago.engine.RunOptions;
-import futago.operation.build.ConnectFailedException;
-import futago.operation.build.HostSurvey;
-import futago.operation.build.IncompatibleSpecException;
+import futago.operation.ClusterContext;
+import futago.operation.Operation;
+import futago.operation.build.Apply;
+import futago.operation.build.BuildSecrets;
 import futago.operation.build.Site;
 import futago.platform.Platforms;
 import futago.practice.simulation.SimulatedHosts;
 import futago.practice.simulation.SimulationAccess;
-import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
-import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,7 +53,7 @@ public final class DemoCommand implements Callable<Integer> {
     try (SimulatedHosts simulation = SimulatedHosts.start(name, fast ? FAST_SPEED : NORMAL_SPEED);
         var access = new SimulationAccess(simulation)) {
       introduce(simulation, name);
-      int status = build(simulation, access);
+      int status = build(access);
       if (status == ExitStatus.DONE) {
         new DemoFailover(cli, simulation, access).run();
       }
@@ -78,26 +77,16 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   /// Runs the full installation.
-  private int build(SimulatedHosts simulation, SimulationAccess access)
-      throws IOException,
-          InterruptedException,
-          NoSuchStepException,
-          RemoteException,
-          ConnectFailedException,
-          HostSurvey.UnsupportedHostException,
-          IncompatibleSpecException {
-    try (Site site = access.open()) {
-      CliSite.describe(cli, site);
-      return new PlanRun(
-              cli,
-              new RunSettings(),
-              site.nodes(),
-              site.installation(Secret.password()),
-              RunOptions.defaults().withTexts(cli.texts()::has).atPace(simulation.speed()),
-              "futago demo",
-              simulation.clock(),
-              access.directory())
-          .run();
+  private int build(SimulationAccess access) throws Exception {
+    ClusterContext cluster = access.cluster();
+    PlanOptions options = new PlanOptions().resumedBy("futago demo");
+    try (var runner = new OperationRunner(cli, cluster, options, access.directory())) {
+      Site site = Site.of(cluster);
+      HostNotices.describe(cli, site);
+      var apply =
+          new Apply(
+              RunOptions.defaults(), BuildSecrets.of(cluster.spec(), Secret.password(), Map.of()));
+      return runner.run(new Operation.Decided(Apply.NAME, apply.propose(site)), Consent.yes(true));
     }
   }
 

@@ -8,7 +8,9 @@ import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.command.Secret;
 import futago.engine.Plan;
+import futago.operation.PlanningException;
 import futago.operation.build.FencingSecrets;
+import futago.operation.build.IncompatibleSpecException;
 import futago.operation.build.Plans;
 import futago.platform.Platforms;
 import futago.slide.PlanJson;
@@ -50,7 +52,7 @@ public final class PlanCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws CliFailure, IOException {
+  public Integer call() throws CliFailure, PlanningException, IOException {
     Optional<PlatformName> asked = platform.platform();
     ClusterSpec spec = file.read(cli);
     Plan plan = plan(spec, asked.or(spec::platform));
@@ -66,12 +68,13 @@ public final class PlanCommand implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  private static Plan plan(ClusterSpec spec, Optional<PlatformName> platform) throws CliFailure {
+  private static Plan plan(ClusterSpec spec, Optional<PlatformName> platform)
+      throws CliFailure, PlanningException {
     PlatformName name =
         platform.orElseThrow(
             () ->
                 new CliFailure(ExitStatus.BAD_INPUT, "cli.platform.missing", PlatformOption.all()));
-    SpecFile.requireFit(spec, name);
+    IncompatibleSpecException.requireCompatible(spec, name);
     // Dummy secrets are enough, because secrets are never shown.
     return Plans.installation(
         new PlanInput(

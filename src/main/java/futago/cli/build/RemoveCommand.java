@@ -1,18 +1,18 @@
 package futago.cli.build;
 
-import futago.cli.ask.Confirmation;
-import futago.cli.ask.HostKeyOption;
-import futago.cli.ask.LockOption;
-import futago.cli.ask.SpecFile;
 import futago.cli.context.Cli;
-import futago.cli.context.CliFailure;
-import futago.cli.context.ExitStatus;
-import futago.cli.plan.CliSite;
-import futago.cli.plan.PlanRun;
-import futago.cli.plan.RunSettings;
-import futago.engine.RunOptions;
-import futago.operation.build.Site;
+import futago.cli.plan.CliConnections;
+import futago.cli.plan.Consent;
+import futago.cli.plan.ConsentOptions;
+import futago.cli.plan.OperationRunner;
+import futago.cli.plan.PlanOptions;
+import futago.operation.ClusterContext;
+import futago.operation.TypedConfirmation;
+import futago.operation.TypedConfirmation.Subject;
+import futago.operation.build.Remove;
 import futago.spec.ClusterSpec;
+import futago.spec.WitnessSpec;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 public final class RemoveCommand implements Callable<Integer> {
   private final Cli cli;
 
-  @Mixin private final SpecFile file = new SpecFile();
+  @Mixin private final PlanOptions options = new PlanOptions();
 
   @Option(names = "--erase-data", descriptionKey = "erase-data")
   private boolean eraseData;
@@ -37,53 +37,26 @@ public final class RemoveCommand implements Callable<Integer> {
       descriptionKey = "yes")
   private boolean yes;
 
-  @Mixin private final HostKeyOption hostKeys = new HostKeyOption();
-
-  @Mixin private final LockOption lock = new LockOption();
-
-  @Mixin private final RunSettings settings = new RunSettings();
-
   public RemoveCommand(Cli cli) {
     this.cli = cli;
   }
 
   @Override
   public Integer call() throws Exception {
-    ClusterSpec spec = file.read(cli);
-    if (eraseData) {
-      requireTypedName(spec);
-    } else if (!yes) {
-      Confirmation.require(
-          cli, cli.text("cli.remove.confirm", spec.name(), spec.act().name(), spec.sby().name()));
+    ClusterSpec spec = options.file().read(cli);
+    options.resumedBy(
+        "futago remove " + options.file().typed() + (eraseData ? " --erase-data" : ""));
+    ConsentOptions consent = Consent.yes(yes).with(Subject.CLUSTER, confirm);
+    boolean willPrompt = confirm.isEmpty() && cli.context().prompter().isPresent();
+    if (eraseData && !willPrompt && !options.dryRun()) {
+      // A script without the right name is refused before any host is contacted.
+      consent.require(cli, TypedConfirmation.ofCluster(spec));
     }
-    cli.context().connector().prepare();
-    try (Site site = CliSite.openToRemove(cli, spec, hostKeys.accept())) {
-      requireSameCluster(spec, site);
-      return new PlanRun(
-              cli,
-              settings,
-              site,
-              site.removal(eraseData),
-              RunOptions.defaults().withTexts(cli.texts()::has).erasing(lock.subjects(spec)),
-              "futago remove " + file.typed() + (eraseData ? " --erase-data" : ""))
-          .run();
+    ClusterContext cluster =
+        CliConnections.connect(
+            cli, spec, spec.hosts(), options.acceptHostKeys(), List.of(WitnessSpec.NAME)::equals);
+    try (var runner = new OperationRunner(cli, cluster, options)) {
+      return runner.run(new Remove(eraseData), consent);
     }
-  }
-
-  /// The confirmation names the cluster in `cluster.json`, which might have been copied from that
-  /// of another cluster.
-  private static void requireSameCluster(ClusterSpec spec, Site site) throws CliFailure {
-    String installed =
-        site.survey().hostFacts().applied().fields().getOrDefault("name", spec.name());
-    if (!installed.equals(spec.name())) {
-      throw new CliFailure(ExitStatus.REFUSED, "operation.other-cluster", installed, spec.name());
-    }
-  }
-
-  /// Erasing a database requires typing the cluster name, because "yes" is too easy to answer.
-  private void requireTypedName(ClusterSpec spec) throws CliFailure {
-    String question =
-        cli.text("cli.remove.type-name", spec.act().name(), spec.sby().name(), spec.name()) + " ";
-    Confirmation.requireName(cli, spec.name(), confirm, question, "cli.remove.unconfirmed");
   }
 }

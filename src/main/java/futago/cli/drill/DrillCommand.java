@@ -2,13 +2,18 @@ package futago.cli.drill;
 
 import futago.cli.ask.DifferencesOption;
 import futago.cli.ask.HostKeyOption;
+import futago.cli.ask.LockOption;
 import futago.cli.ask.PlatformOption;
 import futago.cli.ask.SpecFile;
 import futago.cli.ask.TimeSpan;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cli.operations.BackupSite;
+import futago.cli.operations.BackupCommand;
+import futago.cli.plan.Consent;
+import futago.cli.plan.OperationRunner;
+import futago.cli.plan.PlanOptions;
+import futago.operation.backup.RestoreDrill;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillOptions;
 import futago.operation.drill.DrillText;
@@ -82,6 +87,10 @@ public final class DrillCommand implements Callable<Integer> {
   @Option(names = "--json", descriptionKey = "drill-json")
   private boolean json;
 
+  @Option(names = "--dry-run", descriptionKey = "dry-run")
+  private boolean dryRun;
+
+  @Mixin private final LockOption lock = new LockOption();
   @Mixin private final HostKeyOption hostKeys = new HostKeyOption();
 
   public DrillCommand(Cli cli) {
@@ -99,16 +108,27 @@ public final class DrillCommand implements Callable<Integer> {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.drill.what", ids());
     }
     if (!demo && words.getLast().equals(RESTORE)) {
-      return BackupSite.drill(cli, SpecFile.of(words.getFirst()), hostKeys.accept(), json);
+      return restoreDrill(SpecFile.of(words.getFirst()));
     }
     ClusterSpec spec =
         demo ? ExampleSpec.of(platform.platform()) : SpecFile.of(words.getFirst()).read(cli);
     List<Drill> drills = chosen(words.getLast(), spec);
-    var settings = new DrillSettings(yes, acceptRisk, differences.typed(), stay, timeout, json);
+    var settings =
+        new DrillSettings(
+            yes, acceptRisk, differences.typed(), stay, timeout, json, dryRun, lock.breakLock());
     if (demo) {
       return new DrillDemo(cli, settings, platform.platform()).run(drills);
     }
     return new DrillSite(cli, settings, lab, hostKeys.accept()).run(spec, drills);
+  }
+
+  private int restoreDrill(SpecFile file) throws Exception {
+    PlanOptions options =
+        PlanOptions.of(hostKeys.accept(), json, dryRun, lock)
+            .resumedBy("futago drill " + file.typed() + " " + RESTORE);
+    try (OperationRunner runner = BackupCommand.connect(cli, file.read(cli), options)) {
+      return runner.run(new RestoreDrill(), Consent.yes(true));
+    }
   }
 
   private void show() throws IOException {

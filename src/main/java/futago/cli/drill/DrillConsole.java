@@ -1,6 +1,5 @@
 package futago.cli.drill;
 
-import futago.cli.ask.Confirmation;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
@@ -8,6 +7,7 @@ import futago.cli.context.ExitStatus;
 import futago.cli.plan.Consent;
 import futago.cluster.client.ProbeSlot;
 import futago.cluster.model.Finding;
+import futago.operation.TypedConfirmation.Subject;
 import futago.operation.action.DiskDifferences;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillEnvironment;
@@ -21,6 +21,7 @@ import futago.operation.drill.DrillRunner;
 import futago.operation.drill.DrillSeries;
 import futago.operation.drill.DrillText;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +35,7 @@ final class DrillConsole {
   private final DrillEnvironment environment;
   private final DrillOptions options;
   private final Optional<DrillLog> log;
+  private final DrillRunner runner;
   private final DrillText text;
   private int strip;
 
@@ -49,6 +51,7 @@ final class DrillConsole {
     this.environment = environment;
     this.options = options;
     this.log = log;
+    this.runner = new DrillRunner(environment, log.map(DrillLog::state));
     this.text = new DrillText(cli.texts()::format);
   }
 
@@ -57,6 +60,12 @@ final class DrillConsole {
   ///
   /// @return the exit status
   int run(List<Drill> drills) throws Exception {
+    if (settings.dryRun()) {
+      for (Drill drill : new LinkedHashSet<>(drills)) {
+        text.plan(plan(drill), environment.power()).forEach(settings.json() ? cli::err : cli::out);
+      }
+      return ExitStatus.DONE;
+    }
     var results = new ArrayList<DrillResult>();
     for (Drill drill : drills) {
       results.add(run(drill));
@@ -79,13 +88,15 @@ final class DrillConsole {
     }
   }
 
+  private DrillPlan.Ready plan(Drill drill) throws CliFailure, InterruptedException {
+    return switch (runner.plan(drill)) {
+      case DrillPlan.Refused refused -> throw refused(refused.why());
+      case DrillPlan.Ready ready -> ready;
+    };
+  }
+
   private DrillResult run(Drill drill) throws Exception {
-    var runner = new DrillRunner(environment);
-    DrillPlan.Ready plan =
-        switch (runner.plan(drill)) {
-          case DrillPlan.Refused refused -> throw refused(refused.why());
-          case DrillPlan.Ready ready -> ready;
-        };
+    DrillPlan.Ready plan = plan(drill);
     requireAccepted(plan.differences());
     if (!settings.json()) {
       text.plan(plan, environment.power()).forEach(cli::out);
@@ -122,7 +133,9 @@ final class DrillConsole {
       throw refused(List.of(differences.refusal()));
     }
     cli.err(cli.texts().format(differences.refusal().what()));
-    Consent.requireTyped(cli, differences.confirmation(), settings.acceptedDifferences());
+    Consent.yes(false)
+        .with(Subject.DISK_DIFFERENCES, settings.acceptedDifferences())
+        .require(cli, differences.confirmation());
   }
 
   private void ask(Drill drill) throws CliFailure {
@@ -134,7 +147,7 @@ final class DrillConsole {
       if (cli.context().prompter().isEmpty()) {
         throw new CliFailure(ExitStatus.REFUSED, "cli.drill.unasked");
       }
-      Confirmation.require(cli, cli.text("cli.drill.confirm"));
+      Consent.requireYes(cli, cli.text("cli.drill.confirm"));
     }
   }
 

@@ -7,10 +7,13 @@ import futago.cli.context.ExitStatus;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.command.Secret;
+import futago.engine.EventListener;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
-import futago.engine.Runner;
-import futago.operation.build.Site;
+import futago.operation.ClusterContext;
+import futago.operation.OperationRun;
+import futago.operation.build.Apply;
+import futago.operation.build.BuildSecrets;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillOptions;
 import futago.platform.Platforms;
@@ -21,6 +24,7 @@ import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Runs drills on two simulated nodes. The cluster is built silently, and the drills then run as on
@@ -74,15 +78,13 @@ record DrillDemo(Cli cli, DrillSettings settings, Optional<PlatformName> platfor
 
   private static void build(SimulatedHosts simulation, SimulationAccess access, Secret password)
       throws Exception {
-    try (Site site = access.open()) {
+    ClusterContext cluster = access.cluster();
+    try (var _ = cluster.nodes()) {
+      var apply =
+          new Apply(RunOptions.defaults(), BuildSecrets.of(cluster.spec(), password, Map.of()));
       RunOutcome outcome =
-          new Runner(
-                  site.installation(password),
-                  site.nodes(),
-                  _ -> {},
-                  RunOptions.defaults().atPace(simulation.speed()),
-                  simulation.clock())
-              .run();
+          new OperationRun(cluster, apply.name(), Optional.empty())
+              .execute(apply.propose(cluster), EventListener.NONE);
       DemoCommand.requireModeled(simulation);
       if (!(outcome instanceof RunOutcome.Done)) {
         throw new CliFailure(ExitStatus.FAILED, "cli.drill.demo-unbuilt");

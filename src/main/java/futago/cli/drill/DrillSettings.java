@@ -12,15 +12,18 @@ import java.util.Optional;
 /// @param stay whether to leave the database on its new node
 /// @param timeout the timeout for the cluster to recover
 /// @param json whether to print the results as JSON
+/// @param dryRun whether to show the plans without running them
+/// @param breakLock whether to break a stale lock
 record DrillSettings(
     boolean yes,
     boolean acceptRisk,
     Optional<String> acceptedDifferences,
     boolean stay,
     Duration timeout,
-    boolean json) {
+    boolean json,
+    boolean dryRun,
+    boolean breakLock) {
   DrillOptions options() {
-    DrillOptions options = DrillOptions.DEFAULT.withTimeout(timeout);
-    return stay ? options.staying() : options;
+    return new DrillOptions(stay, DrillOptions.DEFAULT.writeInterval(), timeout, breakLock);
   }
 }

@@ -6,6 +6,7 @@ import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.operation.Proposal;
+import futago.operation.TypedConfirmation.Subject;
 import futago.operation.action.ActionOperation;
 import futago.operation.action.ActionRequest;
 import futago.operation.action.ActionRequest.Cleanup;
@@ -127,7 +128,7 @@ public final class ActionSubcommands {
             cli,
             Optional.of(argument),
             request,
-            yes -> Consent.overriding(yes, differences.typed()))
+            yes -> Consent.yes(yes).with(Subject.DISK_DIFFERENCES, differences.typed()))
         .addMixin("differences", CommandSpec.forAnnotatedObject(differences));
   }
 
@@ -142,7 +143,7 @@ public final class ActionSubcommands {
         OptionSpec.builder("-y", "--yes").descriptionKey("yes").type(boolean.class).build();
     Callable<Integer> call =
         () -> {
-          try (var runner = new OperationRunner(cli, options.file().read(cli), options)) {
+          try (var runner = new OperationRunner(cli, options)) {
             var action =
                 new ActionOperation(request.apply(argument.flatMap(ActionSubcommands::value)));
             return runner

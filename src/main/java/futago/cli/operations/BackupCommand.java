@@ -1,8 +1,16 @@
 package futago.cli.operations;
 
 import futago.cli.context.Cli;
+import futago.cli.context.CliFailure;
+import futago.cli.context.ExitStatus;
+import futago.cli.plan.CliConnections;
+import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
-import futago.stage.backup.BackupOperation;
+import futago.cli.plan.OperationRunner;
+import futago.cli.plan.PlanOptions;
+import futago.operation.ClusterContext;
+import futago.operation.backup.BackUp;
+import futago.spec.ClusterSpec;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,8 +32,20 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (var site = new BackupSite(cli, options.file().read(cli).withoutWitness(), options)) {
-      return site.run(BackupOperation.backUp(full));
+    try (OperationRunner runner = connect(cli, options.file().read(cli), options)) {
+      return runner.run(new BackUp(full), Consent.yes(true));
     }
+  }
+
+  /// Connects to the nodes for a backup or a restore, which can do without one of them.
+  public static OperationRunner connect(Cli cli, ClusterSpec spec, PlanOptions options)
+      throws CliFailure, InterruptedException {
+    if (spec.backup().isEmpty()) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.backup.none");
+    }
+    ClusterContext cluster =
+        CliConnections.connect(
+            cli, spec, spec.nodes(), options.acceptHostKeys(), absent -> absent.size() == 1);
+    return new OperationRunner(cli, cluster, options);
   }
 }

@@ -28,7 +28,7 @@ public final class GrowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (var runner = new OperationRunner(cli, options.file().read(cli), options)) {
+    try (var runner = new OperationRunner(cli, options)) {
       return runner.run(new GrowDisk(), Consent.yes(yes));
     }
   }

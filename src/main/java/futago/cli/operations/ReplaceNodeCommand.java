@@ -4,6 +4,7 @@ import futago.cli.context.Cli;
 import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
+import futago.operation.TypedConfirmation.Subject;
 import futago.operation.replace.ReplaceNode;
 import java.util.List;
 import java.util.Optional;
@@ -32,9 +33,10 @@ public final class ReplaceNodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (var runner = new OperationRunner(cli, options.file().read(cli), options)) {
+    try (var runner = new OperationRunner(cli, options)) {
       return runner.run(
-          new ReplaceNode(cli.context().home(), Set.copyOf(erase)), Consent.typed(confirm));
+          new ReplaceNode(cli.context().home(), Set.copyOf(erase)),
+          Consent.yes(false).with(Subject.OLD_NODE, confirm));
     }
   }
 }

@@ -4,11 +4,20 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
-import futago.cluster.health.BackupMessages;
+import futago.cli.plan.OperationRunner;
 import futago.cluster.model.Backups;
+import futago.operation.ClusterContext;
+import futago.operation.Operation;
+import futago.operation.TypedConfirmation.Subject;
+import futago.operation.backup.DiscardCopy;
+import futago.operation.backup.EraseReplaced;
+import futago.operation.backup.ReplaceOriginal;
+import futago.operation.backup.RestoreCopy;
+import futago.operation.backup.RestoreEverything;
+import futago.operation.backup.RestoreTables;
 import futago.spec.ClusterSpec;
-import futago.stage.backup.BackupOperation;
 import futago.stage.backup.RestorePoint;
 import futago.text.Message;
 import futago.text.TimestampParser;
@@ -27,6 +36,8 @@ import picocli.CommandLine.Option;
 @Command
 public final class RestoreCommand implements Callable<Integer> {
   private static final Pattern LABEL = Pattern.compile("\\d{8}-\\d{6}F(_\\d{8}-\\d{6}[DI])?");
+
+  private static final String REPLACE = "replace";
 
   private final Cli cli;
 
@@ -84,27 +95,73 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<ZonedDateTime> targetTime =
         to.flatMap(typed -> TimestampParser.read(typed, ZonedDateTime.now(cli.context().clock())));
     checkOptions(spec, targetTime);
-    try (var site = new BackupSite(cli, everything ? spec : spec.withoutWitness(), options)) {
-      Backups backups = site.backups();
-      var confirmation =
-          new RestoreConfirmation(
-              cli, site, spec.name(), confirm, corruptionToken, options.dryRun());
-      if (discard || erase) {
-        return site.run(discard ? BackupOperation.discard() : eraseReplaced(confirmation, backups));
-      }
-      if (everything) {
-        return restoreEverything(spec, site, confirmation, backups, targetTime);
-      }
-      if (replaceOriginal) {
-        confirmation.requireName(cli.text("backups.replace-original", spec.name()), backups);
-        return site.replaceOriginal();
-      }
-      RestorePoint point = announced(point(backups, targetTime));
-      String name = database.or(spec.postgresql().access()::database).orElse("postgres");
-      return restoresPart()
-          ? site.run(BackupOperation.importTables(point, name, relations(), rowsOnly))
-          : site.copy(point, name);
+    // The command has no --yes, and asks only for typed confirmations.
+    Consent consent =
+        Consent.yes(true)
+            .with(Subject.CLUSTER, confirm)
+            .with(Subject.CORRUPT_COPY, corruptionToken);
+    try (OperationRunner runner = BackupCommand.connect(cli, spec, options)) {
+      int status = runner.run(operation(spec, new RestorePoint(label, targetTime)), consent);
+      boolean isUndecided = everything && !replaceOriginal && !options.dryRun();
+      return status == ExitStatus.DONE && isUndecided ? offerToReplaceOriginal(runner) : status;
     }
+  }
+
+  private Operation operation(ClusterSpec spec, RestorePoint target) {
+    if (everything) {
+      return new RestoreEverything(target, purpose(), cli.context().home());
+    }
+    if (discard) {
+      return new DiscardCopy();
+    }
+    if (erase) {
+      return new EraseReplaced();
+    }
+    if (replaceOriginal) {
+      return new ReplaceOriginal(false);
+    }
+    String name = database.or(spec.postgresql().access()::database).orElse("postgres");
+    return restoresPart()
+        ? new RestoreTables(target, name, relations(), rowsOnly)
+        : new RestoreCopy(target, name);
+  }
+
+  private RestoreEverything.Purpose purpose() {
+    if (rehearse) {
+      return RestoreEverything.Purpose.REHEARSAL;
+    }
+    return replaceOriginal
+        ? RestoreEverything.Purpose.REPLACE_ORIGINAL
+        : RestoreEverything.Purpose.UNDECIDED;
+  }
+
+  /// Asks whether a cluster that was restored on new hosts replaces the original, or says how to
+  /// continue.
+  private int offerToReplaceOriginal(OperationRunner runner) throws Exception {
+    ClusterContext cluster = runner.cluster();
+    if (cluster.status().backups().filter(Backups::readOnly).isEmpty()) {
+      return ExitStatus.DONE;
+    }
+    String question =
+        cli.texts().format(ReplaceOriginal.announcement(cluster.spec()))
+            + "\n"
+            + cli.text("cli.restore.type-replace", REPLACE)
+            + ": ";
+    boolean replaces =
+        !rehearse
+            && confirm.isEmpty()
+            && cli.context()
+                .prompter()
+                .flatMap(prompter -> prompter.line(question))
+                .map(String::strip)
+                .filter(REPLACE::equalsIgnoreCase)
+                .isPresent();
+    if (replaces) {
+      return runner.run(new ReplaceOriginal(true), Consent.yes(true));
+    }
+    cli.report(
+        rehearse ? "cli.restore.rehearsed" : "cli.restore.read-only", options.file().typed());
+    return ExitStatus.DONE;
   }
 
   private boolean restoresPart() {
@@ -149,105 +206,5 @@ public final class RestoreCommand implements Callable<Integer> {
     if (!problems.isEmpty()) {
       throw new CliFailure(ExitStatus.BAD_INPUT, problems.stream().map(CliError::of).toList());
     }
-  }
-
-  private int restoreEverything(
-      ClusterSpec spec,
-      BackupSite site,
-      RestoreConfirmation confirmation,
-      Backups backups,
-      Optional<ZonedDateTime> targetTime)
-      throws Exception {
-    site.allowReplacingDatabase();
-    if (!backups.made().isEmpty()) {
-      if (rehearse) {
-        throw new CliFailure(ExitStatus.REFUSED, "cli.restore.rehearse-here", spec.name());
-      }
-      RestorePoint point = announced(point(backups, targetTime));
-      confirmation.requireName(cli.text("backups.everything", spec.name()), backups);
-      return confirmation.restoreAskingAboutCorruption(
-          point, () -> site.run(BackupOperation.restoreAll(spec, point, false)));
-    }
-    RestorePoint point = announced(new RestorePoint(label, targetTime));
-    String what =
-        cli.text(backups.readOnly() ? "backups.everything" : "cli.restore.anew", spec.name());
-    confirmation.requireName(
-        replaceOriginal ? what + "\n" + cli.text("backups.replace-original", spec.name()) : what,
-        backups);
-    int status =
-        confirmation.restoreAskingAboutCorruption(
-            point, () -> backups.readOnly() ? site.restoreAgain(point) : site.recover(point));
-    if (!site.isApplied(status)) {
-      return status;
-    }
-    Backups restored = site.backups();
-    if (!restored.readOnly()) {
-      return status;
-    }
-    if (replaceOriginal || (!rehearse && confirmation.replacesOriginal(restored))) {
-      return site.replaceOriginal();
-    }
-    cli.report(
-        rehearse ? "cli.restore.rehearsed" : "cli.restore.read-only", options.file().typed());
-    return status;
-  }
-
-  private RestorePoint announced(RestorePoint point) {
-    cli.err(cli.texts().format(point.target(cli.context().clock().getZone())));
-    return point;
-  }
-
-  private static Optional<RestorePoint> newest(Backups backups, ZonedDateTime time) {
-    return Optional.of(RestorePoint.at(time, backups.labelFor(time.toInstant())))
-        .filter(_ -> backups.canTryRestoreTo(time.toInstant()));
-  }
-
-  /// Resolves the recovery target. A time is required if a database exists, and the backups must
-  /// cover it.
-  private RestorePoint point(Backups backups, Optional<ZonedDateTime> targetTime)
-      throws CliFailure {
-    Optional<RestorePoint> point =
-        targetTime.flatMap(time -> label.isEmpty() ? newest(backups, time) : named(backups, time));
-    if (point.isEmpty()) {
-      Message why =
-          targetTime
-              .map(time -> BackupMessages.time(time.toInstant()))
-              .map(
-                  time ->
-                      label
-                          .map(each -> Message.of("cli.restore.label-unreachable", each, time))
-                          .orElse(Message.of("backups.unreachable", time)))
-              .orElse(Message.of("cli.restore.when"));
-      throw new CliFailure(
-          ExitStatus.REFUSED,
-          Stream.concat(
-                  Stream.of(why, BackupMessages.last(Optional.of(backups))),
-                  BackupMessages.recoverySummary(backups).stream())
-              .map(CliError::of)
-              .toList());
-    }
-    return point.get();
-  }
-
-  private Optional<RestorePoint> named(Backups backups, ZonedDateTime time) {
-    boolean reaches =
-        backups.made().stream()
-            .filter(backup -> label.equals(Optional.of(backup.label())))
-            .flatMap(backup -> backups.recoveryRanges(backup).stream())
-            .anyMatch(span -> span.has(time.toInstant()));
-    return Optional.of(new RestorePoint(label, Optional.of(time)))
-        .filter(_ -> reaches || backups.readOnly());
-  }
-
-  private BackupOperation eraseReplaced(RestoreConfirmation confirmation, Backups backups)
-      throws CliFailure, InterruptedException {
-    if (backups.replaced().isEmpty()) {
-      throw new CliFailure(
-          ExitStatus.REFUSED,
-          backups.activeNode().isEmpty() ? "backups.untold" : "cli.restore.none-replaced");
-    }
-    confirmation.requireName(
-        cli.text("backups.forget", String.join(", ", backups.replaced())), backups);
-    return BackupOperation.deleteReplaced(backups.replaced());
   }
 }

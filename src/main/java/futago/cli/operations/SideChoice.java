@@ -1,6 +1,5 @@
 package futago.cli.operations;
 
-import futago.cli.ask.Confirmation;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
@@ -12,6 +11,7 @@ import futago.cluster.model.SplitBrainSide;
 import futago.cluster.model.StaleData;
 import futago.cluster.reading.SplitBrainSideReader;
 import futago.operation.ClusterContext;
+import futago.operation.Operation;
 import futago.operation.Proposal;
 import futago.operation.action.ActionOperation;
 import futago.operation.action.ActionRequest;
@@ -45,9 +45,9 @@ record SideChoice(
   /// @param named the node given on the command line
   /// @return the exit status
   int execute(OperationOptions options, Optional<String> named) throws Exception {
-    ClusterSpec spec = options.file().read(cli);
-    try (var runner = new OperationRunner(cli, spec, options)) {
+    try (var runner = new OperationRunner(cli, options)) {
       ClusterContext cluster = runner.cluster();
+      ClusterSpec spec = cluster.spec();
       ClusterStatus status = cluster.status();
       List<String> both = spec.nodes().stream().map(NodeSpec::name).toList();
       String names =
@@ -61,7 +61,9 @@ record SideChoice(
                     .filter(both::contains)
                     .or(() -> status.oldData().map(StaleData::node))
                     .orElse(spec.act().name()));
-        return runner.run(declined.name(), declined.propose(cluster, status), Consent.yes(false));
+        return runner.run(
+            new Operation.Decided(declined.name(), declined.propose(cluster, status)),
+            Consent.yes(false));
       }
       show(runner, new SplitBrainSideReader(spec, cluster.nodes()).read());
       String node = named.isPresent() ? named.get() : ask(names);
@@ -70,7 +72,7 @@ record SideChoice(
       Consent consent =
           named.isPresent()
               ? Consent.yes(true)
-              : (_, _) -> Confirmation.require(cli, cli.text(questions.confirm(), node));
+              : (_, _) -> Consent.requireYes(cli, cli.text(questions.confirm(), node));
       return runner.showingCommands().run(actionOn(node), consent);
     }
   }

@@ -11,6 +11,7 @@ import futago.cli.plan.OperationRunner;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.operation.ClusterContext;
+import futago.operation.TypedConfirmation.Subject;
 import futago.operation.update.NodeUpdates;
 import futago.operation.update.PackageUpdate;
 import futago.operation.update.PendingUpdates;
@@ -47,10 +48,12 @@ public final class UpdateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (var runner = new OperationRunner(cli, options.file().read(cli), options)) {
+    try (var runner = new OperationRunner(cli, options)) {
       return check
           ? list(runner.cluster())
-          : runner.run(new RollingUpdate(), Consent.overriding(yes, differences.typed()));
+          : runner.run(
+              new RollingUpdate(),
+              Consent.yes(yes).with(Subject.DISK_DIFFERENCES, differences.typed()));
     }
   }
 

@@ -6,20 +6,16 @@ import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.engine.Confirmations;
 import futago.engine.EventListener;
-import futago.engine.NoSuchStepException;
-import futago.engine.Plan;
 import futago.engine.RunEvent;
-import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
-import futago.engine.Runner;
 import futago.engine.StepId;
 import futago.engine.StepState;
 import futago.operation.ClusterContext;
+import futago.operation.OperationRun;
 import futago.operation.Proposal;
-import futago.remote.RemoteNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -27,28 +23,20 @@ import java.util.stream.Collectors;
 /// The result of a dry run on both hosts.
 ///
 /// @param found the check result for each step and node, in plan order
-/// @param outcome whether `apply` could start
+/// @param outcome whether a real run could start
 public record DryRunResult(List<RunEvent.Checked> found, RunOutcome outcome) {
-  public static DryRunResult run(
-      Cli cli, Plan plan, Map<String, RemoteNode> nodes, RunOptions options)
-      throws NoSuchStepException {
+  /// Checks the steps of a proposal on the hosts.
+  public static DryRunResult run(ClusterContext cluster, Proposal.Ready proposal) {
     var found = new ArrayList<RunEvent.Checked>();
-    var runner = new Runner(plan, nodes, collector(found), options, cli.context().clock());
-    return new DryRunResult(found, runner.dryRun());
-  }
-
-  static DryRunResult run(ClusterContext cluster, Proposal.Ready proposal) {
-    var found = new ArrayList<RunEvent.Checked>();
-    return new DryRunResult(
-        found, cluster.runner(proposal.plan(), proposal.tokens(), collector(found)).dryRun());
-  }
-
-  private static EventListener collector(List<RunEvent.Checked> found) {
-    return event -> {
-      if (event instanceof RunEvent.Checked checked) {
-        found.add(checked);
-      }
-    };
+    EventListener collector =
+        event -> {
+          if (event instanceof RunEvent.Checked checked) {
+            found.add(checked);
+          }
+        };
+    RunOutcome outcome =
+        new OperationRun(cluster, "dry run", Optional.empty()).dryRun(proposal, collector);
+    return new DryRunResult(found, outcome);
   }
 
   /// Requires that a real run could start.
@@ -77,7 +65,7 @@ public record DryRunResult(List<RunEvent.Checked> found, RunOutcome outcome) {
   /// Prints the conflicts that the tokens confirm, for a prompt that follows.
   ///
   /// @return confirmations that cover these conflicts only in the state that was printed
-  public Confirmations show(Cli cli, Set<String> tokens, Consumer<String> print) {
+  Confirmations show(Cli cli, Set<String> tokens, Consumer<String> print) {
     List<StepState.Conflict> conflicts =
         found.stream()
             .map(RunEvent.Checked::state)

@@ -1,29 +1,28 @@
 package futago.cli.plan;
 
-import futago.cli.ask.LoginPrompts;
-import futago.cli.ask.SecretPrompt;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.cli.progress.Progress;
 import futago.cluster.model.Finding;
-import futago.cluster.reading.ClusterNodes;
 import futago.engine.Confirmations;
 import futago.engine.Plan;
 import futago.engine.RunOutcome;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.OperationRun;
+import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.Recheck;
 import futago.remote.RemoteException;
 import futago.slide.PlanJson;
 import futago.slide.SlideText;
 import futago.slide.Slides;
-import futago.spec.ClusterSpec;
 import futago.text.Message;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,22 +30,30 @@ import java.util.Optional;
 /// shows it as a dry run.
 public final class OperationRunner implements AutoCloseable {
   private final Cli cli;
-  private final OperationOptions options;
   private final ClusterContext cluster;
-
+  private final PlanOptions options;
+  private final Path state;
   private boolean showsCommands;
 
-  /// Prepares the connections. No host is contacted yet.
-  public OperationRunner(Cli cli, ClusterSpec spec, OperationOptions options) {
-    this(cli, spec, new LoginPrompts(cli, options.acceptHostKeys()).connectOnDemand(spec), options);
+  /// Reads the spec that the options name. No host is contacted yet.
+  public OperationRunner(Cli cli, PlanOptions options) throws CliFailure, IOException {
+    this(
+        cli,
+        CliConnections.onDemand(cli, options.file().read(cli), options.acceptHostKeys()),
+        options);
   }
 
-  /// Uses the given connections, and closes them with this runner.
-  public OperationRunner(Cli cli, ClusterSpec spec, ClusterNodes nodes, OperationOptions options) {
+  /// Uses the cluster's connections, and closes them with this runner.
+  public OperationRunner(Cli cli, ClusterContext cluster, PlanOptions options) {
+    this(cli, cluster, options, cli.context().stateDirectory());
+  }
+
+  /// @param state the directory for the journals
+  public OperationRunner(Cli cli, ClusterContext cluster, PlanOptions options, Path state) {
     this.cli = cli;
+    this.cluster = cluster;
     this.options = options;
-    this.cluster =
-        new ClusterContext(spec, nodes, cli.context().clock(), 1, SecretPrompt.resolver(cli));
+    this.state = state;
   }
 
   /// Returns the cluster, for a command that also reads it.
@@ -57,113 +64,105 @@ public final class OperationRunner implements AutoCloseable {
   /// Shows the commands and their output instead of the steps, which suits a short operation. The
   /// options `--json` and `--verbose` override this.
   public OperationRunner showingCommands() {
-    showsCommands = !options.json() && !options.settings.verbose();
+    showsCommands = !options.json() && !options.verbose();
     return this;
   }
 
-  /// Runs an operation. Retryable refusals are waited out for the time given by `--wait`. After a
-  /// prompt, the operation runs only if it would still do what was announced.
+  /// Runs an operation and its follow-ups. Retryable refusals are waited out for the time given by
+  /// `--wait`. After a prompt, the operation runs only if it would still do what was announced.
   ///
   /// @return the exit status
   /// @throws CliFailure if the operation is refused or not confirmed
   public int run(Operation operation, Consent consent)
-      throws CliFailure, RemoteException, InterruptedException {
+      throws CliFailure, PlanningException, RemoteException, InterruptedException {
     Proposal proposal = propose(operation);
-    if (proposal instanceof Proposal.Overridable refused) {
-      proposal = overridden(refused, consent);
+    switch (proposal) {
+      case Proposal.NothingToDo nothing -> {
+        print(nothing.message());
+        return ExitStatus.DONE;
+      }
+      case Proposal.Refused refused -> throw failure(ExitStatus.REFUSED, refused.why());
+      case Proposal.Overridable refused
+          when !consent.mightOverride(!options.dryRun() && canPrompt()) ->
+          throw failure(ExitStatus.REFUSED, refused.why());
+      case Proposal.Overridable _, Proposal.Ready _ -> {}
     }
-    if (!(proposal instanceof Proposal.Ready ready) || options.dryRun) {
-      return run(operation.name(), proposal, consent);
+    Proposal.Ready ready = proposal.runnable().orElseThrow();
+    if (options.dryRun()) {
+      return dryRun(ready);
     }
-    ready.announcement().forEach(this::print);
-    RunDisplay display = display(ready);
-    Confirmations confirmations = confirm(ready, display, consent);
-    if (canPrompt()) {
+    Confirmations confirmations = confirm(ready, consent);
+    if (canPrompt() && ready.needsConfirmation()) {
       Optional<Finding> obstacle = Recheck.obstacle(ready, propose(operation));
       if (obstacle.isPresent()) {
         throw failure(ExitStatus.REFUSED, obstacle.get());
       }
     }
-    return execute(operation.name(), ready, display, confirmations);
+    return execute(operation.name(), ready, confirmations, consent);
   }
 
-  private Proposal propose(Operation operation) throws RemoteException, InterruptedException {
-    return cluster.propose(operation, options.wait.timeout(), this::printWaiting);
+  private Proposal propose(Operation operation)
+      throws PlanningException, RemoteException, InterruptedException {
+    return cluster.propose(operation, options.waitTimeout(), this::printWaiting);
   }
 
-  private boolean canPrompt() {
+  /// Whether there is a terminal to prompt on.
+  public boolean canPrompt() {
     return cli.context().prompter().isPresent();
   }
 
-  /// Like {@link #run(Operation, Consent)}, for a proposal that has been made already.
-  public int run(String name, Proposal proposal, Consent consent)
-      throws CliFailure, InterruptedException {
-    return switch (proposal) {
-      case Proposal.Refused refused -> throw failure(ExitStatus.REFUSED, refused.why());
-      case Proposal.Overridable refused -> run(name, overridden(refused, consent), consent);
-      case Proposal.NothingToDo nothing -> {
-        print(nothing.message());
-        yield ExitStatus.DONE;
-      }
-      case Proposal.Ready ready -> {
-        ready.announcement().forEach(this::print);
-        if (options.dryRun) {
-          yield dryRun(ready);
-        }
-        RunDisplay display = display(ready);
-        yield execute(name, ready, display, confirm(ready, display, consent));
-      }
-    };
+  /// Shows what will happen, including what the tokens overwrite, and obtains the consent.
+  ///
+  /// @return the proposal's tokens, which now cover only what a prompt has shown
+  public Confirmations confirm(Proposal.Ready proposal, Consent consent) throws CliFailure {
+    announce(proposal);
+    display(proposal).preview();
+    Confirmations given = proposal.options().confirmations();
+    if (!proposal.needsConfirmation()) {
+      return given;
+    }
+    Confirmations shown =
+        canPrompt() && !given.tokens().isEmpty()
+            ? DryRunResult.run(cluster, proposal).show(cli, given.tokens(), this::print)
+            : given;
+    consent.require(cli, proposal);
+    return shown;
   }
 
-  /// Returns what runs if the user overrides the refusal.
+  /// Runs a proposal that has been confirmed, and then its follow-up.
   ///
-  /// @throws CliFailure if there is neither an option nor a prompt for the override
-  private Proposal.Ready overridden(Proposal.Overridable refused, Consent consent)
-      throws CliFailure {
-    if (!consent.mightOverride(!options.dryRun && canPrompt())) {
-      throw failure(ExitStatus.REFUSED, refused.why());
+  /// @param consent confirms the follow-up
+  /// @return the exit status
+  public int execute(
+      String name, Proposal.Ready proposal, Confirmations confirmations, Consent consent)
+      throws CliFailure, PlanningException, RemoteException, InterruptedException {
+    Confirmations all =
+        options.lock.breakLock()
+            ? confirmations.breakingLocksOf(proposal.plan().nodes())
+            : confirmations;
+    RunDisplay display = display(proposal);
+    var run = new OperationRun(cluster, name, Optional.of(state));
+    RunOutcome outcome;
+    try (Progress progress = display.progress();
+        var _ =
+            cli.context().interrupts().handle(RunDisplay.stopping(cli, run::cancel, progress))) {
+      outcome = run.execute(proposal.withOptions(proposal.options().confirming(all)), progress);
     }
-    return refused.anyway();
+    run.journalProblem().ifPresent(problem -> cli.err(cli.texts().format(problem)));
+    display.conclude(outcome, run.journal(), conclusion(proposal, outcome));
+    Optional<Operation> followUp = proposal.followUp(outcome);
+    return followUp.isPresent() ? run(followUp.get(), consent) : RunDisplay.exitStatus(outcome);
+  }
+
+  private void announce(Proposal.Ready proposal) {
+    proposal.warnings().forEach(warning -> cli.err(cli.texts().format(warning)));
+    proposal.announcement().forEach(this::print);
   }
 
   private RunDisplay display(Proposal.Ready proposal) {
     return showsCommands
         ? new CommandDisplay(cli, proposal.plan(), options.fullScripts.wanted())
-        : new StepDisplay(
-            cli, options.settings, proposal.plan(), cli.context().clock(), options.commandLine());
-  }
-
-  /// Shows what will happen, including what the tokens overwrite, and obtains the consent.
-  private Confirmations confirm(Proposal.Ready proposal, RunDisplay display, Consent consent)
-      throws CliFailure {
-    display.preview();
-    Confirmations confirmations =
-        canPrompt() && !proposal.tokens().isEmpty()
-            ? DryRunResult.run(cluster, proposal).show(cli, proposal.tokens(), this::print)
-            : Confirmations.of(proposal.tokens());
-    consent.require(cli, proposal);
-    return confirmations;
-  }
-
-  private int execute(
-      String name, Proposal.Ready proposal, RunDisplay display, Confirmations confirmations)
-      throws CliFailure, InterruptedException {
-    OperationRun run;
-    RunOutcome outcome;
-    try (Progress progress = display.progress()) {
-      Optional<Path> state = Optional.of(cli.context().stateDirectory());
-      run =
-          new OperationRun(
-              cluster, name, proposal, confirmations, options.lock.breakLock(), state, progress);
-      try (var _ =
-          cli.context().interrupts().handle(RunDisplay.stopping(cli, run::cancel, progress))) {
-        outcome = run.run();
-      }
-    }
-    run.journalProblem().ifPresent(problem -> cli.err(cli.texts().format(problem)));
-    display.conclude(outcome, run.journal(), conclusion(proposal, outcome));
-    return RunDisplay.exitStatus(outcome);
+        : new StepDisplay(cli, options, proposal.plan(), cluster.clock().withZone(ZoneOffset.UTC));
   }
 
   private static List<Message> conclusion(Proposal.Ready proposal, RunOutcome outcome)
@@ -177,6 +176,7 @@ public final class OperationRunner implements AutoCloseable {
 
   /// Shows the steps, and checks on the nodes which of them are pending.
   private int dryRun(Proposal.Ready proposal) throws CliFailure {
+    announce(proposal);
     Plan plan = proposal.plan();
     if (options.json()) {
       cli.out(PlanJson.of(plan, cli.texts()));
@@ -193,7 +193,7 @@ public final class OperationRunner implements AutoCloseable {
   }
 
   private void printWaiting(Finding why) {
-    print(Message.of("cli.cluster.waiting", why.what(), options.wait.timeout().toSeconds()));
+    print(Message.of("cli.cluster.waiting", why.what(), options.waitTimeout().toSeconds()));
   }
 
   /// Prints a message to standard output, or with `--json` to standard error.

@@ -21,9 +21,7 @@ import java.util.Optional;
 /// Shows a run step by step, or as JSON events.
 ///
 /// @param clock the hosts' clock
-/// @param resumeCommand the command line that resumes after a failure
-record StepDisplay(Cli cli, RunSettings settings, Plan plan, Clock clock, String resumeCommand)
-    implements RunDisplay {
+record StepDisplay(Cli cli, PlanOptions options, Plan plan, Clock clock) implements RunDisplay {
   /// Shows nothing, because the announcement describes the plan and a dry run shows it in full.
   @Override
   public void preview() {}
@@ -31,12 +29,12 @@ record StepDisplay(Cli cli, RunSettings settings, Plan plan, Clock clock, String
   @Override
   public Progress progress() {
     CliContext context = cli.context();
-    if (settings.json()) {
+    if (options.json()) {
       return new JsonProgress(context.out(), context.err());
     }
     var names = new StepNames(plan, cli.texts());
-    if (context.screen().isEmpty() || settings.verbose() || context.isDumb()) {
-      return new PlainProgress(context.out(), names, cli.texts(), cli.style(), settings.verbose());
+    if (context.screen().isEmpty() || options.verbose() || context.isDumb()) {
+      return new PlainProgress(context.out(), names, cli.texts(), cli.style(), options.verbose());
     }
     var live =
         new LiveProgress(
@@ -48,10 +46,10 @@ record StepDisplay(Cli cli, RunSettings settings, Plan plan, Clock clock, String
   @Override
   public void conclude(RunOutcome outcome, Optional<Path> journal, List<Message> conclusion) {
     // With `--json`, standard output must contain only events.
-    PrintStream out = settings.json() ? cli.context().err() : cli.context().out();
-    Style style = settings.json() ? Style.PLAIN : cli.style();
+    PrintStream out = options.json() ? cli.context().err() : cli.context().out();
+    Style style = options.json() ? Style.PLAIN : cli.style();
     new OutcomePrinter(out, new StepNames(plan, cli.texts()), cli.texts(), style)
-        .print(outcome, journal, resumeCommand);
+        .print(outcome, journal, options.resumeCommand());
     conclusion.forEach(line -> out.println(cli.texts().format(line)));
   }
 }

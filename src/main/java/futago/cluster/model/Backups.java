@@ -82,14 +82,6 @@ public record Backups(
     return activeNode.map(clocks::get);
   }
 
-  /// Whether the cluster still has the database, and the role toward the repository, that it had in
-  /// the state that a confirmation was based on.
-  public boolean hasSameDatabaseAs(Backups shown) {
-    return readOnly == shown.readOnly
-        && made.isEmpty() == shown.made.isEmpty()
-        && shown.replaced.containsAll(replaced);
-  }
-
   /// The current failure of the given operation, if any.
   public Optional<Trouble> failureOf(String work) {
     return troubles.stream().filter(each -> each.work().equals(work)).findFirst();

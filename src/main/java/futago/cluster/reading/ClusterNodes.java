@@ -4,9 +4,16 @@ import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
@@ -29,15 +36,41 @@ public final class ClusterNodes implements AutoCloseable {
     connections.computeIfAbsent(host.name(), _ -> new LazyConnection(access.apply(host)));
   }
 
-  /// Makes every later request for an unreachable host fail immediately, so that no connection
-  /// timeout is repeated.
-  public void giveUp(RemoteException failure) {
-    connections.put(
-        failure.node(),
-        new LazyConnection(
-            () -> {
-              throw failure;
-            }));
+  /// Connects to hosts in parallel. Later requests for a host that fails here fail immediately, so
+  /// that no connection timeout is repeated.
+  ///
+  /// @return the failures, at most one per host
+  public List<RemoteException> connect(List<NodeSpec> hosts) throws InterruptedException {
+    List<Callable<Optional<RemoteException>>> attempts =
+        hosts.stream()
+            .<Callable<Optional<RemoteException>>>map(host -> () -> connectOrGiveUp(host.name()))
+            .toList();
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var failures = new ArrayList<RemoteException>();
+      for (Future<Optional<RemoteException>> attempt : threads.invokeAll(attempts)) {
+        attempt.get().ifPresent(failures::add);
+      }
+      return failures;
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException unexpected
+          ? unexpected
+          : new IllegalStateException(e.getCause());
+    }
+  }
+
+  private Optional<RemoteException> connectOrGiveUp(String host) throws InterruptedException {
+    try {
+      get(host);
+      return Optional.empty();
+    } catch (RemoteException failure) {
+      connections.put(
+          host,
+          new LazyConnection(
+              () -> {
+                throw failure;
+              }));
+      return Optional.of(failure);
+    }
   }
 
   /// Returns the names of all hosts.

@@ -16,9 +16,37 @@ public final class ActionGuards {
   /// The caller must also consider the {@link DiskDifferences}, which the user can accept.
   public static Optional<Proposal.Refused> refusal(
       ClusterSpec spec, ActionRequest request, ClusterStatus status) {
-    return Planner.plan(spec, request, status) instanceof ActionPlan.Refused refused
-        ? Optional.of(new Proposal.Refused(refused.why(), refused.retryable()))
-        : Optional.empty();
+    try {
+      Planner.plan(spec, request, status);
+      return Optional.empty();
+    } catch (ActionRefusedException e) {
+      return e.refusal();
+    }
+  }
+
+  /// Returns why no node is running the whole resource group under Pacemaker's control.
+  public static Optional<Proposal.Refused> withoutActiveNode(
+      ClusterSpec spec, ClusterStatus status) {
+    var preconditions = new Preconditions(spec, status);
+    try {
+      preconditions.requireActiveNode(preconditions.requireRunning());
+      return Optional.empty();
+    } catch (ActionRefusedException e) {
+      return e.refusal();
+    }
+  }
+
+  /// Whether Pacemaker can be expected to run the database soon, for example during a failover.
+  public static boolean expectsDatabase(ClusterStatus status) {
+    return status
+        .pacemaker()
+        .filter(view -> view.quorum() && !view.maintenanceMode())
+        .filter(
+            view ->
+                view.failedActions().stream()
+                    .noneMatch(failed -> failed.operation().equals("start")))
+        .filter(Preconditions::mayBeStarting)
+        .isPresent();
   }
 
   /// Creates a guard that lets a step start only if the action would not be refused.

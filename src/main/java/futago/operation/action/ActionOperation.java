@@ -46,40 +46,41 @@ public record ActionOperation(ActionRequest request) implements Operation {
   @Override
   public Proposal propose(ClusterContext cluster) throws InterruptedException {
     ClusterStatus status = cluster.status();
-    if (Planner.plan(cluster.spec(), request, status) instanceof ActionPlan.Ready ready) {
-      for (ActionPlan.Work work : ready.work()) {
+    try {
+      PlannedAction action = Planner.plan(cluster.spec(), request, status);
+      for (PlannedAction.Work work : action.work()) {
         Optional<ReadinessCheck> check = readinessCheck(cluster, work);
         Optional<Finding> obstacle = check.isPresent() ? check.get().obstacle() : Optional.empty();
         if (obstacle.isPresent()) {
           return new Proposal.Refused(obstacle.get(), false);
         }
       }
+      return proposal(cluster, action, status);
+    } catch (ActionRefusedException e) {
+      return e.proposal();
     }
-    return propose(cluster, status);
   }
 
-  /// Makes the proposal for a status that has been read already. Contacts no node.
+  /// Makes the proposal for a status that has been read already. Contacts no node; whether the
+  /// target of a switchover is ready is checked when the plan runs.
   public Proposal propose(ClusterContext cluster, ClusterStatus status) {
-    return switch (Planner.plan(cluster.spec(), request, status)) {
-      case ActionPlan.Refused refused -> new Proposal.Refused(refused.why(), refused.retryable());
-      case ActionPlan.NothingToDo nothing -> new Proposal.NothingToDo(nothing.message());
-      case ActionPlan.Ready ready ->
-          ready.differences().refusing(proposal(cluster, ready, status.groupOn()));
-    };
+    try {
+      return proposal(cluster, Planner.plan(cluster.spec(), request, status), status);
+    } catch (ActionRefusedException e) {
+      return e.proposal();
+    }
   }
 
   /// Converts a planned action. The plan locks only the nodes that run commands, so the other node
   /// may be absent.
-  ///
-  /// @param active the active node, if known; it only determines the badges on the slides
-  static Proposal.Ready proposal(
-      ClusterContext cluster, ActionPlan.Ready action, Optional<String> active) {
+  private static Proposal proposal(
+      ClusterContext cluster, PlannedAction action, ClusterStatus status) {
     var freeSpace = new FreeSpaceOutput();
     boolean makesRoom = action.request() instanceof ActionRequest.MakeRoom;
     Guard stillAsConfirmed =
         cluster.refusingGuard(SETTLE, new ConfirmedAction(cluster.spec(), action)::refusal);
     var steps = new ArrayList<Step>();
-    for (ActionPlan.Work work : action.work()) {
+    for (PlannedAction.Work work : action.work()) {
       StepBuilder step =
           StepBuilder.of(STAGE + "." + work.step(), cluster.node(work.node()))
               .always()
@@ -95,24 +96,26 @@ public record ActionOperation(ActionRequest request) implements Operation {
         action.work().stream().map(work -> cluster.node(work.node())).distinct().toList();
     var outcome = new OutcomeGuard(cluster, action);
     steps.add(StepBuilder.of(STAGE + ".check").on(nodes.getFirst()).always().guardedBy(outcome));
-    NodeSpec act = active.map(cluster::node).orElse(cluster.spec().act());
+    NodeSpec act = status.groupOn().map(cluster::node).orElse(cluster.spec().act());
     var plan = new Plan(cluster.spec(), act, List.of(new Stage(STAGE, steps)), nodes);
-    return Proposal.ready(plan, List.of(action.expectation()))
-        .concluding(
-            () ->
-                Stream.concat(
-                        outcome.summary(),
-                        makesRoom ? freeSpace.report().stream() : Stream.<Message>empty())
-                    .toList());
+    Proposal.Ready ready =
+        Proposal.ready(plan, List.of(action.expectation()))
+            .concluding(
+                () ->
+                    Stream.concat(
+                            outcome.summary(),
+                            makesRoom ? freeSpace.report().stream() : Stream.<Message>empty())
+                        .toList());
+    return action.differences().refusing(ready);
   }
 
   private static Optional<ReadinessCheck> readinessCheck(
-      ClusterContext cluster, ActionPlan.Work work) {
+      ClusterContext cluster, PlannedAction.Work work) {
     return work.handover()
         .map(move -> new ReadinessCheck(cluster, move.programs(), work.node(), move.target()));
   }
 
-  private static ClusterOutput readerOf(ActionPlan.Work work, ActionPlan.Ready action) {
+  private static ClusterOutput readerOf(PlannedAction.Work work, PlannedAction action) {
     return work.step().equals("move")
         ? new MoveOutput(action.groupWillBeOn().orElseThrow())
         : new ClusterOutput();
@@ -121,10 +124,10 @@ public record ActionOperation(ActionRequest request) implements Operation {
   /// Judges the action by the cluster status, and remembers that status for the summary.
   private static final class OutcomeGuard implements Guard {
     private final ClusterContext cluster;
-    private final ActionPlan.Ready action;
+    private final PlannedAction action;
     private volatile ClusterStatus after;
 
-    OutcomeGuard(ClusterContext cluster, ActionPlan.Ready action) {
+    OutcomeGuard(ClusterContext cluster, PlannedAction action) {
       this.cluster = cluster;
       this.action = action;
     }

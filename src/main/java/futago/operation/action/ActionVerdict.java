@@ -29,7 +29,7 @@ final class ActionVerdict {
   private ActionVerdict() {}
 
   /// Returns the unmet postcondition, or empty if the action had its intended effect.
-  static Optional<Finding> unmetPostcondition(ActionPlan.Ready plan, ClusterStatus after) {
+  static Optional<Finding> unmetPostcondition(PlannedAction plan, ClusterStatus after) {
     return switch (plan.request()) {
       case Reconnect _ -> checkConnected(after);
       case Repair repair -> checkRepaired(repair, after).or(() -> elsewhere(plan, after));
@@ -66,7 +66,7 @@ final class ActionVerdict {
   }
 
   /// Present if the action should have left a working database, but clients cannot write.
-  static Optional<Finding> clientFailure(ActionPlan.Ready plan, ClusterStatus after) {
+  static Optional<Finding> clientFailure(PlannedAction plan, ClusterStatus after) {
     boolean promisesDatabase =
         switch (plan.request()) {
           case Switchover _, ServeOldData _, MakeRoom _, Cleanup _, Repair _ -> true;
@@ -80,7 +80,7 @@ final class ActionVerdict {
 
   /// Checks a postcondition that needs Pacemaker's view, and fails if that view is unavailable.
   private static Optional<Finding> unless(
-      ActionPlan.Ready plan,
+      PlannedAction plan,
       ClusterStatus after,
       Predicate<PacemakerView> fine,
       String key,
@@ -91,7 +91,7 @@ final class ActionVerdict {
             .or(() -> unless(fine.test(after.pacemaker().get()), key, arguments));
   }
 
-  private static Optional<Finding> elsewhere(ActionPlan.Ready plan, ClusterStatus after) {
+  private static Optional<Finding> elsewhere(PlannedAction plan, ClusterStatus after) {
     return plan.groupWillBeOn()
         .filter(node -> !after.groupOn().equals(Optional.of(node)))
         .map(node -> Finding.of("cluster.failed.group-elsewhere", node));

@@ -9,17 +9,20 @@ import java.util.Optional;
 /// Compares an action that the user has confirmed with the current status. A prompt can stay open
 /// for minutes. In that time, a node can fail or return with newer data, the database can move, or
 /// another administrator can repair the cluster.
-record ConfirmedAction(ClusterSpec spec, ActionPlan.Ready confirmed) {
+record ConfirmedAction(ClusterSpec spec, PlannedAction confirmed) {
 
   /// Returns why the confirmed commands must not run in this status.
   Optional<Proposal.Refused> refusal(ClusterStatus status) {
-    return switch (Planner.plan(spec, confirmed.request(), status)) {
-      case ActionPlan.Refused refused ->
-          Optional.of(new Proposal.Refused(refused.why(), refused.retryable()));
-      case ActionPlan.Ready fresh when isEquivalent(fresh) -> Optional.empty();
-      case ActionPlan.Ready _, ActionPlan.NothingToDo _ ->
-          isDisruptive() ? Optional.of(Proposal.refused("operation.changed")) : Optional.empty();
-    };
+    try {
+      PlannedAction fresh = Planner.plan(spec, confirmed.request(), status);
+      return isEquivalent(fresh) ? Optional.empty() : refusalOfChange();
+    } catch (ActionRefusedException e) {
+      return e.refusal().or(this::refusalOfChange);
+    }
+  }
+
+  private Optional<Proposal.Refused> refusalOfChange() {
+    return isDisruptive() ? Optional.of(Proposal.refused("operation.changed")) : Optional.empty();
   }
 
   /// Whether the action interrupts clients, ends the redundancy or discards data. The others have
@@ -41,14 +44,14 @@ record ConfirmedAction(ClusterSpec spec, ActionPlan.Ready confirmed) {
   }
 
   /// Ignores details that change constantly, such as the age of the data.
-  private boolean isEquivalent(ActionPlan.Ready fresh) {
+  private boolean isEquivalent(PlannedAction fresh) {
     return fresh.expectation().key().equals(confirmed.expectation().key())
         && stepsOf(fresh).equals(stepsOf(confirmed))
         && fresh.groupWillBeOn().equals(confirmed.groupWillBeOn())
         && confirmed.differences().covers(fresh.differences());
   }
 
-  private static List<String> stepsOf(ActionPlan.Ready action) {
-    return action.work().stream().map(ActionPlan.Work::step).toList();
+  private static List<String> stepsOf(PlannedAction action) {
+    return action.work().stream().map(PlannedAction.Work::step).toList();
   }
 }

@@ -4,9 +4,9 @@ import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.operation.Proposal;
+import futago.operation.TypedConfirmation;
 import futago.text.Message;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The known differences between the two disks. A switchover would then serve a copy that might be
 /// corrupt, and a reconnection would overwrite one copy unchecked. The user can accept that risk by
@@ -48,26 +48,16 @@ public record DiskDifferences(long kib) {
   }
 
   /// Returns the prompt for the token.
-  public Proposal.TypedConfirmation confirmation() {
-    return new Proposal.TypedConfirmation(token(), Message.of("storage.accept", kib));
-  }
-
-  /// Adds the warning and the typed confirmation to a proposal, if the disks differ.
-  public Proposal.Ready confirming(Proposal.Ready proposal) {
-    if (!exist()) {
-      return proposal;
-    }
-    return new Proposal.Ready(
-        proposal.plan(),
-        Stream.concat(Stream.of(refusal().what()), proposal.announcement().stream()).toList(),
-        Optional.of(confirmation()),
-        proposal.tokens(),
-        proposal.conclusion(),
-        proposal.advice());
+  public TypedConfirmation confirmation() {
+    return new TypedConfirmation(
+        TypedConfirmation.Subject.DISK_DIFFERENCES, token(), Message.of("storage.accept", kib));
   }
 
   /// Refuses a proposal if the disks differ, unless the user overrides the refusal.
   public Proposal refusing(Proposal.Ready proposal) {
-    return exist() ? new Proposal.Overridable(refusal(), confirming(proposal)) : proposal;
+    return exist()
+        ? new Proposal.Overridable(
+            refusal(), proposal.warning(refusal().what()).confirmedByTyping(confirmation()))
+        : proposal;
   }
 }

@@ -11,11 +11,9 @@ import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.command.Action;
-import futago.operation.action.ActionPlan.NothingToDo;
-import futago.operation.action.ActionPlan.Ready;
-import futago.operation.action.ActionPlan.Work;
 import futago.operation.action.ActionRequest.Reconnect;
 import futago.operation.action.ActionRequest.Repair;
+import futago.operation.action.PlannedAction.Work;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +25,7 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
   /// The exit status of `drbdadm` if the kernel rejects a request, such as "unknown connection".
   private static final int REJECTED_BY_KERNEL = 10;
 
-  ActionPlan reconnect(Reconnect request) throws ActionRefusedException {
+  PlannedAction reconnect(Reconnect request) throws ActionRefusedException {
     if (status.splitBrain()) {
       throw new ActionRefusedException("cluster.refused.reconnect-split-brain");
     }
@@ -36,7 +34,7 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
       throw new ActionRefusedException("cluster.refused.drbd-down", status.drbdResource());
     }
     if (up.stream().anyMatch(each -> device(each).connection().established())) {
-      return new NothingToDo(Message.of("cluster.nothing.connected"));
+      throw ActionRefusedException.unnecessary(Message.of("cluster.nothing.connected"));
     }
     List<String> standAlone =
         up.stream().filter(DrbdPlanner::standsAlone).map(NodeReport::node).toList();
@@ -53,20 +51,20 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
       }
       work.add(new Work("reconnect", node, here));
     }
-    return new Ready(
+    return new PlannedAction(
         request,
         Message.of("cluster.expect.reconnect", String.join(", ", standAlone)),
         work,
         status.groupOn());
   }
 
-  ActionPlan repair(Repair request) throws ActionRefusedException {
+  PlannedAction repair(Repair request) throws ActionRefusedException {
     String victim = request.victim();
     String survivor = preconditions.peerOf(victim);
     DrbdDevice lost = known(victim);
     DrbdDevice kept = known(survivor);
     if (!status.splitBrain()) {
-      return new NothingToDo(Message.of("cluster.nothing.no-split-brain"));
+      throw ActionRefusedException.unnecessary(Message.of("cluster.nothing.no-split-brain"));
     }
     if (status.partitioned()) {
       throw new ActionRefusedException("cluster.refused.partitioned");
@@ -116,7 +114,7 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     Message expectation =
         Message.of(
             moves ? "cluster.expect.repair-moves" : "cluster.expect.repair", victim, survivor);
-    return new Ready(
+    return new PlannedAction(
         request,
         request.save()
             ? Message.of(

@@ -6,8 +6,7 @@ import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.PacemakerView;
 import futago.command.Run;
-import futago.operation.action.ActionPlan.Ready;
-import futago.operation.action.ActionPlan.Work;
+import futago.operation.action.PlannedAction.Work;
 import futago.platform.program.StorageProgram;
 import futago.text.Message;
 import java.time.Duration;
@@ -20,7 +19,7 @@ record FreeSpacePlanner(
   /// Two starts of PostgreSQL, each of which might take an hour of crash recovery.
   private static final Duration DEADLINE = Duration.ofHours(3);
 
-  ActionPlan makeRoom(ActionRequest.MakeRoom request) throws ActionRefusedException {
+  PlannedAction makeRoom(ActionRequest.MakeRoom request) throws ActionRefusedException {
     PacemakerView view = preconditions.requireQuorate();
     if (!status.isManagedWithCorosync()) {
       throw new ActionRefusedException("storage.refused.unsupported");
@@ -35,7 +34,7 @@ record FreeSpacePlanner(
             .callAnywhere("make-room", peer)
             .within(DEADLINE)
             .withBrief(Message.of("storage.room.brief", peer), "futago-storage make-room " + peer);
-    return new Ready(
+    return new PlannedAction(
         request,
         Message.of("storage.room.expect", node),
         List.of(new Work("make-room", node, List.of(run))),

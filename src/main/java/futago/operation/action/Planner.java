@@ -12,9 +12,6 @@ import futago.cluster.model.PacemakerView;
 import futago.cluster.model.Role;
 import futago.cluster.model.Service;
 import futago.command.Action;
-import futago.operation.action.ActionPlan.NothingToDo;
-import futago.operation.action.ActionPlan.Ready;
-import futago.operation.action.ActionPlan.Work;
 import futago.operation.action.ActionRequest.Cleanup;
 import futago.operation.action.ActionRequest.Maintenance;
 import futago.operation.action.ActionRequest.MakeRoom;
@@ -24,6 +21,7 @@ import futago.operation.action.ActionRequest.Repair;
 import futago.operation.action.ActionRequest.ServeOldData;
 import futago.operation.action.ActionRequest.Standby;
 import futago.operation.action.ActionRequest.Switchover;
+import futago.operation.action.PlannedAction.Work;
 import futago.platform.ClusterShell;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
@@ -35,17 +33,13 @@ import java.util.stream.Stream;
 
 /// Plans a request against a cluster status. Contacts no node.
 record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands commands) {
-  static ActionPlan plan(ClusterSpec spec, ActionRequest request, ClusterStatus status) {
-    var planner =
-        new Planner(status, new Preconditions(spec, status), ActionCommands.of(spec, status));
-    try {
-      return planner.plan(request);
-    } catch (ActionRefusedException e) {
-      return e.refused();
-    }
+  static PlannedAction plan(ClusterSpec spec, ActionRequest request, ClusterStatus status)
+      throws ActionRefusedException {
+    return new Planner(status, new Preconditions(spec, status), ActionCommands.of(spec, status))
+        .plan(request);
   }
 
-  private ActionPlan plan(ActionRequest request) throws ActionRefusedException {
+  private PlannedAction plan(ActionRequest request) throws ActionRefusedException {
     var drbd = new DrbdPlanner(status, preconditions, commands);
     return switch (request) {
       case Switchover switchover -> switchover(switchover);
@@ -61,7 +55,7 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
     };
   }
 
-  private ActionPlan switchover(Switchover request) throws ActionRefusedException {
+  private PlannedAction switchover(Switchover request) throws ActionRefusedException {
     if (request.to().isPresent()) {
       preconditions.peerOf(request.to().get());
     }
@@ -69,10 +63,10 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
     String from = preconditions.requireActiveNode(view);
     String to = request.to().isPresent() ? request.to().get() : preconditions.peerOf(from);
     if (to.equals(from)) {
-      return new NothingToDo(Message.of("cluster.nothing.already-there", to));
+      throw ActionRefusedException.unnecessary(Message.of("cluster.nothing.already-there", to));
     }
     preconditions.requireFailoverReady(view, to);
-    return new Ready(
+    return new PlannedAction(
         request,
         view.service().builtByFutago()
             ? Message.of("cluster.expect.switchover", from, to)
@@ -88,12 +82,12 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
       // The paths of PostgreSQL's programs are unknown.
       return List.of(move);
     }
-    var handover = new ActionPlan.Handover(to, commands.programs());
+    var handover = new PlannedAction.Handover(to, commands.programs());
     return List.of(
         new Work("checkpoint", from, List.of(commands.checkpoint()), Optional.of(handover)), move);
   }
 
-  private ActionPlan standby(Standby request) throws ActionRefusedException {
+  private PlannedAction standby(Standby request) throws ActionRefusedException {
     String peer = preconditions.peerOf(request.node());
     PacemakerView view = preconditions.requireQuorate();
     if (!view.service().hasDatabase()) {
@@ -101,7 +95,8 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
     }
     NodeState node = preconditions.node(view, request.node());
     if (node.standby()) {
-      return new NothingToDo(Message.of("cluster.nothing.already-standby", node.name()));
+      throw ActionRefusedException.unnecessary(
+          Message.of("cluster.nothing.already-standby", node.name()));
     }
     if (!node.online()) {
       throw new ActionRefusedException(
@@ -120,7 +115,7 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
             view,
             commands.shell().standby(node.name()),
             commands.shell().waitUntilIdle()));
-    return new Ready(
+    return new PlannedAction(
         request,
         moves
             ? Message.of("cluster.expect.standby-moves", node.name(), peer)
@@ -130,18 +125,19 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
         DiskDifferences.of(status));
   }
 
-  private ActionPlan online(Online request) throws ActionRefusedException {
+  private PlannedAction online(Online request) throws ActionRefusedException {
     preconditions.peerOf(request.node());
     PacemakerView view = preconditions.requireRunning();
     NodeState node = preconditions.node(view, request.node());
     if (node.condition() == NodeCondition.ONLINE) {
-      return new NothingToDo(Message.of("cluster.nothing.already-online", node.name()));
+      throw ActionRefusedException.unnecessary(
+          Message.of("cluster.nothing.already-online", node.name()));
     }
     if (!node.standby()) {
       throw new ActionRefusedException(
           "cluster.refused.not-standby", node.name(), node.condition().label());
     }
-    return new Ready(
+    return new PlannedAction(
         request,
         Message.of("cluster.expect.online", node.name()),
         work(
@@ -149,7 +145,7 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
         Optional.empty());
   }
 
-  private ActionPlan cleanup(Cleanup request) throws ActionRefusedException {
+  private PlannedAction cleanup(Cleanup request) throws ActionRefusedException {
     PacemakerView view = preconditions.requireRunning();
     if (request.resource().isPresent() && !names(view).contains(request.resource().get())) {
       throw new ActionRefusedException(
@@ -171,7 +167,7 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
           view.service().builtByFutago() ? shell.cleanup(resource) : shell.cleanupFailed(resource));
     }
     actions.add(shell.waitUntilIdle());
-    return new Ready(
+    return new PlannedAction(
         request,
         resources.isEmpty()
             ? Message.of("cluster.expect.unfence", fence.orElseThrow().id())
@@ -183,32 +179,32 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
   /// Plans a reprobe, because Pacemaker can believe that a dead resource is running. Futago does
   /// not know what depends on the resources of a cluster that it did not build, and leaves them
   /// alone while clients are served.
-  private ActionPlan reprobe(Cleanup request, PacemakerView view) {
+  private PlannedAction reprobe(Cleanup request, PacemakerView view) throws ActionRefusedException {
     Service service = view.service();
     String resource = service.group().isEmpty() ? service.database() : service.group();
     boolean wanted = service.builtByFutago() || status.clientAccess().isFailing();
     if (!wanted || view.primitives(service.database()).findAny().isEmpty()) {
-      return new NothingToDo(Message.of("cluster.nothing.to-clean"));
+      throw ActionRefusedException.unnecessary(Message.of("cluster.nothing.to-clean"));
     }
     var actions = new ArrayList<Action>(commands.shell().cleanup(resource));
     actions.add(commands.shell().waitUntilIdle());
-    return new Ready(
+    return new PlannedAction(
         request,
         Message.of("cluster.expect.reprobe", resource),
         List.of(new Work("cleanup", view.seenFrom(), actions)),
         Optional.empty());
   }
 
-  private ActionPlan maintenance(Maintenance request) throws ActionRefusedException {
+  private PlannedAction maintenance(Maintenance request) throws ActionRefusedException {
     PacemakerView view = preconditions.requireRunning();
     if (view.maintenanceMode() == request.on()) {
-      return new NothingToDo(
+      throw ActionRefusedException.unnecessary(
           Message.of(
               request.on()
                   ? "cluster.nothing.already-maintenance"
                   : "cluster.nothing.no-maintenance"));
     }
-    return new Ready(
+    return new PlannedAction(
         request,
         Message.of(request.on() ? "cluster.expect.maintenance" : "cluster.expect.maintenance-off"),
         work(

@@ -145,7 +145,7 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
     }
   }
 
-  private static boolean mayBeStarting(PacemakerView view) {
+  static boolean mayBeStarting(PacemakerView view) {
     return view.service().members().stream()
         .flatMap(view::primitives)
         .allMatch(

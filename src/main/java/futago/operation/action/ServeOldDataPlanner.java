@@ -7,10 +7,8 @@ import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.command.Action;
-import futago.operation.action.ActionPlan.NothingToDo;
-import futago.operation.action.ActionPlan.Ready;
-import futago.operation.action.ActionPlan.Work;
 import futago.operation.action.ActionRequest.ServeOldData;
+import futago.operation.action.PlannedAction.Work;
 import futago.platform.ManualCommands;
 import futago.platform.ResourceNames;
 import futago.text.Message;
@@ -22,11 +20,12 @@ import java.util.Optional;
 /// data. This is allowed only if the peer is unreachable or has no usable copy.
 record ServeOldDataPlanner(
     ClusterStatus status, Preconditions preconditions, ActionCommands commands) {
-  ActionPlan serve(ServeOldData request) throws ActionRefusedException {
+  PlannedAction serve(ServeOldData request) throws ActionRefusedException {
     String node = request.node();
     String other = preconditions.peerOf(node);
     if (status.groupOn().isPresent()) {
-      return new NothingToDo(Message.of("cluster.nothing.already-there", status.groupOn().get()));
+      throw ActionRefusedException.unnecessary(
+          Message.of("cluster.nothing.already-there", status.groupOn().get()));
     }
     if (!status.service().builtByFutago()) {
       throw preconditions.foreignClusterRefusal();
@@ -56,7 +55,7 @@ record ServeOldDataPlanner(
           case BROKEN -> throw new ActionRefusedException("cluster.refused.no-copy", node, other);
           case null -> throw new ActionRefusedException("cluster.refused.not-old", node);
         };
-    return new Ready(
+    return new PlannedAction(
         request,
         Message.of(expectation, node, other, StaleDataFindings.since(status)),
         List.of(new Work("serve", node, work(view, node, other))),

@@ -6,13 +6,13 @@ import java.util.Optional;
 
 /// What `futago-storage` printed: one result per line, a code and then its values, separated by
 /// tabs.
-record StorageOutput(List<String> lines) {
-  StorageOutput {
+public record StorageOutput(List<String> lines) {
+  public StorageOutput {
     lines = List.copyOf(lines);
   }
 
   /// The values of every line with that code whose values match the regular expression.
-  List<List<String>> all(String code, String values) {
+  public List<List<String>> all(String code, String values) {
     return lines.stream()
         .filter(line -> line.matches(code + "\t" + values))
         .map(line -> List.of(line.substring(code.length() + 1).split("\t", -1)))
@@ -20,7 +20,7 @@ record StorageOutput(List<String> lines) {
   }
 
   /// The values of the first line with that code whose values match the regular expression.
-  Optional<List<String>> first(String code, String values) {
+  public Optional<List<String>> first(String code, String values) {
     return all(code, values).stream().findFirst();
   }
 

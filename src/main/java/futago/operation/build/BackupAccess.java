@@ -45,7 +45,9 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
     Optional<Secret> secret(Message question) throws InterruptedException;
 
     /// Displays a new key and returns whether the user typed it back.
-    boolean confirmSaved(Secret key) throws InterruptedException;
+    default boolean confirmSaved(Secret key) throws InterruptedException {
+      return false;
+    }
   }
 
   /// Resolves the existing secrets and tests the repository, without generating a key. This is
@@ -157,12 +159,13 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
             resolved.storedSecrets(),
             resolved.repositoryCheck(),
             resolved.recoverTo())
-        : BackupInput.refused(site.survey().spec(), Message.of("backups.key.unkept"));
+        : new BackupInput(
+            BackupSecrets.NONE, Map.of(), new RepositoryCheck.KeyNotSaved(), resolved.recoverTo());
   }
 
   /// Whether PostgreSQL must be restarted to enable WAL archiving. Returns false if a node gives no
   /// valid answer, because the run then stops anyway.
-  public boolean needsRestart() throws RemoteException, InterruptedException {
+  static boolean needsRestart(Site site) throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
     Probe question = BackupProbes.database(spec);
     var all = new HashMap<String, Facts>();

@@ -16,13 +16,4 @@ public final class ConnectFailedException extends Exception {
   public List<RemoteException> failures() {
     return failures;
   }
-
-  /// Whether the only failure is that this host is unreachable.
-  public boolean isOnlyUnreachable(String machine) {
-    return failures.stream()
-        .allMatch(
-            failure ->
-                failure.node().equals(machine)
-                    && failure.kind() == RemoteException.Kind.UNREACHABLE);
-  }
 }

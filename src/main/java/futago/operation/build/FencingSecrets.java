@@ -1,10 +1,11 @@
 package futago.operation.build;
 
 import futago.command.Secret;
-import futago.engine.NoSuchStepException;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
 import futago.engine.StepId;
+import futago.operation.PlanningException;
+import futago.operation.SecretResolver;
 import futago.remote.ssh.EnvironmentCredentials;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
@@ -58,15 +59,40 @@ public final class FencingSecrets {
   /// Returns the nodes whose fence device password the user must be prompted for.
   ///
   /// @param given the passwords that are already known
-  public static List<NodeSpec> missing(Site site, RunOptions options, Map<String, Secret> given)
-      throws NoSuchStepException {
+  public static List<NodeSpec> missing(Site site, RunOptions options, Map<String, Secret> given) {
     Plan plan = site.installation(PostgresPassword.UNKNOWN);
-    boolean tried = options.stepsOf(plan).stream().anyMatch(step -> step.id().equals(TEST_STEP));
+    boolean tried = options.selects(plan, step -> step.id().equals(TEST_STEP));
     return tried
         ? site.survey().fenceDevicesWithoutSecret().stream()
             .filter(node -> !given.containsKey(node.name()))
             .toList()
         : List.of();
+  }
+
+  /// Returns the new passwords, by node name, and prompts for those that the run needs.
+  ///
+  /// @throws PlanningException if a password is missing or invalid
+  public static Map<String, Secret> resolve(Site site, RunOptions options, SecretResolver resolver)
+      throws PlanningException, InterruptedException {
+    Map<String, Secret> secrets = given(site, resolver.environment());
+    for (Secret given : secrets.values()) {
+      Optional<Message> problem = validate(given);
+      if (problem.isPresent()) {
+        throw PlanningException.invalidInput(problem.get());
+      }
+    }
+    for (NodeSpec node : missing(site, options, secrets)) {
+      Message question =
+          Message.of("stage.switch-secret.ask", node.name(), node.fencing().orElseThrow().agent());
+      Message missing = Message.of("stage.switch-secret.missing", node.name(), VARIABLE);
+      var need =
+          new SecretResolver.Need(
+              VARIABLE,
+              question,
+              typed -> typed.isEmpty() ? Optional.of(missing) : validate(typed));
+      secrets.put(node.name(), resolver.require(need, missing));
+    }
+    return secrets;
   }
 
   /// Returns random placeholder passwords, for a plan that is only displayed.

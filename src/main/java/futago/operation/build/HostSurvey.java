@@ -4,6 +4,7 @@ import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Shell;
 import futago.command.UnansweredProbeException;
+import futago.operation.PlanningException;
 import futago.platform.Detection;
 import futago.platform.DrbdSeries;
 import futago.platform.DrbdTools;
@@ -84,28 +85,21 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
     facts = Map.copyOf(facts);
   }
 
-  /// Thrown if a host gives no valid answer to a probe that planning depends on.
-  public static final class UnansweredHostException extends UnsupportedHostException {
-    private static final long serialVersionUID = 1L;
-
-    UnansweredHostException(Message what) {
-      super(what);
-    }
-  }
-
   /// Thrown if a cluster cannot be built on the hosts.
-  public static class UnsupportedHostException extends Exception {
+  public static final class UnsupportedHostException extends PlanningException {
     private static final long serialVersionUID = 1L;
-    private final transient Message userMessage;
 
     UnsupportedHostException(Message what) {
-      super(what.toString());
-      this.userMessage = what;
+      this(Kind.UNSUPPORTED_HOST, what);
+    }
+
+    UnsupportedHostException(Kind kind, Message what) {
+      super(kind, List.of(what));
     }
 
     /// Returns a message with what was found on which node, and what is required.
-    public final Message userMessage() {
-      return userMessage;
+    public Message userMessage() {
+      return problems().getFirst();
     }
   }
 
@@ -113,9 +107,9 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
   ///
   /// @param connections the connections by node name
   /// @throws RemoteException if a node cannot be probed
-  /// @throws UnansweredHostException if a node gives no valid answer
+  /// @throws UnsupportedHostException if a node gives no valid answer
   public static HostSurvey take(ClusterSpec spec, Map<String, RemoteNode> connections)
-      throws RemoteException, InterruptedException, UnansweredHostException {
+      throws RemoteException, InterruptedException, UnsupportedHostException {
     var facts = new HashMap<String, Facts>();
     for (NodeSpec node : spec.nodes()) {
       List<Probe> probes = probes(spec, node);
@@ -124,7 +118,7 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
         // Skip the database probe, because an unresponsive database must not prevent an uninstall.
         probes.stream().filter(probe -> !probe.equals(Access.probe(spec))).forEach(answers::text);
       } catch (UnansweredProbeException e) {
-        throw new UnansweredHostException(e.userMessage());
+        throw new UnsupportedHostException(PlanningException.Kind.UNANSWERED, e.userMessage());
       }
       facts.put(node.name(), answers);
     }
@@ -161,13 +155,16 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
       return ofAct.isAnswered(Access.probe(spec))
           && Access.has("owner", spec, new CheckContext(act(), ofAct, facts));
     }
+    return hasDataDirectory();
+  }
+
+  /// Whether PostgreSQL has been initialized, running or not.
+  boolean hasDataDirectory() {
     return CommonProbes.isManaged(facts) || CommonProbes.anyYes(facts, database(spec));
   }
 
   public HostFacts hostFacts() {
-    boolean hasDatabase =
-        CommonProbes.isManaged(facts) || CommonProbes.anyYes(facts, database(spec));
-    return HostFacts.of(spec, facts, act().name(), hasDatabase);
+    return HostFacts.of(spec, facts, act().name(), hasDataDirectory());
   }
 
   /// Whether the existing cluster has fence devices that Futago configured.

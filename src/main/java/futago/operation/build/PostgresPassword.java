@@ -9,7 +9,6 @@ import futago.command.Run;
 import futago.command.Secret;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
-import futago.engine.NoSuchStepException;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
 import futago.engine.Step;
@@ -60,8 +59,7 @@ public final class PostgresPassword {
 
   /// Validates the password for this site, and also rejects a weak owner password. A weak superuser
   /// password stays allowed, so that existing scripts keep working.
-  public static Optional<Message> validate(Secret password, Site site, RunOptions options)
-      throws NoSuchStepException {
+  public static Optional<Message> validate(Secret password, Site site, RunOptions options) {
     boolean owned = site.survey().spec().postgresql().access().owner().isPresent();
     Optional<Message> weakness = owned ? weakness(password, site, options) : Optional.empty();
     return validate(password).or(() -> weakness);
@@ -69,8 +67,7 @@ public final class PostgresPassword {
 
   /// Returns a message if the password is too short and still has to be set. Empty if it is long
   /// enough or the role already has a password.
-  public static Optional<Message> weakness(Secret password, Site site, RunOptions options)
-      throws NoSuchStepException {
+  public static Optional<Message> weakness(Secret password, Site site, RunOptions options) {
     String typed = new String(password.reveal(), StandardCharsets.UTF_8);
     return typed.codePointCount(0, typed.length()) < SHORTEST && isNeeded(site, options)
         ? Optional.of(Message.of("stage.password.short", role(site), SHORTEST))
@@ -89,12 +86,12 @@ public final class PostgresPassword {
 
   /// Whether the user must choose a password. This is not necessary if the database exists and
   /// nothing is to be erased, or if the run ends before the database is created.
-  public static boolean isNeeded(Site site, RunOptions options) throws NoSuchStepException {
+  public static boolean isNeeded(Site site, RunOptions options) {
     if (site.survey().hasDatabase() && options.erase().isEmpty()) {
       return false;
     }
     Plan plan = site.installation(UNKNOWN);
-    return options.stepsOf(plan).stream().anyMatch(step -> usesPassword(plan, step));
+    return options.selects(plan, step -> usesPassword(plan, step));
   }
 
   private static boolean usesPassword(Plan plan, Step step) {

@@ -1,8 +1,10 @@
 package futago.operation.build;
 
+import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
 import futago.engine.Plan;
 import futago.operation.ClusterContext;
+import futago.operation.PlanningException;
 import futago.platform.Platform;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
@@ -10,34 +12,32 @@ import futago.remote.ssh.Credentials;
 import futago.remote.ssh.HostKeyPolicy;
 import futago.remote.ssh.NodeConnector;
 import futago.spec.ClusterSpec;
-import futago.spec.InvalidSpecException;
-import futago.spec.PlatformRules;
+import futago.spec.NodeSpec;
 import futago.stage.AlertInput;
 import futago.stage.Change;
 import futago.stage.ChangeReview;
 import futago.stage.PlanInput;
 import futago.stage.backup.BackupInput;
+import futago.stage.backup.ShareOwner;
 import futago.stage.postgresql.Parameters;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The connected and inspected hosts of a cluster, for which plans can be built.
 ///
-/// @param connections the connections to the hosts
+/// @param nodes the connections by host name
 /// @param survey the result of the initial inspection
 /// @param platform the platform of both nodes
 /// @param alerts the secrets that {@link AlertSecrets} resolved
 public record Site(
-    Connections connections, HostSurvey survey, Platform platform, Map<String, Secret> alerts)
+    Map<String, RemoteNode> nodes, HostSurvey survey, Platform platform, Map<String, Secret> alerts)
     implements AutoCloseable {
-  Site(Connections connections, HostSurvey survey, Platform platform) {
-    this(connections, survey, platform, Map.of());
-  }
-
   /// Returns a copy whose plans deploy these alert secrets to the nodes.
   public Site withAlerts(Map<String, Secret> secrets) {
-    return new Site(connections, survey, platform, secrets);
+    return new Site(nodes, survey, platform, secrets);
   }
 
   /// Connects to the hosts and inspects them.
@@ -46,23 +46,23 @@ public record Site(
   /// @param hostKeys decides on unknown host keys; called from several threads
   /// @throws ConnectFailedException if a connection cannot be established
   /// @throws RemoteException if a connection breaks
-  /// @throws HostSurvey.UnsupportedHostException if no cluster can be built on the hosts
-  /// @throws IncompatibleSpecException if the spec does not fit the hosts' platform
+  /// @throws PlanningException if this cluster cannot be built on the hosts
   public static Site open(
       NodeConnector connector, ClusterSpec spec, Credentials credentials, HostKeyPolicy hostKeys)
-      throws ConnectFailedException,
-          RemoteException,
-          InterruptedException,
-          HostSurvey.UnsupportedHostException,
-          IncompatibleSpecException {
-    Connections connections = Connections.open(connector, spec, credentials, hostKeys);
+      throws ConnectFailedException, PlanningException, RemoteException, InterruptedException {
+    var connections =
+        new ClusterNodes(spec, host -> () -> connector.connect(host, credentials, hostKeys));
     try {
-      return inspect(spec, connections);
-    } catch (IncompatibleSpecException
-        | RemoteException
-        | InterruptedException
-        | HostSurvey.UnsupportedHostException
-        | RuntimeException e) {
+      List<RemoteException> failures = connections.connect(spec.hosts());
+      if (!failures.isEmpty()) {
+        throw new ConnectFailedException(failures);
+      }
+      var nodes = new LinkedHashMap<String, RemoteNode>();
+      for (NodeSpec host : spec.hosts()) {
+        nodes.put(host.name(), connections.get(host.name()));
+      }
+      return inspect(spec, nodes);
+    } catch (Exception e) {
       connections.close();
       throw e;
     }
@@ -79,32 +79,18 @@ public record Site(
           InterruptedException,
           HostSurvey.UnsupportedHostException,
           IncompatibleSpecException {
-    return inspect(cluster.spec(), new Connections(cluster.hosts()));
+    return inspect(cluster.spec(), cluster.hosts());
   }
 
-  private static Site inspect(ClusterSpec spec, Connections connections)
+  private static Site inspect(ClusterSpec spec, Map<String, RemoteNode> nodes)
       throws RemoteException,
           InterruptedException,
           HostSurvey.UnsupportedHostException,
           IncompatibleSpecException {
-    HostSurvey survey = HostSurvey.take(spec, connections.nodes());
+    HostSurvey survey = HostSurvey.take(spec, nodes);
     Platform platform = survey.platform();
-    requireFit(spec, platform);
-    return new Site(connections, survey, platform);
-  }
-
-  private static void requireFit(ClusterSpec spec, Platform platform)
-      throws IncompatibleSpecException {
-    try {
-      PlatformRules.requireCompatible(spec, platform.name());
-    } catch (InvalidSpecException e) {
-      throw new IncompatibleSpecException(platform.name(), e);
-    }
-  }
-
-  /// Returns the connections by host name.
-  public Map<String, RemoteNode> nodes() {
-    return connections.nodes();
+    IncompatibleSpecException.requireCompatible(spec, platform.name());
+    return new Site(nodes, survey, platform, Map.of());
   }
 
   /// Returns the plan that builds the cluster on these hosts.
@@ -117,13 +103,19 @@ public record Site(
     return installation(postgres, fenceSecrets, BackupInput.unchecked(survey.spec()));
   }
 
-  /// Returns the installation plan with the backup input that {@link BackupAccess} resolved.
+  /// Returns the installation plan with the backup input that {@link BackupAccess} resolved. New
+  /// hosts are prepared to read the backups that the repository already has.
   public Plan installation(Secret postgres, Map<String, Secret> fenceSecrets, BackupInput backups) {
     PlanInput input = input(PlanInput.Secrets.fresh(postgres).withFenceDevices(fenceSecrets));
-    return new ChangeReview(input).refusal().orElseGet(() -> Plans.installation(input, backups));
+    Optional<Plan> refusal = new ChangeReview(input).refusal();
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    Plan plan = Plans.installation(input, backups);
+    return survey.hasDataDirectory() ? plan : ShareOwner.before(plan, backups.repositoryCheck());
   }
 
-  /// Returns the differences between `cluster.json` and the running cluster; empty if there is no
+  /// Returns the differences between `cluster.json` and the running cluster. Empty if there is no
   /// cluster, or if a node is to be replaced, which an installation does not do.
   public List<Change> changes() throws RemoteException, InterruptedException {
     PlanInput input = input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN));
@@ -131,7 +123,7 @@ public record Site(
       return List.of();
     }
     var changes = new ArrayList<>(input.changes().all());
-    changes.addAll(new Parameters(input).changesOn(nodes().get(input.act().name())));
+    changes.addAll(new Parameters(input).changesOn(nodes.get(input.act().name())));
     return changes;
   }
 
@@ -156,6 +148,6 @@ public record Site(
 
   @Override
   public void close() {
-    connections.close();
+    nodes.values().forEach(RemoteNode::close);
   }
 }

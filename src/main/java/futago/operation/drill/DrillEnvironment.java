@@ -3,6 +3,7 @@ package futago.operation.drill;
 import futago.cluster.client.ProbeClock;
 import futago.cluster.client.ProbeTarget;
 import futago.cluster.reading.ClusterNodes;
+import futago.operation.ClusterContext;
 import futago.spec.ClusterSpec;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -31,6 +32,11 @@ public record DrillEnvironment(
   /// minutes of simulated time.
   Duration tolerance() {
     return simulated ? Duration.ofMillis((long) (3000 * pace)) : Duration.ZERO;
+  }
+
+  /// Returns the cluster as operations see it.
+  public ClusterContext cluster() {
+    return new ClusterContext(spec, nodes, clock, pace);
   }
 
   /// Creates the environment for real nodes.

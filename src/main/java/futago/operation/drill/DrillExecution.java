@@ -6,7 +6,6 @@ import futago.cluster.client.ProbeResult;
 import futago.cluster.client.RowWriter;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
-import futago.operation.action.ClusterActions;
 import futago.operation.drill.DrillEvent.Phase;
 import futago.spec.PlatformName;
 import futago.text.Message;
@@ -38,7 +37,7 @@ final class DrillExecution implements AutoCloseable {
 
   DrillExecution(
       DrillEnvironment environment,
-      ClusterActions actions,
+      DrillJournal journal,
       DrillPlan.Ready plan,
       DrillOptions options,
       DrillListener listener,
@@ -48,12 +47,12 @@ final class DrillExecution implements AutoCloseable {
     this.options = options;
     this.probe = probe;
     this.observer = new DrillObserver(environment, listener);
-    this.steps = new DrillStepExecutor(environment, actions, rows, options.timeout(), observer);
+    this.steps = new DrillStepExecutor(environment, journal, rows, options.timeout(), observer);
     this.recovery =
         new Recovery(
             plan,
             options,
-            actions,
+            steps,
             observer,
             rows,
             environment.tolerance(),

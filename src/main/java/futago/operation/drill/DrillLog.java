@@ -25,12 +25,19 @@ public final class DrillLog {
           .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .build();
 
+  private final Path state;
   private final Path file;
 
   /// @param state Futago's state directory, such as `~/.local/state/futago`
   /// @param cluster the cluster's name
   public DrillLog(Path state, String cluster) {
+    this.state = state;
     this.file = Folders.ofCluster(state, cluster).resolve("drills").resolve("results.jsonl");
+  }
+
+  /// Futago's state directory, which also has the drills' journals.
+  public Path state() {
+    return state;
   }
 
   /// The log file, which might not exist.

@@ -8,19 +8,26 @@ import java.time.Duration;
 /// @param writeInterval the interval between the client's writes
 /// @param timeout the timeout for the cluster to react to the fault, and again for it to become
 ///   healthy
-public record DrillOptions(boolean stay, Duration writeInterval, Duration timeout) {
+/// @param breakLock whether to break the lock of a run that has stopped refreshing it
+public record DrillOptions(
+    boolean stay, Duration writeInterval, Duration timeout, boolean breakLock) {
   /// The defaults: one row every 100 ms, and the database is switched back. The timeout is long
   /// because a busy emulated node takes minutes to boot.
   public static final DrillOptions DEFAULT =
       new DrillOptions(false, Duration.ofMillis(100), Duration.ofMinutes(15));
 
+  /// Creates options that break no lock.
+  public DrillOptions(boolean stay, Duration writeInterval, Duration timeout) {
+    this(stay, writeInterval, timeout, false);
+  }
+
   /// Returns a copy that leaves the database on its new node.
   public DrillOptions staying() {
-    return new DrillOptions(true, writeInterval, timeout);
+    return new DrillOptions(true, writeInterval, timeout, breakLock);
   }
 
   /// Returns a copy with a different timeout.
   public DrillOptions withTimeout(Duration longest) {
-    return new DrillOptions(stay, writeInterval, longest);
+    return new DrillOptions(stay, writeInterval, longest, breakLock);
   }
 }

@@ -6,43 +6,34 @@ import futago.cluster.health.ClusterHealth;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.PacemakerView;
-import futago.cluster.reading.ClusterReader;
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
+import futago.operation.action.ActionOperation;
 import futago.operation.action.ActionRequest;
-import futago.operation.action.ClusterActions;
 import futago.platform.Platforms;
-import futago.remote.LockHolder;
-import futago.remote.NodeLock;
-import futago.remote.NodeLocks;
-import futago.remote.RemoteException;
-import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
 import futago.text.Message;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /// Plans and runs drills. Planning is a separate call so that the steps can be shown first.
 public final class DrillRunner {
   private final DrillEnvironment environment;
-  private final ClusterActions actions;
+  private final Optional<Path> state;
 
-  public DrillRunner(DrillEnvironment environment) {
+  /// @param state the state directory for the journals; empty writes none
+  public DrillRunner(DrillEnvironment environment, Optional<Path> state) {
     this.environment = environment;
-    this.actions =
-        new ClusterActions(
-            environment.spec(), environment.nodes(), environment.clock(), environment.pace());
+    this.state = state;
   }
 
   /// Reads the cluster status and plans a drill. Changes nothing.
   ///
   /// @throws InterruptedException if the calling thread was interrupted
   public DrillPlan plan(Drill drill) throws InterruptedException {
-    return plan(
-        drill,
-        new ClusterReader(environment.spec(), environment.nodes(), environment.clock()).read());
+    return plan(drill, environment.cluster().status());
   }
 
   /// Plans a drill against the given status. Contacts no node.
@@ -92,12 +83,14 @@ public final class DrillRunner {
                       Message.of("drill.refused.no-switches"),
                       Message.of("drill.refused.no-switches.cure"))));
     }
-    return switch (actions.plan(new ActionRequest.Switchover(Optional.empty()), status)) {
-      case ActionPlan.Refused refused -> new DrillPlan.Refused(List.of(refused.why()));
-      case ActionPlan.NothingToDo nothing ->
+    var switchover = new ActionOperation(new ActionRequest.Switchover(Optional.empty()));
+    return switch (switchover.propose(environment.cluster(), status)) {
+      case Proposal.Refused refused -> new DrillPlan.Refused(List.of(refused.why()));
+      case Proposal.NothingToDo nothing ->
           new DrillPlan.Refused(
               List.of(new Finding(nothing.message(), Message.of("drill.refused.wait"))));
-      case ActionPlan.Ready move -> ready(drill, status, move);
+      case Proposal.Overridable move -> ready(drill, status, move.anyway());
+      case Proposal.Ready move -> ready(drill, status, move);
     };
   }
 
@@ -119,7 +112,7 @@ public final class DrillRunner {
         .anyMatch(each -> each.agent().startsWith("stonith:"));
   }
 
-  private DrillPlan.Ready ready(Drill drill, ClusterStatus status, ActionPlan.Ready move) {
+  private DrillPlan.Ready ready(Drill drill, ClusterStatus status, Proposal.Ready move) {
     ClusterSpec spec = environment.spec();
     NodeSpec active =
         spec.nodes().stream()
@@ -143,7 +136,8 @@ public final class DrillRunner {
         status);
   }
 
-  /// Runs a drill to completion. The fault is reverted even if the drill fails or is interrupted.
+  /// Runs a drill to completion, with both nodes locked. The fault is reverted even if the drill
+  /// fails or is interrupted.
   ///
   /// @param plan a freshly made plan
   /// @param listener receives the drill's events
@@ -153,14 +147,23 @@ public final class DrillRunner {
   /// @throws InterruptedException if the calling thread was interrupted
   public DrillResult run(DrillPlan.Ready plan, DrillOptions options, DrillListener listener)
       throws DrillRefusedException, InterruptedException {
-    requireUnlocked(plan.drill(), listener);
-    try (var probe =
+    String name = "drill " + plan.drill().id();
+    var journal = new DrillJournal(environment.cluster(), name, plan, state);
+    DrillListener both =
+        event -> {
+          journal.onEvent(event);
+          listener.onEvent(event);
+        };
+    try (var _ = DrillLocks.acquire(environment.cluster(), name, options.breakLock(), listener);
+        var probe =
             new RowWriter(
                 environment.target(),
                 environment.time(),
                 environment.clock().instant().toEpochMilli());
-        var course = new DrillExecution(environment, actions, plan, options, listener, probe)) {
-      return course.run();
+        var execution = new DrillExecution(environment, journal, plan, options, both, probe)) {
+      DrillResult result = journal.record(execution::run);
+      journal.problem().map(DrillEvent.Noticed::new).ifPresent(listener::onEvent);
+      return result;
     } catch (ProbeException e) {
       throw new DrillRefusedException(
           new Finding(
@@ -170,39 +173,6 @@ public final class DrillRunner {
                   Integer.toString(environment.spec().postgresql().port()),
                   e.getMessage()),
               Message.of("drill.refused.no-database.cure")));
-    }
-  }
-
-  /// Requires that no node is locked, so that the fault cannot hit an installation in progress. The
-  /// locks are released immediately, because the drill's own actions acquire them as needed.
-  private void requireUnlocked(Drill drill, DrillListener listener)
-      throws DrillRefusedException, InterruptedException {
-    var locks =
-        new NodeLocks(
-            LockHolder.forCurrentProcess("drill " + drill.id(), environment.clock().instant()),
-            environment.pace(),
-            () -> {});
-    try {
-      var all = new ArrayList<RemoteNode>();
-      for (NodeSpec node : environment.spec().nodes()) {
-        all.add(environment.nodes().get(node.name()));
-      }
-      List<NodeLocks.Refused> held = locks.acquire(all, _ -> false);
-      locks.release();
-      locks
-          .replaced()
-          .forEach(replaced -> listener.onEvent(new DrillEvent.Noticed(replaced.message())));
-      if (!held.isEmpty()) {
-        throw new DrillRefusedException(
-            new Finding(held.getFirst().held().message(), Message.of("drill.refused.wait")));
-      }
-    } catch (RemoteException e) {
-      throw new DrillRefusedException(new Finding(e.userMessage(), e.remedy()));
-    } catch (NodeLock.LockFailedException e) {
-      throw new DrillRefusedException(
-          new Finding(
-              Message.of("drill.refused.lock", e.node(), e.result().error().strip()),
-              Message.of("drill.refused.wait")));
     }
   }
 }

@@ -1,7 +1,10 @@
 package futago.operation.drill;
 
 import futago.command.Action;
-import futago.operation.action.ActionPlan;
+import futago.engine.Step;
+import futago.operation.Proposal;
+import futago.spec.NodeSpec;
+import java.util.ArrayList;
 import java.util.List;
 
 /// One step of a drill. Steps are data so that they can be shown before they run.
@@ -20,8 +23,20 @@ public sealed interface DrillStep {
 
   /// Perform a switchover.
   ///
-  /// @param plan the planned switchover
-  record Move(ActionPlan.Ready plan) implements DrillStep {}
+  /// @param proposal the planned switchover
+  record Move(Proposal.Ready proposal) implements DrillStep {
+    /// Returns the commands of the switchover, for display.
+    public List<Commands> commands() {
+      var all = new ArrayList<Commands>();
+      for (Step step : proposal.plan().steps()) {
+        NodeSpec node = step.namedNode().orElseThrow();
+        if (!step.actions(node).isEmpty()) {
+          all.add(new Commands(node.name(), step.actions(node), false));
+        }
+      }
+      return all;
+    }
+  }
 
   /// Wait until the client can write again.
   record AwaitService() implements DrillStep {}

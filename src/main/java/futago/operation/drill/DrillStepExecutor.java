@@ -1,16 +1,17 @@
 package futago.operation.drill;
 
+import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.PacemakerView;
-import futago.engine.EventListener;
 import futago.engine.Plan;
 import futago.engine.RunOutcome;
-import futago.engine.Runner;
 import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.OperationResult;
-import futago.operation.action.ClusterActions;
+import futago.operation.Proposal;
+import futago.operation.action.ActionOperation;
+import futago.operation.action.ActionRequest;
 import futago.operation.action.ClusterOutput;
 import futago.operation.drill.DrillStep.AskPowerOn;
 import futago.operation.drill.DrillStep.AwaitAhead;
@@ -25,7 +26,6 @@ import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Executes the steps of a drill.
 final class DrillStepExecutor {
@@ -33,19 +33,19 @@ final class DrillStepExecutor {
   private static final int ROWS_AHEAD = 5;
 
   private final DrillEnvironment environment;
-  private final ClusterActions actions;
+  private final DrillJournal journal;
   private final WriteTracker rows;
   private final Duration timeout;
   private final DrillObserver observer;
 
   DrillStepExecutor(
       DrillEnvironment environment,
-      ClusterActions actions,
+      DrillJournal journal,
       WriteTracker rows,
       Duration timeout,
       DrillObserver observer) {
     this.environment = environment;
-    this.actions = actions;
+    this.journal = journal;
     this.rows = rows;
     this.timeout = timeout;
     this.observer = observer;
@@ -80,10 +80,7 @@ final class DrillStepExecutor {
     try {
       return switch (step) {
         case Commands commands -> run(commands);
-        case Move move ->
-            failureOf(
-                actions.execute(
-                    move.plan(), EventListener.ofOutput(line -> observer.output("", line))));
+        case Move move -> run(move.proposal());
         case AwaitService _ ->
             await(rows::servedAgain, Message.of("drill.unmet.not-again", timeout.toSeconds()));
         case AwaitAhead ahead -> awaitAhead(ahead.node());
@@ -109,7 +106,7 @@ final class DrillStepExecutor {
   }
 
   private Optional<Finding> run(Commands commands) throws InterruptedException {
-    ClusterContext cluster = actions.cluster();
+    ClusterContext cluster = environment.cluster();
     NodeSpec host = cluster.node(commands.node());
     Step step =
         StepBuilder.of("action.drill", host)
@@ -122,25 +119,30 @@ final class DrillStepExecutor {
             cluster.spec().act(),
             List.of(new Stage("action", List.of(step))),
             List.of(host));
-    Runner runner =
-        cluster.runner(
-            plan, Set.of(), EventListener.ofOutput(line -> observer.output(host.name(), line)));
     rows.mark();
-    RunOutcome outcome = runner.runWithoutLocks();
-    if (Thread.interrupted()) {
-      throw new InterruptedException();
-    }
+    RunOutcome outcome =
+        journal.execute(
+            Proposal.ready(plan, List.of()), line -> observer.output(host.name(), line));
     return outcome instanceof RunOutcome.Failed failed
             && !(commands.mayDisconnect() && failed.failures().getFirst().isConnectionFailure())
         ? Optional.of(OperationResult.reasonFor(failed))
         : Optional.empty();
   }
 
-  static Optional<Finding> failureOf(OperationResult result) {
-    return switch (result) {
-      case OperationResult.Done _ -> Optional.empty();
-      case OperationResult.Refused refused -> Optional.of(refused.why());
-      case OperationResult.Failed failed -> Optional.of(failed.why());
+  /// Runs a cluster action if it is possible in this status.
+  ///
+  /// @return whether it ran and succeeded
+  boolean tryAction(ActionRequest request, ClusterStatus status) throws InterruptedException {
+    Optional<Proposal.Ready> action =
+        new ActionOperation(request).propose(environment.cluster(), status).runnable();
+    return action.isPresent() && run(action.get()).isEmpty();
+  }
+
+  private Optional<Finding> run(Proposal.Ready action) throws InterruptedException {
+    return switch (journal.execute(action, line -> observer.output("", line))) {
+      case RunOutcome.Done _, RunOutcome.Cancelled _ -> Optional.empty();
+      case RunOutcome.Refused refused -> Optional.of(OperationResult.reasonFor(refused));
+      case RunOutcome.Failed failed -> Optional.of(OperationResult.reasonFor(failed));
     };
   }
 

@@ -1,5 +1,6 @@
 package futago.operation.drill;
 
+import futago.command.Action;
 import futago.command.ShellScript;
 import futago.text.Message;
 import java.util.ArrayList;
@@ -109,16 +110,7 @@ public record DrillText(Function<Message, String> format) {
         lines.addAll(script(commands.actions()));
         yield lines;
       }
-      case DrillStep.Move move ->
-          move.plan().work().stream()
-              .flatMap(
-                  work -> {
-                    var lines = new ArrayList<String>();
-                    lines.add(format("drill.text.on", work.node()));
-                    lines.addAll(script(work.commands()));
-                    return lines.stream();
-                  })
-              .toList();
+      case DrillStep.Move move -> steps(List.copyOf(move.commands()), power);
       case DrillStep.AwaitService _ -> List.of(format("drill.text.await"));
       case DrillStep.AwaitAhead ahead -> List.of(format("drill.text.ahead", ahead.node()));
       case DrillStep.PowerOff off -> List.of(format("drill.text.off", off.node(), describe(power)));
@@ -132,7 +124,7 @@ public record DrillText(Function<Message, String> format) {
     return format.apply(power.orElseThrow().description());
   }
 
-  private List<String> script(List<futago.command.Action> actions) {
+  private List<String> script(List<Action> actions) {
     var script = new ShellScript(format);
     return actions.stream()
         .flatMap(action -> script.lines(action).stream())

@@ -3,10 +3,8 @@ package futago.operation.drill;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeCondition;
-import futago.engine.EventListener;
-import futago.operation.action.ActionPlan;
 import futago.operation.action.ActionRequest;
-import futago.operation.action.ClusterActions;
+import futago.operation.action.DiskDifferences;
 import futago.operation.drill.DrillEvent.Phase;
 import futago.platform.ResourceNames;
 import futago.text.Message;
@@ -17,7 +15,7 @@ import java.util.Optional;
 ///
 /// @param plan the drill's plan
 /// @param options the drill's options
-/// @param actions runs cleanups and the switchback
+/// @param steps runs cleanups and the switchback
 /// @param observer polls the cluster
 /// @param rows tracks whether the client can write
 /// @param tolerance the tolerance for measured times
@@ -25,7 +23,7 @@ import java.util.Optional;
 record Recovery(
     DrillPlan.Ready plan,
     DrillOptions options,
-    ClusterActions actions,
+    DrillStepExecutor steps,
     DrillObserver observer,
     WriteTracker rows,
     Duration tolerance,
@@ -110,11 +108,8 @@ record Recovery(
 
   private void cleanUp(ClusterStatus status, Optional<String> resource)
       throws InterruptedException {
-    if (actions.plan(new ActionRequest.Cleanup(resource), status)
-        instanceof ActionPlan.Ready ready) {
-      // Ignore the result: remaining failures show up in a later poll and are cleaned up then.
-      var _ = actions.execute(ready, EventListener.ofOutput(line -> observer.output("", line)));
-    }
+    // Ignore the result: remaining failures show up in a later poll and are cleaned up then.
+    steps.tryAction(new ActionRequest.Cleanup(resource), status);
   }
 
   /// Switches the database back to the original node, unless the options say to leave it.
@@ -133,12 +128,7 @@ record Recovery(
     observer.phase(Phase.RETURN, Message.of("drill.phase.return", plan.active()));
     var request = new ActionRequest.Switchover(Optional.of(plan.active()));
     boolean moved =
-        actions.plan(request, status) instanceof ActionPlan.Ready ready
-            && plan.differences().covers(ready.differences())
-            && DrillStepExecutor.failureOf(
-                    actions.execute(
-                        ready, EventListener.ofOutput(line -> observer.output("", line))))
-                .isEmpty();
+        plan.differences().covers(DiskDifferences.of(status)) && steps.tryAction(request, status);
     boolean healthyAgain = ClusterHealth.of(awaitHealthy()).healthy();
     return new FinalState(moved && healthyAgain, healthyAgain);
   }

@@ -1,7 +1,7 @@
 package futago.operation.drill;
 
 import futago.command.Run;
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
 import futago.operation.drill.DrillStep.AskPowerOn;
 import futago.operation.drill.DrillStep.AwaitAhead;
 import futago.operation.drill.DrillStep.AwaitService;
@@ -71,7 +71,7 @@ record Scenario(
   /// Returns the steps that inject the fault.
   ///
   /// @param move the plan for the switchover drill
-  List<DrillStep> injectSteps(Drill drill, ActionPlan.Ready move) {
+  List<DrillStep> injectSteps(Drill drill, Proposal.Ready move) {
     var faults = new PartialFaults(spec);
     return switch (drill) {
       case HANG -> List.of(onActive(faults.freezePostgresql()));

@@ -10,6 +10,7 @@ import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.Proposal;
 import futago.operation.SecretResolver;
+import futago.operation.TypedConfirmation;
 import futago.operation.build.AlertSecrets;
 import futago.operation.build.BackupAccess;
 import futago.operation.build.FencingSecrets;
@@ -40,18 +41,7 @@ import java.util.Set;
 /// @param erase the confirmation tokens for what may be overwritten on the new host
 public record ReplaceNode(Path home, Set<String> erase) implements Operation {
   /// The survivor has the backup secrets, so the user is never asked for them.
-  private static final BackupAccess.UserPrompt NO_PROMPT =
-      new BackupAccess.UserPrompt() {
-        @Override
-        public Optional<Secret> secret(Message question) {
-          return Optional.empty();
-        }
-
-        @Override
-        public boolean confirmSaved(Secret key) {
-          return false;
-        }
-      };
+  private static final BackupAccess.UserPrompt NO_PROMPT = _ -> Optional.empty();
 
   @Override
   public String name() {
@@ -140,7 +130,9 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
       survivor.divergenceFrom(replacement).map(Finding::what).ifPresent(announcement::add);
     }
     return Proposal.ready(plan, announcement)
-        .confirmedByTyping(old, Message.of("replacement.confirm", old))
+        .confirmedByTyping(
+            new TypedConfirmation(
+                TypedConfirmation.Subject.OLD_NODE, old, Message.of("replacement.confirm", old)))
         .overwriting(erase)
         .concluding(() -> List.of(Message.of("replacement.done", newcomer, old)))
         .advising(List.of(Message.of("replacement.unfinished")));
@@ -213,11 +205,13 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
     return new Proposal.Refused(why, false);
   }
 
-  /// Refuses with all obstacles, followed by all of their remedies.
+  /// Refuses with all obstacles, followed by all of their remedies. If the old node has only just
+  /// failed, the survivor starts the database soon.
   private static Proposal refused(List<Finding> obstacles) {
-    return refused(
+    return new Proposal.Refused(
         new Finding(
             Change.joined(obstacles.stream().map(Finding::what).toList()).orElseThrow(),
-            Change.joined(obstacles.stream().map(Finding::remedy).toList()).orElseThrow()));
+            Change.joined(obstacles.stream().map(Finding::remedy).toList()).orElseThrow()),
+        obstacles.stream().allMatch(each -> each.what().key().equals("replacement.not-serving")));
   }
 }

@@ -1,8 +1,9 @@
 package futago.practice.simulation;
 
+import futago.cluster.reading.ClusterNodes;
+import futago.operation.ClusterContext;
+import futago.operation.PlanningException;
 import futago.operation.build.ConnectFailedException;
-import futago.operation.build.HostSurvey;
-import futago.operation.build.IncompatibleSpecException;
 import futago.operation.build.Site;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
@@ -68,28 +69,25 @@ public final class SimulationAccess implements AutoCloseable {
     return connector.connect(node, credentials(), hostKeys());
   }
 
+  /// Returns the cluster for operations, with its own connections, which the caller must close.
+  public ClusterContext cluster() {
+    var nodes = new ClusterNodes(simulation.spec(), node -> () -> connect(node));
+    return new ClusterContext(simulation.spec(), nodes, simulation.clock(), simulation.speed());
+  }
+
   /// Connects to both nodes and inspects them.
   ///
   /// @throws ConnectFailedException if a connection cannot be established
   /// @throws RemoteException if a connection breaks
-  /// @throws HostSurvey.UnsupportedHostException if no cluster can be built on the nodes
-  /// @throws IncompatibleSpecException if the spec does not fit the nodes' platform
+  /// @throws PlanningException if this cluster cannot be built on the nodes
   public Site open()
-      throws ConnectFailedException,
-          RemoteException,
-          InterruptedException,
-          HostSurvey.UnsupportedHostException,
-          IncompatibleSpecException {
+      throws ConnectFailedException, RemoteException, InterruptedException, PlanningException {
     return open(simulation.spec());
   }
 
   /// Connects to both nodes and inspects them, using another spec.
   public Site open(ClusterSpec spec)
-      throws ConnectFailedException,
-          RemoteException,
-          InterruptedException,
-          HostSurvey.UnsupportedHostException,
-          IncompatibleSpecException {
+      throws ConnectFailedException, RemoteException, InterruptedException, PlanningException {
     return Site.open(
         (node, credentials, keys) ->
             new SimulatedNode(connector.connect(node, credentials, keys), simulation),

@@ -62,6 +62,8 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
     return switch (backupInput.repositoryCheck()) {
       case RepositoryCheck.Failed(var why) -> failure(why, context);
       case RepositoryCheck.FailedInUse(var why) -> failure(why, context);
+      case RepositoryCheck.KeyNotSaved() ->
+          Optional.of(Message.of("backups.place", to, Message.of("backups.key.unkept")));
       case RepositoryCheck.WrongKey() -> Optional.of(Message.of("backups.locked", to));
       case RepositoryCheck.HasBackups(_, String version) ->
           Optional.of(Message.of("backups.other-version", to, version))

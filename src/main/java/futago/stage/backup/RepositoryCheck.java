@@ -42,11 +42,6 @@ public sealed interface RepositoryCheck {
   ///
   /// @param why the reasons by node, with at least one entry
   record Failed(Map<String, Message> why) implements RepositoryCheck {
-    /// Returns the message that explains why the cluster is built without backups for now.
-    public Message postponement(ClusterSpec spec) {
-      Message reason = why.getOrDefault(spec.act().name(), why.get(spec.sby().name()));
-      return Message.of("backups.postponed", spec.backup().orElseThrow().to(), reason);
-    }
 
     /// Returns a failure with the same reason on both nodes.
     public static Failed onBoth(ClusterSpec spec, Message why) {
@@ -64,6 +59,9 @@ public sealed interface RepositoryCheck {
   ///
   /// @param free the free space in bytes, if known
   record Empty(Optional<Long> free) implements RepositoryCheck {}
+
+  /// The repository is empty, and the user has not confirmed saving the new encryption key.
+  record KeyNotSaved() implements RepositoryCheck {}
 
   /// The repository has backups that the key cannot decrypt.
   record WrongKey() implements RepositoryCheck {}

@@ -8,12 +8,12 @@ import futago.engine.Plan;
 import futago.engine.Stage;
 import futago.engine.StepState;
 import futago.spec.BackupRepository;
+import futago.spec.BackupSpec;
 import futago.stage.CheckContext;
 import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Matches the UID of `postgres` to the owner of the backups on a network share. A share identifies
 /// owners by UID, and a new host assigns `postgres` any free UID. The user is therefore created
@@ -32,16 +32,16 @@ public final class ShareOwner {
 
   /// Prepends the step to the installation if the repository is a share that holds backups.
   public static Plan before(Plan installation, RepositoryCheck check) {
-    BackupRepository place = installation.spec().backup().orElseThrow().repository();
-    if (place.kind() != BackupRepository.Kind.SHARE
-        || !(check instanceof RepositoryCheck.HasBackups)) {
-      return installation;
-    }
-    var first = new Stage("restore", StepBuilder.inOrder(step(place)));
-    return new Plan(
-        installation.spec(),
-        installation.act(),
-        Stream.concat(Stream.of(first), installation.stages().stream()).toList());
+    return installation
+        .spec()
+        .backup()
+        .map(BackupSpec::repository)
+        .filter(place -> place.kind() == BackupRepository.Kind.SHARE)
+        .filter(_ -> check instanceof RepositoryCheck.HasBackups)
+        .map(
+            place ->
+                installation.precededBy(new Stage("restore", StepBuilder.inOrder(step(place)))))
+        .orElse(installation);
   }
 
   static StepBuilder step(BackupRepository place) {

@@ -1,6 +1,5 @@
 package futago.ui.ask;
 
-import futago.text.AsciiNormalizer;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.util.function.Consumer;
@@ -37,20 +36,6 @@ public record Dialogs(Overlay overlay, Language language) {
         text,
         yes,
         dangerous,
-        agreed -> {
-          if (agreed) {
-            onYes.run();
-          }
-        });
-  }
-
-  /// Asks the user to confirm by typing the cluster's name.
-  public void confirmByName(String title, String text, String name, Runnable onYes) {
-    askTyped(
-        title,
-        Widgets.wrappingLabel(text, "dialog-text"),
-        language.format("backups.type-name", name),
-        typed -> AsciiNormalizer.text(typed).equals(name),
         agreed -> {
           if (agreed) {
             onYes.run();

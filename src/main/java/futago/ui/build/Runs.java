@@ -13,7 +13,8 @@ public interface Runs {
   /// @param options which steps to run, and what they may overwrite
   /// @param dryRun whether this is a dry run
   /// @param listener receives the events
-  /// @param ended called on any thread when the run ends, with an error if it produced no outcome
+  /// @param ended called on any thread when the run ends, with an error if it has no outcome or no
+  ///   journal
   Run begin(
       RunOptions options,
       boolean dryRun,

@@ -49,7 +49,7 @@ final class ActionBar extends HBox {
     // Hide the buttons until the first poll, or they would change under the pointer.
     getChildren().forEach(button -> button.visibleProperty().bind(model.loaded()));
     model.loaded().addListener((_, _, _) -> passFocusOn());
-    language.observe(this::update, model.offers(), model.suggested(), model.state());
+    language.observe(this::update, model.offers(), model.suggested(), model.operation().state());
   }
 
   /// Focuses the first button as soon as it is visible.

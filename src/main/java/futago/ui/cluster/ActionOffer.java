@@ -1,32 +1,32 @@
 package futago.ui.cluster;
 
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.text.Message;
 import java.util.List;
-import java.util.Optional;
 
 /// A cluster action as presented to the user, available or not.
 ///
 /// @param id identifies the action, also in tests
 /// @param label the text of the button
-/// @param request the request to plan
-/// @param plan the resulting plan; empty without a current cluster status
-record ActionOffer(String id, Message label, ActionRequest request, Optional<ActionPlan> plan) {
+/// @param proposal what the request would do in the last polled status
+record ActionOffer(String id, Message label, ActionRequest request, Proposal proposal) {
   /// Whether the action can run now.
   boolean isPossible() {
-    return plan.filter(ActionPlan.Ready.class::isInstance).isPresent();
+    return proposal.runnable().isPresent();
+  }
+
+  /// Whether the action discards data, so that the user must type the name of the affected node.
+  boolean needsNodeName() {
+    return request instanceof ActionRequest.Repair || request instanceof ActionRequest.ServeOldData;
   }
 
   /// Returns why the action cannot run, in one or two messages; empty if it can.
   List<Message> obstacle() {
-    if (plan.isEmpty()) {
-      return List.of(Message.of("ui.cluster.action.not-read"));
-    }
-    return switch (plan.get()) {
-      case ActionPlan.Ready _ -> List.of();
-      case ActionPlan.NothingToDo nothing -> List.of(nothing.message());
-      case ActionPlan.Refused refused -> List.of(refused.why().what(), refused.why().remedy());
+    return switch (proposal) {
+      case Proposal.Ready _, Proposal.Overridable _ -> List.of();
+      case Proposal.NothingToDo nothing -> List.of(nothing.message());
+      case Proposal.Refused refused -> List.of(refused.why().what(), refused.why().remedy());
     };
   }
 }

@@ -3,10 +3,13 @@ package futago.ui.cluster;
 import futago.cluster.health.StaleDataFindings;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
+import futago.operation.ClusterContext;
+import futago.operation.Proposal;
+import futago.operation.action.ActionOperation;
 import futago.operation.action.ActionRequest;
-import futago.operation.action.ClusterActions;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import java.util.ArrayList;
@@ -16,7 +19,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Builds the list of actions for the cluster's current status.
-record ActionOffers(ClusterModel model, ClusterActions actions) {
+record ActionOffers(ClusterModel model, ClusterContext cluster) {
+  private static final Proposal NOT_READ =
+      new Proposal.Refused(
+          new Finding(
+              Message.of("ui.cluster.action.not-read"), Message.of("ui.cluster.action.wait")),
+          true);
+
   /// Returns all actions, always in the same order. Unavailable ones include the reason.
   List<ActionOffer> all() {
     var all = new ArrayList<ActionOffer>();
@@ -140,7 +149,9 @@ record ActionOffers(ClusterModel model, ClusterActions actions) {
     // Never plan an action from a stale status.
     Optional<ClusterStatus> known =
         model.phase().get() == ClusterModel.Phase.LIVE ? model.status() : Optional.empty();
-    return new ActionOffer(id, label, request, known.map(status -> actions.plan(request, status)));
+    var action = new ActionOperation(request);
+    return new ActionOffer(
+        id, label, request, known.map(status -> action.propose(cluster, status)).orElse(NOT_READ));
   }
 
   private String peerOf(String node) {

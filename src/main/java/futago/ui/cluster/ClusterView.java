@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import javafx.beans.value.ChangeListener;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -90,16 +91,16 @@ public final class ClusterView extends Columns {
     fill(main, beside);
     Widgets.styled(this, "cluster-view");
     Widgets.everySecond(this, this::tick);
-    actions
-        .state()
-        .addListener(
-            (_, _, state) -> {
-              beside.dismissNotice();
-              // Move the focus away, so that a second Enter does not stop the action just started.
-              if (state.isEmpty() || state.get() instanceof ActionState.Running) {
-                bar.focus();
-              }
-            });
+    ChangeListener<Object> onSelection =
+        (_, _, _) -> {
+          beside.dismissNotice();
+          // Move the focus away, so that a second Enter does not stop the action just started.
+          if (!actions.hasSelection() || actions.isBusy()) {
+            bar.focus();
+          }
+        };
+    actions.operation().state().addListener(onSelection);
+    actions.awaitingNodeName().addListener(onSelection);
     language.observe(this::update, model.diagram(), model.phase());
   }
 

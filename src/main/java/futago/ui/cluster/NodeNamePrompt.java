@@ -1,11 +1,14 @@
 package futago.ui.cluster;
 
-import futago.operation.action.ActionPlan;
+import futago.command.Action;
+import futago.engine.Plan;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
+import futago.ui.plan.PlanViews;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.WeakChangeListener;
 import javafx.scene.control.Button;
@@ -23,7 +26,7 @@ final class NodeNamePrompt extends VBox {
 
   private final ActionModel model;
   private final Language language;
-  private final Function<ActionPlan.Ready, Region> commands;
+
   private final SplitBrainComparisonView sides;
   private final Label network = Widgets.wrappingLabel("", "#repair-network");
   private final CheckBox save = Widgets.styled(new CheckBox(), "#repair-save");
@@ -32,19 +35,16 @@ final class NodeNamePrompt extends VBox {
   private final VBox what = new VBox(8);
   private final Button yes;
   private final ChangeListener<Object> onChange = (_, _, _) -> update();
-  private Optional<ActionPlan.Ready> shown = Optional.empty();
+
+  /// The commands on display. They are redrawn only if they change, so that a selection survives.
+  private List<Action> shown = List.of();
 
   /// @param offer the selected action
-  /// @param commands renders the commands of a plan
-  NodeNamePrompt(
-      ActionModel model,
-      ActionOffer offer,
-      Language language,
-      Function<ActionPlan.Ready, Region> commands) {
+  NodeNamePrompt(ActionModel model, ActionOffer offer, Language language) {
     super(8);
     this.model = model;
     this.language = language;
-    this.commands = commands;
+
     this.sides = new SplitBrainComparisonView(language);
     boolean repairs = offer.request() instanceof ActionRequest.Repair;
     String asked = repairs ? "ui.cluster.action.name" : "ui.cluster.action.serve-name";
@@ -105,24 +105,29 @@ final class NodeNamePrompt extends VBox {
             model.isPartitioned() ? "ui.cluster.repair.reconnect" : "ui.cluster.repair.connected"));
     Widgets.toggleStyle(network, "check-warn", model.isPartitioned());
     String node = name.getText().strip();
-    Optional<ActionPlan.Ready> plan = model.planOf(node, save.isSelected());
-    yes.setDisable(plan.isEmpty());
+    Optional<ActionOffer> offer = model.offerFor(node, save.isSelected());
+    Optional<Proposal.Ready> ready = offer.flatMap(each -> each.proposal().runnable());
+    yes.setDisable(ready.isEmpty());
     expectation.getChildren().clear();
-    model
-        .obstacleTo(node)
+    offer
+        .map(ActionOffer::obstacle)
+        .orElse(List.of())
         .forEach(
             line ->
                 expectation
                     .getChildren()
                     .add(Widgets.wrappingLabel(language.format(line), "check-warn")));
-    plan.ifPresent(
-        ready ->
-            expectation
-                .getChildren()
-                .add(Widgets.wrappingLabel(language.format(ready.expectation()))));
-    if (!plan.equals(shown)) {
-      shown = plan;
-      what.getChildren().setAll(plan.map(commands).stream().toList());
+    ready
+        .map(Proposal.Ready::announcement)
+        .orElse(List.of())
+        .forEach(
+            line -> expectation.getChildren().add(Widgets.wrappingLabel(language.format(line))));
+    Optional<Plan> plan = ready.map(Proposal.Ready::plan);
+    List<Action> commands = plan.map(Plan::actions).orElse(List.of());
+    if (!commands.equals(shown)) {
+      shown = commands;
+      what.getChildren()
+          .setAll(plan.map(each -> PlanViews.commands(each, language)).stream().toList());
     }
   }
 

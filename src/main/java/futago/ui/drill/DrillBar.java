@@ -73,7 +73,7 @@ final class DrillBar extends VBox {
       }
       case State.Running _ -> stop.requestFocus();
       case State.Ended _ -> close.requestFocus();
-      case State.Choosing _, State.Refused _ -> {
+      case State.Choosing _, State.Refused _, State.Failed _ -> {
         // The drill selector keeps the focus.
       }
     }
@@ -83,7 +83,8 @@ final class DrillBar extends VBox {
     run.setDisable(!model.isPossible());
     yes.setDisable(!model.isConfirmation(token.getText()));
     switch (model.state().get()) {
-      case State.Choosing _, State.Refused _ -> show(List.of(), Widgets.spacer(), run);
+      case State.Choosing _, State.Refused _, State.Failed _ ->
+          show(List.of(), Widgets.spacer(), run);
       case State.Confirming confirming -> show(question(confirming), Widgets.spacer(), no, yes);
       case State.Running running -> {
         stop.setDisable(running.stopping());

@@ -26,6 +26,8 @@ record DrillBrief(DrillModel model, Language language) {
     all.setMinWidth(0);
     if (model.state().get() instanceof DrillModel.State.Refused refused) {
       all.getChildren().add(findings("ui.drill.refused", refused.why()));
+    } else if (model.state().get() instanceof DrillModel.State.Failed failed) {
+      all.getChildren().add(findings("ui.drill.failed", List.of(failed.why())));
     } else if (model.plan().get().orElse(null) instanceof DrillPlan.Refused refused) {
       all.getChildren().add(findings("ui.drill.impossible", refused.why()));
     }
@@ -66,7 +68,7 @@ record DrillBrief(DrillModel model, Language language) {
       switch (step) {
         case DrillStep.Commands commands -> addCommands(block, commands.node(), commands.actions());
         case DrillStep.Move move ->
-            move.plan().work().forEach(work -> addCommands(block, work.node(), work.commands()));
+            move.commands().forEach(each -> addCommands(block, each.node(), each.actions()));
         default ->
             text.steps(List.of(step), model.power())
                 .forEach(line -> block.getChildren().add(Widgets.wrappingLabel(line)));

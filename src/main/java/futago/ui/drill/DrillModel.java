@@ -2,6 +2,7 @@ package futago.ui.drill;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.log.DebugLog;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillEnvironment;
 import futago.operation.drill.DrillLog;
@@ -13,6 +14,7 @@ import futago.operation.drill.DrillRunner;
 import futago.operation.drill.PowerControl;
 import futago.spec.ClusterSpec;
 import futago.text.AsciiNormalizer;
+import futago.text.Message;
 import futago.ui.theme.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +60,9 @@ public final class DrillModel {
 
     /// The drill was rejected and changed nothing.
     record Refused(List<Finding> why) implements State {}
+
+    /// An internal error has ended the drill without a result.
+    record Failed(Finding why) implements State {}
   }
 
   /// @param environment the cluster to run drills on
@@ -71,7 +76,7 @@ public final class DrillModel {
       BooleanSupplier busyElsewhere,
       Executor fxExecutor) {
     this.environment = environment;
-    this.runner = new DrillRunner(environment);
+    this.runner = new DrillRunner(environment, Optional.of(log.state()));
     this.options = options;
     this.history = new DrillHistory(log, fxExecutor);
     this.progress = new DrillProgressModel(fxExecutor);
@@ -230,6 +235,10 @@ public final class DrillModel {
       end(new State.Refused(List.of(e.why())));
     } catch (InterruptedException e) {
       end(new State.Choosing());
+    } catch (RuntimeException | Error e) {
+      end(
+          new State.Failed(
+              new Finding(DebugLog.internalError(e), Message.of("operation.after-error"))));
     }
   }
 

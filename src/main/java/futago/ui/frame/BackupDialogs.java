@@ -1,7 +1,6 @@
 package futago.ui.frame;
 
 import futago.command.Secret;
-import futago.engine.Plan;
 import futago.operation.build.BackupAccess;
 import futago.operation.build.Site;
 import futago.remote.RemoteException;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /// Prompts for backup secrets and shows a newly generated key. Its methods block.
 final class BackupDialogs implements BackupAccess.UserPrompt {
@@ -79,29 +77,15 @@ final class BackupDialogs implements BackupAccess.UserPrompt {
     return input;
   }
 
-  /// Builds the plan with backups, which refuses to run unless the user has the key. If the
-  /// repository check fails, notifies the user and omits backups from the plan.
-  Plan plan(Site site, Function<BackupInput, Plan> planner)
-      throws RemoteException, InterruptedException {
+  /// Resolves the secrets and tests the repository. Shows a new key if the repository is empty.
+  BackupInput resolve(Site site) throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
     BackupAccess access = access(site);
-    BackupInput input = checked(site, access.resolveQuickly(this));
-    if (spec.backup().isEmpty()) {
-      return planner.apply(input);
-    }
-    if (input.repositoryCheck() instanceof RepositoryCheck.Failed failed) {
-      dialogs.onWarning(failed.postponement(spec));
-      return planner.apply(input).without("backup");
-    }
-    if (access.needsRestart()) {
-      dialogs.onWarning(Message.of("backups.restart"));
-    }
-    return planner.apply(
-        access.withKey(
-            input,
-            written.computeIfAbsent(
-                List.of(spec.name(), spec.act().address()), _ -> BackupKey.generate()),
-            this));
+    return access.withKey(
+        checked(site, access.resolveQuickly(this)),
+        written.computeIfAbsent(
+            List.of(spec.name(), spec.act().address()), _ -> BackupKey.generate()),
+        this);
   }
 
   @Override

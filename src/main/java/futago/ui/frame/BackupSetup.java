@@ -72,7 +72,7 @@ record BackupSetup(Frame frame, ConnectTask connectTask) implements BackupAssist
 
   private static TestResult describe(RepositoryCheck check) {
     return switch (check) {
-      case RepositoryCheck.Empty _ ->
+      case RepositoryCheck.Empty _, RepositoryCheck.KeyNotSaved _ ->
           new TestResult(true, List.of(Message.of("ui.backup.test.empty")));
       case RepositoryCheck.HasBackups _ ->
           new TestResult(true, List.of(Message.of("ui.backup.test.in-use")));

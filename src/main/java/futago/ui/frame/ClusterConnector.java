@@ -1,11 +1,13 @@
 package futago.ui.frame;
 
 import futago.cluster.reading.ClusterNodes;
-import futago.command.Secret;
+import futago.engine.RunOptions;
+import futago.operation.PlanningException;
+import futago.operation.Proposal;
 import futago.operation.build.AlertSecrets;
+import futago.operation.build.Apply;
+import futago.operation.build.BuildSecrets;
 import futago.operation.build.ConnectFailedException;
-import futago.operation.build.HostSurvey;
-import futago.operation.build.IncompatibleSpecException;
 import futago.operation.build.Site;
 import futago.remote.RemoteException;
 import futago.remote.ssh.Credentials;
@@ -19,17 +21,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Opens a cluster: reads its file, connects to both hosts, surveys them, and builds the plan.
 /// Blocks and shows dialogs, so it must not run on the JavaFX thread.
 record ClusterConnector(
-    Logins logins, PlanSecrets secrets, BackupDialogs backups, AlertDialogs alerts) {
+    LoginDialogs dialogs,
+    Logins logins,
+    PlanSecrets secrets,
+    BackupDialogs backups,
+    AlertDialogs alerts) {
 
   /// @param dialogs prompts for passwords
   ClusterConnector(WindowContext context, LoginDialogs dialogs) {
     this(
+        dialogs,
         new Logins(context.connector(), context.environment(), dialogs),
         new PlanSecrets(context.environment(), dialogs),
         new BackupDialogs(context, dialogs),
@@ -67,15 +73,8 @@ record ClusterConnector(
     try {
       return open(SpecReader.read(file), Optional.of(file));
     } catch (InvalidSpecException e) {
-      throw new NotOpenedException(problems(e));
+      throw new NotOpenedException(e.locatedProblems());
     }
-  }
-
-  /// Returns a spec's validation problems, each with its location.
-  static List<Message> problems(InvalidSpecException bad) {
-    return bad.problems().stream()
-        .map(problem -> Message.of("ui.open.problem", problem.location(), problem.message()))
-        .toList();
   }
 
   /// Connects to the hosts of a spec, collects the secrets, and builds the plan.
@@ -99,16 +98,12 @@ record ClusterConnector(
     var optional = new ArrayList<>(alerts.prompts(site.survey().spec(), alertSecrets));
     optional.addAll(backups.prompts(site));
     PlanSecrets.Given given = secrets.of(site, file, optional);
-    Secret postgres = given.postgres();
-    Site withAlerts = site.withAlerts(alertSecrets.fresh());
-    return new PlannedCluster(
-        backups.plan(
-            site, found -> withAlerts.installation(postgres, given.fencingSecrets(), found)),
-        site.nodes(),
-        postgres.isEmpty() ? Set.of() : Set.of(postgres),
-        file,
-        site::close,
-        Optional.empty());
+    var all =
+        new BuildSecrets(
+            given.postgres(), given.fencingSecrets(), alertSecrets.fresh(), backups.resolve(site));
+    Proposal.Ready proposal = new Apply(RunOptions.defaults(), all).propose(site);
+    proposal.warnings().forEach(dialogs::onWarning);
+    return PlannedCluster.of(proposal, site, file, Optional.empty());
   }
 
   /// Connects to the hosts of a spec and surveys them.
@@ -121,11 +116,7 @@ record ClusterConnector(
   /// Connects to hosts and surveys them.
   interface SiteOpener {
     Site open()
-        throws ConnectFailedException,
-            RemoteException,
-            InterruptedException,
-            HostSurvey.UnsupportedHostException,
-            IncompatibleSpecException;
+        throws ConnectFailedException, RemoteException, InterruptedException, PlanningException;
   }
 
   /// Opens a site, and converts each kind of failure to messages for the user.
@@ -141,10 +132,8 @@ record ClusterConnector(
           e.failures().size() == 1 ? Optional.of(spec) : Optional.empty());
     } catch (RemoteException e) {
       throw new NotOpenedException(List.of(e.userMessage(), e.remedy()));
-    } catch (IncompatibleSpecException e) {
-      throw new NotOpenedException(problems(e.problems()));
-    } catch (HostSurvey.UnsupportedHostException e) {
-      throw new NotOpenedException(List.of(e.userMessage()));
+    } catch (PlanningException e) {
+      throw new NotOpenedException(e.problems());
     }
   }
 

@@ -7,7 +7,6 @@ import futago.cluster.reading.ClusterWatch;
 import futago.cluster.reading.HistoryReader;
 import futago.operation.ClusterContext;
 import futago.operation.SecretResolver;
-import futago.operation.action.ClusterActions;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillEnvironment;
 import futago.operation.drill.DrillLog;
@@ -15,7 +14,6 @@ import futago.operation.drill.DrillOptions;
 import futago.practice.workshop.PracticeHosts;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
-import futago.ui.ask.Dialogs;
 import futago.ui.cluster.ActionModel;
 import futago.ui.cluster.ClusterModel;
 import futago.ui.cluster.ClusterView;
@@ -32,6 +30,8 @@ import futago.ui.operations.BackupModel;
 import futago.ui.operations.BackupView;
 import futago.ui.operations.UpkeepModel;
 import futago.ui.operations.UpkeepViews;
+import futago.ui.plan.OperationModel;
+import futago.ui.plan.OperationState;
 import futago.ui.plan.OperationWorker;
 import futago.ui.probe.ProbeModel;
 import futago.ui.theme.Language;
@@ -44,6 +44,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 
@@ -106,9 +108,9 @@ final class ClusterController {
     this.speed = environment.pace();
     this.model = new ClusterModel(spec, clock, speed);
     var cluster = new ClusterContext(spec, nodes, time.clock(), speed, secrets);
-    Optional<Path> journals = Optional.of(time.state());
-    this.actions =
-        new ActionModel(model, new ClusterActions(cluster, journals), time.clock(), fxExecutor);
+    Supplier<OperationWorker> workers =
+        () -> new OperationWorker(cluster, Optional.of(time.state()), fxExecutor);
+    this.actions = new ActionModel(model, workers.get(), fxExecutor);
     if (environment.simulated()) {
       actions.disableSaving();
     }
@@ -145,9 +147,8 @@ final class ClusterController {
                         drills.state().map(DrillModel.State.Running.class::isInstance),
                         fxExecutor)));
     this.usage = new UsagePoller(model, nodes, fxExecutor);
-    this.backups = new BackupModel(new OperationWorker(cluster, journals, fxExecutor));
-    this.upkeep =
-        new UpkeepModel(() -> new OperationWorker(cluster, journals, fxExecutor), context.home());
+    this.backups = new BackupModel(workers.get(), context.home());
+    this.upkeep = new UpkeepModel(workers, context.home());
     this.alerts = new AlertModel(spec, nodes, fxExecutor);
     this.history =
         new HistoryPoller(new HistoryReader(spec, nodes, clock), fxExecutor, model::record);
@@ -187,10 +188,10 @@ final class ClusterController {
   }
 
   /// Returns the backup view; empty if no backups are configured.
-  Optional<BackupView> backupView(Dialogs dialogs) {
+  Optional<BackupView> backupView() {
     if (backupView.isEmpty() && spec.backup().isPresent()) {
       poll();
-      backupView = Optional.of(new BackupView(backups, language, dialogs));
+      backupView = Optional.of(new BackupView(backups, language));
     }
     return backupView;
   }
@@ -223,6 +224,21 @@ final class ClusterController {
 
   ActionModel actions() {
     return actions;
+  }
+
+  /// Adds a listener for the end of an operation that can have changed what is installed.
+  void addReinstallListener(Runnable listener) {
+    Stream.of(upkeep.removal(), backups.operation())
+        .forEach(
+            operation ->
+                operation
+                    .state()
+                    .addListener(
+                        (_, _, state) -> {
+                          if (state.orElse(null) instanceof OperationState.Ended) {
+                            listener.run();
+                          }
+                        }));
   }
 
   ProbeModel probe() {
@@ -262,13 +278,17 @@ final class ClusterController {
         message -> view().notice(language.bindText(() -> language.format(message))));
   }
 
+  /// The operation of the Cluster page, and those of the cards on the Operations page.
+  List<OperationModel> operations() {
+    return Stream.concat(Stream.of(actions.operation(), backups.operation()), upkeep.all().stream())
+        .toList();
+  }
+
   /// Whether an operation, drill or probe is running.
   boolean isBusy() {
-    return actions.isBusy()
-        || drills.isBusy()
+    return drills.isBusy()
         || probe.isBusy()
-        || backups.isBusy()
-        || upkeep.isBusy();
+        || operations().stream().anyMatch(OperationModel::isBusy);
   }
 
   /// Starts polling and prepares the cluster view for display, with or without the drill column.
@@ -322,8 +342,7 @@ final class ClusterController {
     actions.stop();
     probe.close();
     drills.stop();
-    backups.stop();
-    upkeep.stop();
+    operations().forEach(OperationModel::abort);
     // Close off the JavaFX thread: a thread that uses the target might be waiting for a dialog.
     Thread.startVirtualThread(target::close);
   }

@@ -98,7 +98,7 @@ final class ConnectController {
       show();
       view.focusFieldFor(node, messages);
     } catch (InvalidSpecException e) {
-      frame.fail(ClusterConnector.problems(e));
+      frame.fail(e.locatedProblems());
     }
   }
 
@@ -154,7 +154,7 @@ final class ConnectController {
     try {
       PlatformRules.requireCompatible(spec, platform);
     } catch (InvalidSpecException e) {
-      frame.fail(ClusterConnector.problems(e));
+      frame.fail(e.locatedProblems());
       return;
     }
     var secrets =

@@ -1,6 +1,7 @@
 package futago.ui.frame;
 
 import futago.cluster.reading.ClusterNodes;
+import futago.operation.ClusterContext;
 import futago.spec.ClusterSpec;
 import futago.text.Explanations;
 import futago.text.Message;
@@ -231,7 +232,10 @@ public final class Frame {
 
   private Runs engine(PlannedCluster opened) {
     NodeTime time = clusterContext.timeOf(opened);
-    return new EngineRuns(opened.plan(), opened.nodes(), time.state(), time.clock(), time.pace());
+    ClusterSpec spec = opened.plan().spec();
+    var nodes = new ClusterNodes(spec, host -> () -> opened.nodes().get(host.name()));
+    return new EngineRuns(
+        new ClusterContext(spec, nodes, time.clock(), time.pace()), opened.plan(), time.state());
   }
 
   /// Opens a planned cluster with a custom runner instead of the engine.

@@ -102,7 +102,7 @@ final class LabController {
           .plan(hosts.currentSpec());
     } catch (InvalidSpecException e) {
       hosts.close();
-      throw new ClusterConnector.NotOpenedException(ClusterConnector.problems(e));
+      throw new ClusterConnector.NotOpenedException(e.locatedProblems());
     }
   }
 

@@ -45,6 +45,9 @@ final class OpenCluster {
   private Optional<Path> file;
   private Optional<InstallSession> session = Optional.empty();
 
+  /// Whether the steps must be checked again, because a removal or a restore has run since.
+  private boolean isCheckOutdated;
+
   /// The parts of the window that every open cluster uses.
   record Context(Frame frame, HomeController home, ConnectTask connectTask) {
     WindowContext context() {
@@ -77,6 +80,7 @@ final class OpenCluster {
     session =
         Optional.of(
             InstallSession.start(shared, opened, runs, language, time, form(), this::installed));
+    controller.addReinstallListener(() -> isCheckOutdated = true);
   }
 
   /// Opens a cluster for monitoring and actions only. It has no plan, so one node can be down.
@@ -233,6 +237,10 @@ final class OpenCluster {
         Optional<WorkView> slides = slides();
         show.accept(slides.<Node>map(view -> view).orElseGet(this::noPlan));
         slides.ifPresent(WorkView::focus);
+        if (isCheckOutdated) {
+          isCheckOutdated = false;
+          work().ifPresent(work -> work.control().dryRun());
+        }
         slides.ifPresent(
             view ->
                 view.outdated(

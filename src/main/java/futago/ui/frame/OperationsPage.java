@@ -24,11 +24,7 @@ record OperationsPage(
   Node view(Language language) {
     ClusterController controller = cluster.controller();
     var view =
-        new OperationsView(
-            context,
-            controller.backupView(shared.frame().dialogs()),
-            controller.alertView(),
-            language);
+        new OperationsView(context, controller.backupView(), controller.alertView(), language);
     keyOffer(language).ifPresent(offer -> view.addTo("ui.care.settings", offer));
     cluster
         .workshop()

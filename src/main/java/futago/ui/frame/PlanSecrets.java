@@ -1,7 +1,6 @@
 package futago.ui.frame;
 
 import futago.command.Secret;
-import futago.engine.NoSuchStepException;
 import futago.engine.RunOptions;
 import futago.operation.SecretResolver;
 import futago.operation.build.FencingSecrets;
@@ -65,15 +64,6 @@ final class PlanSecrets {
   /// @param optional further secrets to prompt for in the same dialog
   Given of(Site site, Optional<Path> file, List<Prompt> optional)
       throws ClusterConnector.NotOpenedException {
-    try {
-      return collect(site, file, optional);
-    } catch (NoSuchStepException e) {
-      throw new IllegalStateException("a plan has steps", e);
-    }
-  }
-
-  private Given collect(Site site, Optional<Path> file, List<Prompt> optional)
-      throws ClusterConnector.NotOpenedException, NoSuchStepException {
     String role = PostgresPassword.role(site);
     Object key = List.of(file, role, site.survey().spec().name());
     Optional<Secret> postgres =
@@ -123,12 +113,8 @@ final class PlanSecrets {
   }
 
   private static Optional<Message> validate(Secret password, Site site) {
-    try {
-      return password.isEmpty()
-          ? Optional.of(Message.of("ui.open.password-empty"))
-          : PostgresPassword.validate(password, site, RunOptions.defaults());
-    } catch (NoSuchStepException e) {
-      throw new IllegalStateException("a plan has steps", e);
-    }
+    return password.isEmpty()
+        ? Optional.of(Message.of("ui.open.password-empty"))
+        : PostgresPassword.validate(password, site, RunOptions.defaults());
   }
 }

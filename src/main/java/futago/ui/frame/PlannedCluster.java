@@ -2,6 +2,8 @@ package futago.ui.frame;
 
 import futago.command.Secret;
 import futago.engine.Plan;
+import futago.operation.Proposal;
+import futago.operation.build.Site;
 import futago.remote.RemoteNode;
 import java.nio.file.Path;
 import java.util.Map;
@@ -34,5 +36,12 @@ record PlannedCluster(
       Runnable close,
       Optional<NodeTime> time) {
     this(plan, nodes, secrets, file, close, time, Optional.empty());
+  }
+
+  /// Takes the plan that {@link Apply} has proposed for a site.
+  static PlannedCluster of(
+      Proposal.Ready proposal, Site site, Optional<Path> file, Optional<NodeTime> time) {
+    return new PlannedCluster(
+        proposal.plan(), site.nodes(), proposal.options().secrets(), file, site::close, time);
   }
 }

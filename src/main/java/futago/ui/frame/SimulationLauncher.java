@@ -1,15 +1,20 @@
 package futago.ui.frame;
 
 import futago.command.Secret;
+import futago.engine.RunOptions;
+import futago.operation.build.Apply;
+import futago.operation.build.BuildSecrets;
 import futago.operation.build.Site;
 import futago.practice.simulation.SimulatedHosts;
 import futago.practice.simulation.SimulationAccess;
 import futago.practice.workshop.Protection;
 import futago.practice.workshop.SimulatedPracticeHosts;
+import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -65,15 +70,17 @@ final class SimulationLauncher {
   private PlannedCluster plan(ClusterSpec spec)
       throws ClusterConnector.NotOpenedException, InterruptedException {
     Site site = ClusterConnector.site(() -> access.open(spec), spec);
-    Secret postgres = hosts.databasePassword();
+
     Map<String, Secret> fenceDevices =
         Map.of(spec.act().name(), simulation.password(), spec.sby().name(), simulation.password());
-    return new PlannedCluster(
-        site.installation(postgres, fenceDevices),
-        site.nodes(),
-        Set.of(postgres),
-        Optional.empty(),
-        site::close,
-        Optional.of(time));
+    var apply =
+        new Apply(
+            RunOptions.defaults(), BuildSecrets.of(spec, hosts.databasePassword(), fenceDevices));
+    try {
+      return PlannedCluster.of(apply.propose(site), site, Optional.empty(), Optional.of(time));
+    } catch (RemoteException e) {
+      site.close();
+      throw new ClusterConnector.NotOpenedException(List.of(e.userMessage(), e.remedy()));
+    }
   }
 }

@@ -2,21 +2,20 @@ package futago.ui.operations;
 
 import futago.cluster.health.BackupMessages;
 import futago.cluster.model.Backups;
-import futago.platform.program.CorruptCopy;
-import futago.spec.ClusterSpec;
-import futago.stage.backup.BackupOperation;
-import futago.stage.backup.BackupSteps;
+import futago.operation.backup.BackUp;
+import futago.operation.backup.DiscardCopy;
+import futago.operation.backup.EraseReplaced;
+import futago.operation.backup.ReplaceOriginal;
+import futago.operation.backup.RestoreDrill;
 import futago.stage.backup.RestorePoint;
 import futago.text.Message;
-import futago.ui.ask.Dialogs;
 import futago.ui.plan.OperationPanel;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -30,7 +29,7 @@ public final class BackupView extends VBox {
   private final BackupModel model;
   private final Language language;
 
-  public BackupView(BackupModel model, Language language, Dialogs dialogs) {
+  public BackupView(BackupModel model, Language language) {
     super(8);
     this.model = model;
     this.language = language;
@@ -51,44 +50,9 @@ public final class BackupView extends VBox {
           Widgets.setShown(findings, !findings.getChildren().isEmpty());
         },
         model.findings());
-    var buttons =
-        new FlowPane(
-            8,
-            6,
-            ifReadOnly(
-                false, button("ui.backup.now", "#backup-now", BackupOperation.backUp(false))),
-            ifReadOnly(false, button("ui.backup.drill", "#backup-drill", BackupOperation.drill())),
-            ifReadOnly(
-                true,
-                Widgets.button(
-                    language.bind("step.restore.adopt.title"),
-                    () -> replaceOriginal(dialogs),
-                    "#backup-adopt",
-                    "small")),
-            only(
-                Widgets.button(
-                    language.bind("backups.corrupt-copy.use"),
-                    () -> useCorruptCopy(dialogs),
-                    "#backup-use-corrupt",
-                    "small"),
-                backups -> backups.corruptCopy().stream().toList()),
-            only(
-                button("step.restore.discard.title", "#backup-discard", BackupOperation.discard()),
-                Backups::copies),
-            only(
-                Widgets.button(
-                    language.bind("step.restore.forget.title"),
-                    () -> forget(dialogs),
-                    "#backup-forget",
-                    "small"),
-                Backups::replaced));
-    var restore = new RestoreView(model, language, dialogs);
-    language.observe(
-        () ->
-            buttons.setDisable(
-                model.isBusy() || model.backups().get().flatMap(Backups::activeNode).isEmpty()),
-        model.operation().state(),
-        model.backups());
+    FlowPane buttons = buttons();
+    var restore = new RestoreView(model, language);
+    language.observe(() -> buttons.setDisable(model.isBusy()), model.operation().state());
     restore.disableProperty().bind(buttons.disableProperty());
     ToggleButton all = Widgets.sectionToggle(language.bind("ui.backup.all"), "#backup-all");
     Widgets.setChildren(
@@ -96,9 +60,9 @@ public final class BackupView extends VBox {
         messageLabel(backups -> List.of(BackupMessages.last(Optional.of(backups))), "#backup-last"),
         findings,
         buttons,
-        OperationPanel.of("backup", model.operation(), language),
         messageLabel(BackupMessages::recoverySummary, "remedy"),
         restore,
+        OperationPanel.of("backup", model.operation(), language),
         new HBox(all),
         Widgets.showWhen(
             messageLabel(
@@ -111,55 +75,56 @@ public final class BackupView extends VBox {
             all.selectedProperty()));
   }
 
-  private void forget(Dialogs dialogs) {
-    List<String> replaced = model.backups().get().orElseThrow().replaced();
-    dialogs.confirmByName(
-        "step.restore.forget.title",
-        language.format("backups.forget", String.join(", ", replaced)),
-        model.spec().name(),
-        model.onConfirmation(BackupOperation.deleteReplaced(replaced), Set.of()));
+  private FlowPane buttons() {
+    Predicate<Backups> writes = backups -> backups.activeNode().isPresent() && !backups.readOnly();
+    Predicate<Backups> isNewCluster =
+        backups -> backups.readOnly() || backups.lacking().size() == model.spec().nodes().size();
+    return new FlowPane(
+        8,
+        6,
+        button("ui.backup.now", "#backup-now", writes, () -> model.backUp(new BackUp(false))),
+        button("ui.backup.drill", "#backup-drill", writes, () -> model.backUp(new RestoreDrill())),
+        button(
+            "step.restore.adopt.title",
+            "#backup-adopt",
+            Backups::readOnly,
+            () -> model.restore(new ReplaceOriginal(false))),
+        button(
+            "ui.backup.recover",
+            "#backup-recover",
+            isNewCluster,
+            () -> model.restoreEverything(RestorePoint.LAST)),
+        button(
+            "backups.corrupt-copy.use",
+            "#backup-use-corrupt",
+            backups -> backups.corruptCopy().isPresent(),
+            this::useCorruptCopy),
+        button(
+            "step.restore.discard.title",
+            "#backup-discard",
+            backups -> !backups.copies().isEmpty(),
+            () -> model.restore(new DiscardCopy())),
+        button(
+            "step.restore.forget.title",
+            "#backup-forget",
+            backups -> !backups.replaced().isEmpty(),
+            () -> model.restore(new EraseReplaced())));
   }
 
-  private void useCorruptCopy(Dialogs dialogs) {
-    Backups backups = model.backups().get().orElseThrow();
-    CorruptCopy copy = backups.corruptCopy().orElseThrow();
-    ClusterSpec spec = model.spec();
-    // New hosts have no backups of their own, and must not write to the repository yet.
-    boolean readOnly = backups.made().isEmpty();
-    dialogs.confirmByName(
-        "stage.restore.title",
-        String.join(
-            "\n\n",
-            language.format(RestorePoint.of(copy).target(ZoneId.systemDefault())),
-            language.format(BackupMessages.corruption(copy)),
-            language.format("backups.everything", spec.name())),
-        spec.name(),
-        model.onConfirmation(
-            BackupOperation.useCorruptCopy(spec, copy, readOnly),
-            Set.of(BackupSteps.recoveryToken(spec))));
+  private void useCorruptCopy() {
+    model
+        .backups()
+        .get()
+        .flatMap(Backups::corruptCopy)
+        .map(RestorePoint::of)
+        .ifPresent(model::restoreEverything);
   }
 
-  private void replaceOriginal(Dialogs dialogs) {
-    dialogs.confirmByName(
-        "step.restore.adopt.title",
-        language.format("backups.replace-original", model.spec().name()),
-        model.spec().name(),
-        model.onConfirmation(BackupOperation.replaceOriginal(), Set.of()));
-  }
-
-  private Button ifReadOnly(boolean readOnly, Button button) {
+  /// Creates a button that is shown only in some states of the backups.
+  private Button button(String text, String id, Predicate<Backups> shown, Runnable action) {
     return Widgets.showWhen(
-        button,
-        model.backups().map(known -> known.filter(Backups::readOnly).isPresent() == readOnly));
-  }
-
-  private Button button(String text, String id, BackupOperation work) {
-    return Widgets.button(language.bind(text), () -> model.begin(work, Set.of()), id, "small");
-  }
-
-  private Button only(Button button, Function<Backups, List<?>> some) {
-    return Widgets.showWhen(
-        button, model.backups().map(known -> !known.map(some).orElse(List.of()).isEmpty()));
+        Widgets.button(language.bind(text), action, id, "small"),
+        model.backups().map(known -> known.filter(shown).isPresent()));
   }
 
   private Label messageLabel(Function<Backups, List<Message>> messages, String... names) {

@@ -130,7 +130,8 @@ public final class OperationsView extends StackPane {
     cards.get(title).getChildren().add(control);
   }
 
-  /// Adds the cards for long-term upkeep. Updates go next to the alerts, which announce them.
+  /// Adds the cards for long-term upkeep. Updates go next to the alerts, which announce them. The
+  /// removal goes last.
   public void addUpkeep(UpkeepViews upkeep) {
     all.getChildren()
         .addAll(
@@ -148,6 +149,13 @@ public final class OperationsView extends StackPane {
                     "operation.card.node",
                     "operation.card.node.state",
                     upkeep.replacement)));
+    all.getChildren()
+        .add(
+            upkeepCard(
+                Icon.POWER,
+                "operation.card.remove",
+                "operation.card.remove.state",
+                upkeep.removal));
   }
 
   private Node upkeepCard(Icon icon, String title, String description, Node content) {

@@ -2,25 +2,20 @@ package futago.ui.operations;
 
 import futago.cluster.health.BackupMessages;
 import futago.cluster.model.Backups;
-import futago.command.Run;
-import futago.engine.ShownAction;
-import futago.slide.RunEventFormatter;
-import futago.spec.ClusterSpec;
-import futago.stage.backup.BackupOperation;
-import futago.stage.backup.BackupSteps;
+import futago.operation.backup.RestoreCopy;
+import futago.operation.backup.RestoreTables;
 import futago.stage.backup.RestorePoint;
 import futago.text.Message;
 import futago.text.TimestampParser;
-import futago.ui.ask.Dialogs;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -28,22 +23,22 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/// The form for point-in-time recovery (PITR): timeline, what to restore, and confirmation.
+/// The form for point-in-time recovery (PITR): the timeline, and what to restore.
 final class RestoreView extends VBox {
   private final BackupModel model;
   private final Language language;
-  private final Dialogs dialogs;
+
   private final TextField targetTime = Widgets.styled(new TextField(), "#restore-moment");
   private final TextField database = Widgets.styled(new TextField(), "#restore-database");
   private final TextField tables = Widgets.styled(new TextField(), "#restore-tables");
   private final CheckBox rowsOnly = Widgets.styled(new CheckBox(), "#restore-rows-only");
   private final Label problem = Widgets.wrappingLabel("", "#restore-problem", "field-problem");
 
-  RestoreView(BackupModel model, Language language, Dialogs dialogs) {
+  RestoreView(BackupModel model, Language language) {
     super(6);
     this.model = model;
     this.language = language;
-    this.dialogs = dialogs;
+
     var line = new RecoveryTimeline(time -> targetTime.setText(BackupMessages.time(time)));
     Label oldest = Widgets.label("", "faint");
     database.setText(defaultDatabase());
@@ -69,16 +64,12 @@ final class RestoreView extends VBox {
         new FlowPane(
             8,
             6,
-            Widgets.button(
-                language.bind("ui.backup.take"),
-                () -> point().ifPresent(this::restoreSelection),
-                "#restore-take",
-                "small"),
-            Widgets.button(
-                language.bind("ui.backup.everything"),
-                () -> point().ifPresent(this::restoreAll),
-                "#restore-everything",
-                "small")));
+            button("ui.backup.take", "#restore-take", this::restoreSelection),
+            button(
+                "ui.backup.copy",
+                "#restore-copy",
+                point -> model.restore(new RestoreCopy(point, database()))),
+            button("ui.backup.everything", "#restore-everything", model::restoreEverything)));
     language.observe(() -> problem.setText(""), targetTime.textProperty());
     language.observe(
         () -> {
@@ -100,6 +91,14 @@ final class RestoreView extends VBox {
     return Widgets.growWidth(new VBox(3, Widgets.label(language.bind(name), "field-name"), input));
   }
 
+  private Button button(String text, String id, Consumer<RestorePoint> restore) {
+    return Widgets.button(language.bind(text), () -> point().ifPresent(restore), id, "small");
+  }
+
+  private String database() {
+    return database.getText().isBlank() ? defaultDatabase() : database.getText().strip();
+  }
+
   private String defaultDatabase() {
     return model.spec().postgresql().access().database().orElse("postgres");
   }
@@ -119,7 +118,7 @@ final class RestoreView extends VBox {
     Backups backups = model.backups().get().orElseThrow();
     Optional<RestorePoint> point =
         time.filter(each -> backups.canTryRestoreTo(each.toInstant()))
-            .map(each -> RestorePoint.at(each, backups.labelFor(each.toInstant())));
+            .map(each -> RestorePoint.at(each, Optional.empty()));
     if (point.isEmpty()) {
       problem.setText(
           language.format(
@@ -131,48 +130,13 @@ final class RestoreView extends VBox {
     return point;
   }
 
-  private String target(RestorePoint point) {
-    return language.format(point.target(ZoneId.systemDefault())) + "\n\n";
-  }
-
   private void restoreSelection(RestorePoint point) {
     List<String> names =
         Stream.of(tables.getText().split("[,、，]"))
             .map(String::strip)
             .filter(name -> !name.isEmpty())
             .toList();
-    BackupOperation work =
-        BackupOperation.importTables(
-            point,
-            database.getText().isBlank() ? defaultDatabase() : database.getText().strip(),
-            names,
-            rowsOnly.isSelected() && !names.isEmpty());
-    String what =
-        language.format(names.isEmpty() ? "step.restore.database.why" : "step.restore.tables.why");
-    dialogs.confirm(
-        "stage.restore.title",
-        target(point) + what + commands(work),
-        "ui.backup.begin",
-        false,
-        model.onConfirmation(work, Set.of()));
-  }
-
-  private void restoreAll(RestorePoint point) {
-    ClusterSpec spec = model.spec();
-    BackupOperation work = BackupOperation.restoreAll(spec, point, false);
-    dialogs.confirmByName(
-        "stage.restore.title",
-        target(point) + language.format("backups.everything", spec.name()) + commands(work),
-        spec.name(),
-        model.onConfirmation(work, Set.of(BackupSteps.recoveryToken(spec))));
-  }
-
-  private String commands(BackupOperation work) {
-    return work.stage().steps().stream()
-        .flatMap(step -> step.actions(model.spec().act()).stream())
-        .filter(Run.class::isInstance)
-        .map(ShownAction::of)
-        .map(new RunEventFormatter(language.texts())::action)
-        .collect(Collectors.joining("\n", "\n\n", ""));
+    model.restore(
+        new RestoreTables(point, database(), names, rowsOnly.isSelected() && !names.isEmpty()));
   }
 }

@@ -3,11 +3,13 @@ package futago.ui.operations;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.operation.ClusterContext;
+import futago.operation.build.Remove;
 import futago.operation.grow.GrowDisk;
 import futago.operation.replace.ReplaceNode;
 import futago.operation.update.NodeUpdates;
 import futago.operation.update.PendingUpdates;
 import futago.operation.update.RollingUpdate;
+import futago.operation.verify.VerifyDisks;
 import futago.remote.RemoteException;
 import futago.text.Message;
 import futago.ui.plan.OperationModel;
@@ -20,12 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// The long-term upkeep of the open cluster: updates, disk growth and node replacement. Each has
-/// its own card, and therefore its own operation. Use on the JavaFX thread only.
+/// The long-term upkeep of the open cluster: updates, the data disk, node replacement and removal.
+/// Each has its own card, and therefore its own operation. Use on the JavaFX thread only.
 public final class UpkeepModel {
   final OperationModel updates;
   final OperationModel disk;
   final OperationModel replacement;
+  private final OperationModel removal;
   private final Path home;
 
   /// @param workers creates a worker for each card
@@ -35,6 +38,7 @@ public final class UpkeepModel {
     this.updates = new OperationModel(workers.get());
     this.disk = new OperationModel(workers.get());
     this.replacement = new OperationModel(workers.get());
+    this.removal = new OperationModel(workers.get());
   }
 
   /// Lists the pending updates of each node. This is not polled, because it refreshes the package
@@ -80,21 +84,31 @@ public final class UpkeepModel {
     disk.propose(Message.of("operation.card.disk.title"), new GrowDisk());
   }
 
+  void verifyDisks(boolean repair) {
+    disk.propose(
+        Message.of("operation.card.disk.verification"), new VerifyDisks(repair, Optional.empty()));
+  }
+
   /// Proposes the replacement. The panel asks before anything on the new host is overwritten.
   void replaceNode() {
     replacement.propose(Message.of("operation.card.node"), new ReplaceNode(home, Set.of()));
   }
 
-  List<OperationModel> all() {
-    return List.of(updates, disk, replacement);
+  void remove(boolean eraseData) {
+    removal.propose(Message.of("operation.card.remove"), new Remove(eraseData));
+  }
+
+  /// The removal that is running or ran last.
+  public OperationModel removal() {
+    return removal;
+  }
+
+  /// The operation of each card.
+  public List<OperationModel> all() {
+    return List.of(updates, disk, replacement, removal);
   }
 
   public boolean isBusy() {
     return all().stream().anyMatch(OperationModel::isBusy);
-  }
-
-  /// Stops any running operation immediately.
-  public void stop() {
-    all().forEach(OperationModel::abort);
   }
 }

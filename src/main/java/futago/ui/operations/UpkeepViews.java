@@ -17,6 +17,7 @@ public final class UpkeepViews {
   final Node updates;
   final Node disk;
   final Node replacement;
+  final Node removal;
 
   public UpkeepViews(UpkeepModel model, Language language) {
     this.model = model;
@@ -28,12 +29,19 @@ public final class UpkeepViews {
             button("operation.card.updates.start", model::update, "#update-start"));
     this.disk =
         content(
-            OperationPanel.of("grow", model.disk, language),
-            button("operation.card.disk.start", model::grow, "#grow-start"));
+            OperationPanel.of("disk", model.disk, language),
+            button("operation.card.disk.start", model::grow, "#grow-start"),
+            button("operation.card.disk.verify", () -> model.verifyDisks(false), "#verify-start"),
+            button("operation.card.disk.repair", () -> model.verifyDisks(true), "#verify-repair"));
     this.replacement =
         content(
             OperationPanel.of("replace", model.replacement, language),
             button("operation.card.node.start", model::replaceNode, "#replace-start"));
+    this.removal =
+        content(
+            OperationPanel.of("remove", model.removal(), language),
+            button("operation.card.remove.start", () -> model.remove(false), "#remove-start"),
+            button("operation.card.remove.erase", () -> model.remove(true), "#remove-erase"));
   }
 
   private Node content(OperationPanel panel, Button... buttons) {

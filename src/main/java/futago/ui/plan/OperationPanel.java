@@ -3,7 +3,7 @@ package futago.ui.plan;
 import futago.cluster.model.Finding;
 import futago.operation.OperationResult;
 import futago.operation.Proposal;
-import futago.text.AsciiNormalizer;
+import futago.operation.TypedConfirmation;
 import futago.text.Message;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
@@ -33,7 +33,7 @@ public class OperationPanel extends VBox {
 
   private final String name;
   private final Detail detail;
-  private final OperationControls controls;
+  private final OperationModel model;
   private final OperationWorker worker;
   private final Language language;
   private final HBox buttons = Widgets.row(8);
@@ -56,30 +56,27 @@ public class OperationPanel extends VBox {
   /// Creates a panel that is hidden until {@link #show} is called.
   ///
   /// @param name the prefix of the controls' IDs
-  protected OperationPanel(
-      String name,
-      Detail detail,
-      OperationControls controls,
-      OperationWorker worker,
-      Language language) {
+  protected OperationPanel(String name, Detail detail, OperationModel model, Language language) {
     super(10);
     this.name = name;
     this.detail = detail;
-    this.controls = controls;
-    this.worker = worker;
+    this.model = model;
+    this.worker = model.worker();
     this.language = language;
     this.bar = Widgets.styled(new ProgressBar(), id("progress"), "operation-progress");
     this.step = Widgets.wrappingLabel("", id("step"));
     this.stop =
         Widgets.button(
-            language.bindKey(this::stopKey, worker.stopping()), controls::stop, id("stop"));
+            language.bindKey(this::stopKey, worker.stopping()),
+            detail == Detail.COMMANDS ? model::abort : model::stop,
+            id("stop"));
     bar.accessibleTextProperty().bind(step.textProperty());
     buttons.setAlignment(Pos.CENTER_RIGHT);
   }
 
   /// Creates a panel that follows a model, for use inside a card.
   public static OperationPanel of(String name, OperationModel model, Language language) {
-    var panel = new OperationPanel(name, Detail.STEPS, model, model.worker(), language);
+    var panel = new OperationPanel(name, Detail.STEPS, model, language);
     panel.follow(() -> panel.show(model.state().get()), model.state());
     Widgets.everySecond(panel, panel::tick);
     return panel;
@@ -88,9 +85,9 @@ public class OperationPanel extends VBox {
   /// Keeps the panel up to date.
   ///
   /// @param redraw shows the current state
-  protected final void follow(Runnable redraw, ObservableValue<?> state) {
+  protected final void follow(Runnable redraw, ObservableValue<?>... sources) {
     setId(name + "-panel");
-    language.observe(redraw, state);
+    language.observe(redraw, sources);
     language.observe(this::updateProgress, worker.output(), worker.notices(), worker.current());
   }
 
@@ -110,10 +107,10 @@ public class OperationPanel extends VBox {
   }
 
   /// Shows a confirmation that has its own form instead of a state.
-  protected final void showForm(Message title, Region form, Button yes) {
+  protected final void showForm(Message title, Region form, Button yes, Runnable cancel) {
     shown = Optional.empty();
     reset(true);
-    head(Icon.WARNING, language.format(title), cancel(), yes);
+    head(Icon.WARNING, language.format(title), cancelButton(cancel), yes);
     getChildren().add(Widgets.growHeight(form));
     finish();
   }
@@ -139,7 +136,7 @@ public class OperationPanel extends VBox {
     String title = language.format(state.title());
     switch (state) {
       case OperationState.Preparing _ -> {
-        head(Icon.SEARCH, title, button("ui.cancel", controls::stop, id("stop")));
+        head(Icon.SEARCH, title, button("ui.cancel", model::stop, id("stop")));
         getChildren()
             .add(Widgets.row(10, Widgets.spinner(18), text(Message.of("operation.preparing"))));
       }
@@ -159,18 +156,27 @@ public class OperationPanel extends VBox {
         headWithClose(Icon.WARNING, title);
         results(impossible.lines());
       }
-      case OperationState.Confirming confirming -> confirming(title, confirming.proposal());
+      case OperationState.Confirming confirming ->
+          confirming(title, confirming.proposal(), confirming.typed());
       case OperationState.Running _ -> running(state.title());
+      case OperationState.Stopped stopped -> {
+        headWithClose(Icon.WARNING, title);
+        results(
+            Stream.concat(Stream.of(Message.of("operation.stopped")), stopped.advice().stream())
+                .toList());
+      }
       case OperationState.Ended ended -> ended(ended);
     }
   }
 
-  private void confirming(String title, Proposal.Ready proposal) {
-    boolean typed = proposal.confirmation().isPresent();
+  private void confirming(
+      String title, Proposal.Ready proposal, Optional<TypedConfirmation> confirmation) {
+    boolean typed = confirmation.isPresent();
     Button yes =
-        button("ui.cluster.action.go", controls::confirm, id("yes"), typed ? "danger" : "primary");
-    head(typed ? Icon.WARNING : Icon.NEXT, title, cancel(), yes);
-    proposal.announcement().forEach(line -> getChildren().add(text(line)));
+        button("ui.cluster.action.go", model::confirm, id("yes"), typed ? "danger" : "primary");
+    head(typed ? Icon.WARNING : Icon.NEXT, title, cancelButton(model::dismiss), yes);
+    Stream.concat(proposal.warnings().stream(), proposal.announcement().stream())
+        .forEach(line -> getChildren().add(text(line)));
     if (detail == Detail.STEPS) {
       getChildren()
           .add(pane(PlanViews.steps(proposal.plan(), language), "operation.steps", "block"));
@@ -182,18 +188,14 @@ public class OperationPanel extends VBox {
                 PlanViews.commands(proposal.plan(), language),
                 "ui.cluster.action.details",
                 "block"));
-    proposal
-        .confirmation()
-        .ifPresentOrElse(confirmation -> requireTyping(confirmation, yes), yes::requestFocus);
+    confirmation.ifPresentOrElse(question -> requireTyping(question, yes), yes::requestFocus);
   }
 
-  private void requireTyping(Proposal.TypedConfirmation confirmation, Button yes) {
+  private void requireTyping(TypedConfirmation confirmation, Button yes) {
     TextField field = Widgets.styled(new TextField(), id("typed"));
     field.setAccessibleText(language.format(confirmation.question()));
     field.setOnAction(_ -> yes.fire());
-    yes.disableProperty()
-        .bind(
-            field.textProperty().map(typed -> !confirmation.accepts(AsciiNormalizer.text(typed))));
+    yes.disableProperty().bind(field.textProperty().map(typed -> !confirmation.accepts(typed)));
     getChildren().addAll(text(confirmation.question()), field);
     field.requestFocus();
   }
@@ -228,7 +230,7 @@ public class OperationPanel extends VBox {
         notDone(ended.title(), took, refused.why(), List.of());
         if (refused.stale() || !refused.conflicts().isEmpty()) {
           String key = refused.stale() ? "ui.cluster.action.take-over" : "operation.overwrite";
-          buttons.getChildren().addFirst(button(key, controls::override, id("take-over")));
+          buttons.getChildren().addFirst(button(key, model::override, id("take-over")));
         }
       }
       case OperationResult.Failed failed ->
@@ -321,7 +323,7 @@ public class OperationPanel extends VBox {
   }
 
   private void headWithClose(Icon icon, String title) {
-    Button close = button("ui.close", controls::dismiss, id("close"));
+    Button close = button("ui.close", model::dismiss, id("close"));
     head(icon, title, close);
     close.requestFocus();
   }
@@ -333,8 +335,8 @@ public class OperationPanel extends VBox {
     getChildren().addAll(Widgets.row(8, icon.of(18), label), buttons);
   }
 
-  private Button cancel() {
-    return button("ui.cancel", controls::dismiss, id("no"));
+  private Button cancelButton(Runnable action) {
+    return button("ui.cancel", action, id("no"));
   }
 
   private Button button(String key, Runnable action, String... names) {

@@ -3,9 +3,11 @@ package futago.ui.plan;
 import futago.engine.Plan;
 import futago.operation.OperationResult;
 import futago.operation.Proposal;
+import futago.operation.TypedConfirmation;
 import futago.text.Message;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// What the panel shows of an operation.
 public sealed interface OperationState {
@@ -27,10 +29,18 @@ public sealed interface OperationState {
   record Impossible(Message title, List<Message> lines) implements OperationState {}
 
   /// The proposal is shown and awaits confirmation.
-  record Confirming(Message title, Proposal.Ready proposal) implements OperationState {}
+  ///
+  /// @param typed what the user must type now; empty if a click is enough
+  record Confirming(Message title, Proposal.Ready proposal, Optional<TypedConfirmation> typed)
+      implements OperationState {}
 
   /// The operation is running.
   record Running(Message title, Plan plan, Instant since) implements OperationState {}
+
+  /// The user has stopped the operation.
+  ///
+  /// @param advice how to continue or go back
+  record Stopped(Message title, List<Message> advice) implements OperationState {}
 
   /// The operation has finished.
   ///

@@ -1,14 +1,14 @@
 package futago.ui.plan;
 
-import futago.cluster.model.Finding;
-import futago.engine.Confirmations;
 import futago.engine.RunEvent;
 import futago.engine.RunOutcome;
 import futago.engine.StepId;
 import futago.log.DebugLog;
 import futago.operation.ClusterContext;
+import futago.operation.Operation;
 import futago.operation.OperationResult;
 import futago.operation.OperationRun;
+import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.remote.RemoteException;
 import futago.text.Message;
@@ -45,15 +45,18 @@ public final class OperationWorker {
 
   /// Work that blocks.
   @FunctionalInterface
-  public interface Task<T> {
-    T call() throws RemoteException, InterruptedException;
+  interface Task<T> {
+    T call() throws PlanningException, RemoteException, InterruptedException;
   }
 
   /// Receives the end of a task on the JavaFX thread. Exactly one callback runs.
   ///
   /// @param stopped runs if the user stopped the task
-  /// @param broken runs if a host could not be reached, or after an internal error
-  public record Endings<T>(Consumer<T> returned, Runnable stopped, Consumer<Finding> broken) {}
+  /// @param broken receives the problems if the task could not be done
+  record Endings<T>(Consumer<T> returned, Runnable stopped, Consumer<List<Message>> broken) {}
+
+  /// How a run ended, and the operation that continues it, if any.
+  record Finished(OperationResult result, Optional<Operation> followUp) {}
 
   /// @param state the state directory for the journals; empty writes none
   /// @param fxExecutor schedules a task on the JavaFX thread
@@ -68,7 +71,7 @@ public final class OperationWorker {
   }
 
   /// The last lines that the commands printed.
-  public ReadOnlyObjectProperty<List<String>> output() {
+  ReadOnlyObjectProperty<List<String>> output() {
     return output;
   }
 
@@ -86,12 +89,12 @@ public final class OperationWorker {
     return stopping;
   }
 
-  public boolean isBusy() {
+  boolean isBusy() {
     return thread.isPresent();
   }
 
   /// Forgets the progress of the last run.
-  public void clear() {
+  void clear() {
     output.set(List.of());
     notices.set(List.of());
 
@@ -99,34 +102,20 @@ public final class OperationWorker {
     stopping.set(false);
   }
 
-  /// Starts to execute a proposal. See {@link OperationRun} for the parameters.
-  public void execute(
-      String name, Proposal.Ready proposal, boolean breakLock, Endings<OperationResult> endings) {
-    execute(name, proposal, Confirmations.of(proposal.tokens()), breakLock, endings);
-  }
-
-  void execute(
-      String name,
-      Proposal.Ready proposal,
-      Confirmations confirmations,
-      boolean breakLock,
-      Endings<OperationResult> endings) {
-    clear();
-    var started =
-        new OperationRun(
-            cluster,
-            name,
-            proposal,
-            confirmations,
-            breakLock,
-            state,
-            event -> fxExecutor.execute(() -> onEvent(event)));
+  /// Starts to execute a proposal that the user has confirmed.
+  ///
+  /// @param name see {@link Operation#name}
+  void execute(String name, Proposal.Ready proposal, Endings<Finished> endings) {
+    stopping.set(false);
+    var started = new OperationRun(cluster, name, state);
     run = Optional.of(started);
     start(
         () -> {
-          RunOutcome outcome = started.run();
+          RunOutcome outcome =
+              started.execute(proposal, event -> fxExecutor.execute(() -> onEvent(event)));
           started.journalProblem().ifPresent(problem -> fxExecutor.execute(() -> notice(problem)));
-          return OperationResult.of(outcome, proposal, cluster);
+          return new Finished(
+              OperationResult.of(outcome, proposal, cluster), proposal.followUp(outcome));
         },
         endings);
   }
@@ -159,9 +148,11 @@ public final class OperationWorker {
     } catch (InterruptedException e) {
       return endings.stopped();
     } catch (RemoteException e) {
-      return () -> endings.broken().accept(new Finding(e.userMessage(), e.remedy()));
+      return () -> endings.broken().accept(List.of(e.userMessage(), e.remedy()));
+    } catch (PlanningException e) {
+      return () -> endings.broken().accept(e.problems());
     } catch (RuntimeException | Error e) {
-      var why = new Finding(DebugLog.internalError(e), Message.of("operation.after-error"));
+      List<Message> why = List.of(DebugLog.internalError(e), Message.of("operation.after-error"));
       return () -> endings.broken().accept(why);
     }
   }
@@ -178,7 +169,7 @@ public final class OperationWorker {
   }
 
   /// Stops immediately, and kills the running commands.
-  public void abort() {
+  void abort() {
     thread.ifPresent(Thread::interrupt);
   }
 
@@ -199,7 +190,8 @@ public final class OperationWorker {
     current.set(Optional.of(new CurrentStep(step, fraction, delay)));
   }
 
-  private void notice(Message what) {
+  /// Adds a notice to those of the run.
+  void notice(Message what) {
     notices.set(Stream.concat(notices.get().stream(), Stream.of(what)).toList());
   }
 

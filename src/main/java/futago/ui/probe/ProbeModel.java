@@ -5,6 +5,8 @@ import futago.cluster.client.ProbeException;
 import futago.cluster.client.ProbeResult;
 import futago.cluster.client.ProbeTarget;
 import futago.cluster.client.RowWriter;
+import futago.log.DebugLog;
+import futago.text.Message;
 import futago.ui.theme.Value;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -48,10 +50,8 @@ public final class ProbeModel {
     /// The probe has finished.
     record Finished(ProbeResult result) implements State {}
 
-    /// The database was unreachable at the start or at the end.
-    ///
-    /// @param reason the driver's error message
-    record Failed(String reason) implements State {}
+    /// The database was unreachable at the start or at the end, or there was an internal error.
+    record Failed(Message reason) implements State {}
   }
 
   /// @param target the database to write to
@@ -130,9 +130,11 @@ public final class ProbeModel {
       writing.dropTable();
       end(new State.Finished(result));
     } catch (ProbeException e) {
-      end(new State.Failed(e.getMessage()));
+      end(new State.Failed(Message.of("ui.probe.failed", e.getMessage())));
     } catch (InterruptedException e) {
       end(new State.Off());
+    } catch (RuntimeException | Error e) {
+      end(new State.Failed(DebugLog.internalError(e)));
     }
   }
 

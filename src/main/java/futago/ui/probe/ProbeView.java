@@ -47,7 +47,7 @@ public final class ProbeView extends VBox {
           case State.Running _ -> language.format("ui.probe.running", model.pace().toMillis());
           case State.Reading _ -> language.format("ui.probe.reading");
           case State.Finished _ -> language.format("ui.probe.over");
-          case State.Failed failed -> language.format("ui.probe.failed", failed.reason());
+          case State.Failed failed -> language.format(failed.reason());
         });
     Widgets.toggleStyle(note, "bad", state instanceof State.Failed);
     Widgets.toggleStyle(note, "remedy", !(state instanceof State.Failed));

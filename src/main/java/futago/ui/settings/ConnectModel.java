@@ -200,7 +200,7 @@ public final class ConnectModel {
         .flatMap(
             entry ->
                 entry.getValue().stream()
-                    .map(message -> Message.of("ui.open.problem", entry.getKey(), message)))
+                    .map(message -> Message.of("spec.located", entry.getKey(), message)))
         .toList();
   }
 

@@ -45,7 +45,7 @@ record FieldProblems(ConnectModel model, List<FenceDeviceInput> fenceDevices) {
     if (path.endsWith(".options") && problem.path().startsWith(options)) {
       // Several options share this field, so name the option.
       String option = problem.path().substring(options.length());
-      return Message.of("ui.open.problem", option, problem.message());
+      return Message.of("spec.located", option, problem.message());
     }
     return MISSING.contains(problem.message().key())
         ? Message.of("ui.connect.missing")

@@ -11,6 +11,7 @@ import futago.cluster.reading.Captures;
 import futago.platform.program.BackupProgram;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
+import futago.remote.ScriptedNode;
 import futago.spec.SpecWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -96,6 +97,40 @@ class BackupCommandsTest {
     assertThat(result.status()).as(result.toString()).isZero();
     assertThat(result.out()).contains("Created backup");
     assertThat(attemptsOnBob).hasValue(1);
+  }
+
+  @Test
+  void aRestoreWaitsForAFailoverThatIsInProgress() {
+    alice.shows(Captures.DEBIAN_12, "moving-starting").says("backups", "now 1798164619\nend");
+    bob.shows(Captures.DEBIAN_12, "moving-starting");
+    TestCli.Result refused = run("restore", TARGET, "--wait", "0");
+    assertThat(refused.status()).as(refused.toString()).isEqualTo(ExitStatus.REFUSED);
+    assertThat(refused.err()).contains("No node has the data disk mounted");
+
+    var polls = new AtomicInteger();
+    alice.whenAsked(
+        probes -> {
+          if (ScriptedNode.questions(probes).contains("backups") && polls.incrementAndGet() > 1) {
+            alice.says("backups", BACKUPS);
+          }
+          return alice.answer(probes, Captures.DEBIAN_12, "moving-starting");
+        });
+    TestCli.Result waited = run("restore", TARGET);
+
+    assertThat(waited.status()).as(waited.toString()).isZero();
+    assertThat(waited.out())
+        .contains("Retrying for up to 60 s", "The restored copy is running on bob");
+  }
+
+  @Test
+  void aDatabaseThatIsStoppedOnPurposeIsNotWaitedFor() {
+    alice.shows(Captures.DEBIAN_12, "wanted-stopped").says("backups", "now 1798164619\nend");
+    bob.shows(Captures.DEBIAN_12, "wanted-stopped");
+
+    TestCli.Result result = run("restore", "--discard-copy");
+
+    assertThat(result.status()).as(result.toString()).isZero();
+    assertThat(backupCalls()).containsExactly("discard");
   }
 
   @Test

@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.cli.TestCli;
 import futago.cluster.reading.CapturedNode;
 import futago.cluster.reading.Captures;
+import futago.command.Run;
 import futago.remote.CommandResult;
+import futago.remote.NodeLock;
+import futago.remote.OutputListener;
+import futago.remote.PassingNode;
+import futago.remote.RemoteException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +121,39 @@ class StorageCommandsTest {
   void differencesAreOnlyReportedWithoutRepair() throws IOException {
     disks("checksums\tgood\n", DIFFERS);
     assertThat(run("verify-disks").status()).isEqualTo(1);
+    assertThat(changes).isEmpty();
+  }
+
+  @Test
+  void aComparisonTakesNoLockAndADryRunComparesNothing() throws IOException {
+    disks("", SAME);
+    var locked = new AtomicBoolean();
+    cli.connector =
+        (node, _, _) ->
+            new PassingNode(node.name().equals("alice") ? alice : bob) {
+              @Override
+              public CommandResult run(Run command, OutputListener output)
+                  throws RemoteException, InterruptedException {
+                locked.compareAndSet(false, command.argv().contains(NodeLock.PATH));
+                return this.node.run(command, output);
+              }
+            };
+
+    assertThat(run("verify-disks", "--dry-run").status()).isZero();
+    assertThat(alice.did()).isEmpty();
+    TestCli.Result result = run("verify-disks", "--json");
+
+    assertThat(result.status()).as(result.toString()).isZero();
+    assertThat(result.out().lines()).isNotEmpty().allMatch(line -> line.startsWith("{\"type\""));
+    assertThat(locked).isFalse();
+  }
+
+  @Test
+  void blocksThatWereNotSavedAreNotOverwritten() throws IOException {
+    disks("checksums\tgood\n", DIFFERS);
+    bob.gives("futago-storage save-blocks", printed(""));
+
+    assertThat(run("verify-disks", "--repair", "--overwrite", "bob").status()).isEqualTo(1);
     assertThat(changes).isEmpty();
   }
 

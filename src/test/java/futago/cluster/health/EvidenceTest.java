@@ -9,7 +9,7 @@ import futago.cluster.reading.CapturedNode;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.Example;
 import futago.cluster.reading.Situation;
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.operation.action.ClusterActions;
 import futago.remote.RemoteException;
@@ -204,12 +204,12 @@ class EvidenceTest {
     assertThat(headline(ClusterHealth.of(status)))
         .contains("/data/pg_hba.conf, line 97: invalid IP mask");
     try (ClusterNodes nodes = Example.nodes(() -> null, () -> null)) {
-      ActionPlan plan =
+      Proposal plan =
           new ClusterActions(Example.SPEC, nodes, InstantSource.system(), 1)
               .plan(new ActionRequest.Switchover(Optional.empty()), status);
       assertThat(plan)
           .isInstanceOfSatisfying(
-              ActionPlan.Refused.class,
+              Proposal.Refused.class,
               refused -> assertThat(ENGLISH.format(refused.why().what())).contains("line 97"));
     }
   }

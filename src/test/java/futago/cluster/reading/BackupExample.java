@@ -29,7 +29,15 @@ public final class BackupExample {
       gap 1797980000 1798070000 dropped
       """;
 
+  /// The output on the standby.
+  public static final String STANDBY = "now 1798164619\nproven 1797818700 20261221-020012F\nend";
+
   private BackupExample() {}
+
+  /// Returns the output on the active node, with these lines appended.
+  public static String ofActiveNode(String more) {
+    return ACTIVE + more + "\nend";
+  }
 
   /// Returns the example spec with the given JSON as its `backup` section.
   public static ClusterSpec spec(String backup) throws InvalidSpecException {
@@ -39,12 +47,6 @@ public final class BackupExample {
 
   /// Returns the backup state, with these lines appended to the active node's output.
   public static Backups state(String more) {
-    return BackupStatusQuery.read(
-        "/mnt/nas",
-        Map.of(
-            "alice",
-            ACTIVE + more + "\nend",
-            "bob",
-            "now 1798164619\nproven 1797818700 20261221-020012F\nend"));
+    return BackupStatusQuery.read("/mnt/nas", Map.of("alice", ofActiveNode(more), "bob", STANDBY));
   }
 }

@@ -1,14 +1,21 @@
 package futago.cluster.reading;
 
 import futago.cluster.model.ClusterStatus;
+import futago.command.Facts;
+import futago.operation.ClusterContext;
 import futago.operation.action.ClusterActions;
 import futago.remote.CommandResult;
 import futago.remote.RemoteNode;
+import futago.remote.ScriptedNode;
 import futago.spec.ClusterSpec;
+import futago.ui.plan.OperationWorker;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /// A fake cluster of alice and bob for tests in other packages. Both nodes replay output captured
 /// from real nodes, and a test can change their state or make them unreachable.
@@ -37,6 +44,14 @@ public final class CapturedCluster {
   /// The script with which `status` checks the active node if it has no `futago-health`.
   public static String clientCheck() {
     return ClientCheckQuery.probe(Example.SPEC, status("healthy"), true).script();
+  }
+
+  /// Makes a node answer the status probes as it did in a captured state.
+  public static void replay(String state, ScriptedNode node) {
+    Function<String, Facts.Answer> captured =
+        question -> CapturedNode.captured(Captures.DEBIAN_12, state, node.name(), question);
+    node.answersOthers(CapturedEvidence.completing(node.name(), captured))
+        .answers("drbd.generations", 0, captured.apply("drbd.generations").output());
   }
 
   /// Returns the cluster's spec.
@@ -149,6 +164,12 @@ public final class CapturedCluster {
 
   public ClusterNodes connections() {
     return nodes;
+  }
+
+  /// Returns a worker for the GUI's operations, which writes no journal.
+  public OperationWorker worker(InstantSource clock, Executor fxExecutor) {
+    return new OperationWorker(
+        new ClusterContext(Example.SPEC, nodes, clock, 1), Optional.empty(), fxExecutor);
   }
 
   public ClusterActions actions() {

@@ -1,8 +1,6 @@
 package futago.cluster.reading;
 
 import futago.cluster.model.ClusterStatus;
-import futago.command.Action;
-import futago.operation.action.ActionPlan;
 import futago.platform.Platform;
 import futago.platform.Platforms;
 import futago.spec.ClusterSpec;
@@ -11,7 +9,6 @@ import futago.spec.PlatformName;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -63,10 +60,5 @@ public final class Example {
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
-  }
-
-  /// Returns a plan's commands for all nodes.
-  public static List<Action> commands(ActionPlan.Ready plan) {
-    return plan.work().stream().flatMap(work -> work.commands().stream()).toList();
   }
 }

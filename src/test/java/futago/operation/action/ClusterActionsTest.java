@@ -192,8 +192,7 @@ class ClusterActionsTest {
             "both: maintenance-mode=\"true\" -> maintenance-mode=\"false\"",
             "both: managed=\"false\" -> managed=\"true\"");
     ClusterStatus splitBrain = new Situation(STACK, "split-brain-detected", managed).status();
-    var ready =
-        (ActionPlan.Ready) actions.plan(new ActionRequest.Repair("alice", false), splitBrain);
+    var ready = (Proposal.Ready) actions.plan(new ActionRequest.Repair("alice", false), splitBrain);
 
     Failed failed = (Failed) actions.execute(ready, EventListener.NONE);
 
@@ -207,7 +206,7 @@ class ClusterActionsTest {
     assertThat(journalingIn(state).execute(ready, EventListener.NONE)).isInstanceOf(Failed.class);
     List<RunEvent> events =
         JournalReader.read(JournalReader.latest(state, Example.SPEC.name()).orElseThrow());
-    assertThat(((RunEvent.RunStarted) events.getFirst()).operation()).contains("switchover");
+    assertThat(((RunEvent.RunStarted) events.getFirst()).operation()).contains("test action");
     var outcome = (RunOutcome.Failed) ((RunEvent.RunFinished) events.getLast()).outcome();
     assertThat(outcome.failures().getFirst().what().key())
         .isEqualTo("cluster.failed.group-elsewhere");
@@ -247,8 +246,8 @@ class ClusterActionsTest {
     return actions.cluster().propose(switchover, Duration.ofMinutes(1), said::add);
   }
 
-  private ActionPlan.Ready ready(ActionRequest request) throws InterruptedException {
-    return (ActionPlan.Ready) actions.plan(request);
+  private Proposal.Ready ready(ActionRequest request) throws InterruptedException {
+    return (Proposal.Ready) actions.plan(request);
   }
 
   private void pass(Duration time) {

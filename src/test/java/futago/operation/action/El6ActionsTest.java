@@ -14,7 +14,9 @@ import futago.engine.EventListener;
 import futago.operation.OperationResult;
 import futago.operation.OperationResult.Done;
 import futago.operation.OperationResult.Failed;
+import futago.operation.Proposal;
 import futago.remote.CommandResult;
+import futago.text.Message;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -45,12 +47,12 @@ class El6ActionsTest {
     bob.shows(El6Answers.bobShowing(screen).all());
   }
 
-  private ActionPlan.Ready ready(ActionRequest request) throws InterruptedException {
-    return (ActionPlan.Ready) actions.plan(request);
+  private Proposal.Ready ready(ActionRequest request) throws InterruptedException {
+    return (Proposal.Ready) actions.plan(request);
   }
 
-  private static List<String> commands(ActionPlan.Ready plan) {
-    return Example.commands(plan).stream().map(El6ActionsTest::words).toList();
+  private static List<String> commands(Proposal.Ready plan) {
+    return plan.plan().actions().stream().map(El6ActionsTest::words).toList();
   }
 
   private static String words(Action action) {
@@ -82,12 +84,13 @@ class El6ActionsTest {
     assertThat(commands(ready))
         .hasSize(4)
         .endsWith("crm node standby alice", "platform.wait.cluster-idle");
-    assertThat(ready.groupWillBeOn()).contains("bob");
+    assertThat(ready.announcement())
+        .containsExactly(Message.of("cluster.expect.standby-moves", "alice", "bob"));
     assertThat(executeEndingAt(ready, "00:15:13")).isInstanceOf(Failed.class);
     assertThat(executeEndingAt(ready, "00:15:24")).isInstanceOf(Done.class);
   }
 
-  private OperationResult executeEndingAt(ActionPlan.Ready standby, String time) throws Exception {
+  private OperationResult executeEndingAt(Proposal.Ready standby, String time) throws Exception {
     show(ON_ALICE);
     String screen = Captures10.screen("standby-and-online", time);
     alice.takes("crm node standby", () -> show(screen));
@@ -104,7 +107,7 @@ class El6ActionsTest {
 
     var ready = ready(new ActionRequest.Cleanup(Optional.empty()));
 
-    assertThat(ready.work().getFirst().node()).isEqualTo("bob");
+    assertThat(ready.plan().nodes().getFirst().name()).isEqualTo("bob");
     assertThat(commands(ready)).contains("crm resource cleanup group_pgsql");
     bob.gives("crm resource cleanup", new CommandResult(1, "", "Timed out\n"));
     assertThat(actions.execute(ready, EventListener.NONE)).isInstanceOf(Failed.class);

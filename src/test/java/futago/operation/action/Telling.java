@@ -5,9 +5,7 @@ import futago.cluster.health.NodeHealth;
 import futago.cluster.health.Replication;
 import futago.cluster.health.StatusText;
 import futago.cluster.model.ClusterStatus;
-import futago.operation.action.ActionPlan.NothingToDo;
-import futago.operation.action.ActionPlan.Ready;
-import futago.operation.action.ActionPlan.Refused;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest.Cleanup;
 import futago.operation.action.ActionRequest.Maintenance;
 import futago.operation.action.ActionRequest.Online;
@@ -99,26 +97,28 @@ record Telling(ClusterSpec spec, ClusterStatus status, boolean whole) {
   ///
   /// @param more actions to add to the default list
   List<String> actions(List<String> more) {
-    return together(more, words -> said(Planner.plan(spec, request(words), status)));
+    return together(more, words -> describe(request(words)));
   }
 
-  private List<String> said(ActionPlan plan) {
-    return switch (plan) {
-      case Refused refused ->
-          List.of(
-              (refused.retryable() ? "refused for now: " : "refused: ") + say(refused.why().what()),
-              say(refused.why().remedy()));
-      case NothingToDo nothing -> List.of("nothing to do: " + say(nothing.message()));
-      case Ready ready -> {
-        var lines = new ArrayList<>(List.of(say(ready.expectation())));
-        for (ActionPlan.Work work : ready.work()) {
-          lines.add("on " + work.node() + ":");
-          lines.addAll(new SlideText(ENGLISH, whole).work(work.commands()));
-        }
-        lines.add("the database will be on " + ready.groupWillBeOn().orElse("?"));
-        yield lines;
+  private List<String> describe(ActionRequest request) {
+    try {
+      PlannedAction action = Planner.plan(spec, request, status);
+      var lines = new ArrayList<>(List.of(say(action.expectation())));
+      for (PlannedAction.Work work : action.work()) {
+        lines.add("on " + work.node() + ":");
+        lines.addAll(new SlideText(ENGLISH, whole).work(work.commands()));
       }
-    };
+      lines.add("the database will be on " + action.groupWillBeOn().orElse("?"));
+      return lines;
+    } catch (ActionRefusedException e) {
+      if (e.proposal() instanceof Proposal.NothingToDo nothing) {
+        return List.of("nothing to do: " + say(nothing.message()));
+      }
+      Proposal.Refused refused = e.refusal().orElseThrow();
+      return List.of(
+          (refused.retryable() ? "refused for now: " : "refused: ") + say(refused.why().what()),
+          say(refused.why().remedy()));
+    }
   }
 
   /// Returns each action's verdict, assuming that the action produced the current status.
@@ -128,7 +128,8 @@ record Telling(ClusterSpec spec, ClusterStatus status, boolean whole) {
         List.of(),
         words -> {
           ActionRequest request = request(words);
-          var plan = new Ready(request, Message.of("test.done"), List.of(), whereTo(request));
+          var plan =
+              new PlannedAction(request, Message.of("test.done"), List.of(), whereTo(request));
           String done = whole ? say(ActionVerdict.summary(request, status)) : "done";
           return List.of(
               ActionVerdict.unmetPostcondition(plan, status)

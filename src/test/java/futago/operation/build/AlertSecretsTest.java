@@ -78,9 +78,10 @@ class AlertSecretsTest {
     var setUp = new Facts("alice", Map.of("alerts-set-up", new Facts.Answer(0, "")));
     return new AlertSecrets(
         new Site(
-            new Connections(Map.of("alice", node("alice", alice), "bob", node("bob", bob))),
+            Map.of("alice", node("alice", alice), "bob", node("bob", bob)),
             new HostSurvey(spec, Map.of("alice", setUp)),
-            Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec)),
+            Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
+            Map.of()),
         environment);
   }
 

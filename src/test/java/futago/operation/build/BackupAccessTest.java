@@ -45,7 +45,8 @@ class BackupAccessTest implements BackupAccess.UserPrompt {
   void aNewKeyCountsOnceThePersonHasIt() throws Exception {
     assertThat(input("", "", "empty").secrets().key()).isEqualTo(shown.getFirst());
     writesDown = false;
-    assertThat(input("", "", "empty").repositoryCheck().toString()).contains("backups.key.unkept");
+    assertThat(input("", "", "empty").repositoryCheck())
+        .isInstanceOf(RepositoryCheck.KeyNotSaved.class);
   }
 
   @Test
@@ -108,9 +109,10 @@ class BackupAccessTest implements BackupAccess.UserPrompt {
     ClusterSpec spec = BackupExample.spec("{\"to\": \"/mnt/nas\"}");
     var site =
         new Site(
-            new Connections(Map.of("alice", alice, "bob", bob)),
+            Map.of("alice", alice, "bob", bob),
             new HostSurvey(spec, Map.of()),
-            Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec));
+            Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
+            Map.of());
     return new BackupAccess(site, Map.of(), Path.of("."));
   }
 }

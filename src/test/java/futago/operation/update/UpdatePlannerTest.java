@@ -78,7 +78,7 @@ class UpdatePlannerTest {
         .isInstanceOfSatisfying(
             Proposal.Overridable.class,
             refused ->
-                assertThat(refused.anyway().confirmation().orElseThrow().expected())
+                assertThat(refused.anyway().confirmations().getFirst().expected())
                     .isEqualTo("9644"));
   }
 

@@ -7,7 +7,9 @@ import futago.operation.OperationResult;
 import futago.text.Message;
 import futago.text.Texts;
 import futago.ui.HeldWindow;
+import futago.ui.plan.OperationState;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +24,8 @@ class ActionModelTest {
   private final CapturedCluster cluster = new CapturedCluster("healthy");
   private final ClusterModel model = new ClusterModel(CapturedCluster.spec(), clock, 1);
   private final HeldWindow window = new HeldWindow();
-  private final ActionModel actions = new ActionModel(model, cluster.actions(), clock, window);
+  private final ActionModel actions =
+      new ActionModel(model, cluster.worker(InstantSource.system(), window), window);
 
   private ActionOffer offer(String id) {
     return actions.offers().get().stream()
@@ -42,24 +45,24 @@ class ActionModelTest {
   }
 
   /// Asserts that the action's state has the given type, and returns the state.
-  private <T> T stand(Class<T> kind) {
-    assertThat(actions.state().get()).containsInstanceOf(kind);
-    return kind.cast(actions.state().get().orElseThrow());
+  private <T> T stateAs(Class<T> kind) {
+    assertThat(actions.operation().state().get()).containsInstanceOf(kind);
+    return kind.cast(actions.operation().state().get().orElseThrow());
   }
 
   private OperationResult resultOf(String id) {
     actions.choose(offer(id));
     assertThat(actions.isBusy()).isFalse();
-    actions.confirm();
+    actions.operation().confirm();
     assertThat(actions.isBusy()).isTrue();
     window.until(() -> !actions.isBusy());
-    return stand(ActionState.Ended.class).result();
+    return stateAs(OperationState.Ended.class).result();
   }
 
   @Test
   void beforeTheClusterIsReadNothingCanBeDoneAndThatIsSaid() {
     assertThat(actions.offers().get()).noneMatch(ActionOffer::isPossible);
-    isRefused("switchover", "ui.cluster.action.not-read");
+    isRefused("switchover", "ui.cluster.action.not-read", "ui.cluster.action.wait");
   }
 
   @Test
@@ -90,7 +93,7 @@ class ActionModelTest {
     isRefused("switchover", "cluster.refused.not-online", "cluster.refused.not-online.cure");
     isRefused("repair", "cluster.refused.drbd-unseen", "cluster.refused.drbd-unseen.cure");
     actions.choose(offer("switchover"));
-    stand(ActionState.Impossible.class);
+    stateAs(OperationState.Impossible.class);
   }
 
   @Test
@@ -110,7 +113,8 @@ class ActionModelTest {
     cluster.takes("bob", "crm_resource", () -> cluster.shows("moved-constraints-left"));
     cluster.takes("alice", "crm_resource", () -> cluster.shows("moved-constraints-left"));
     actions.choose(offer("switchover"));
-    assertThat(stand(ActionState.Confirming.class).plan().groupWillBeOn()).contains("bob");
+    assertThat(stateAs(OperationState.Confirming.class).proposal().announcement())
+        .containsExactly(Message.of("cluster.expect.switchover", "alice", "bob"));
 
     assertThat(resultOf("switchover")).isInstanceOf(OperationResult.Done.class);
 
@@ -120,7 +124,7 @@ class ActionModelTest {
         .startsWith("ui.cluster.event.ended")
         .endsWith("ui.cluster.event.asked");
     actions.dismiss();
-    assertThat(actions.state().get()).isEmpty();
+    assertThat(actions.operation().state().get()).isEmpty();
   }
 
   @Test
@@ -129,9 +133,11 @@ class ActionModelTest {
     actions.choose(offer("switchover"));
     model.update(cluster.hasDifferences(9644).status());
 
-    actions.confirm();
+    actions.operation().confirm();
 
-    assertThat(actions.proposal(stand(ActionState.Confirming.class).plan()).confirmation())
+    stateAs(OperationState.Impossible.class);
+    actions.choose(offer("switchover"));
+    assertThat(stateAs(OperationState.Confirming.class).typed())
         .hasValueSatisfying(typed -> assertThat(typed.expected()).isEqualTo("9644"));
   }
 
@@ -153,10 +159,10 @@ class ActionModelTest {
     actions.choose(offer("switchover"));
 
     model.update(CapturedCluster.status("offline-bob"));
-    actions.confirm();
+    actions.operation().confirm();
 
     assertThat(actions.isBusy()).isFalse();
-    stand(ActionState.Impossible.class);
+    stateAs(OperationState.Impossible.class);
   }
 
   @Test
@@ -165,13 +171,13 @@ class ActionModelTest {
     var begun = new CountDownLatch(1);
     cluster.hangs("crm_attribute", begun);
     actions.choose(offer("standby-bob"));
-    actions.confirm();
+    actions.operation().confirm();
     begun.await();
-    ActionState running = actions.state().get().orElseThrow();
+    OperationState running = actions.operation().state().get().orElseThrow();
 
     actions.choose(offer("cleanup"));
     actions.dismiss();
-    assertThat(actions.state().get()).contains(running);
+    assertThat(actions.operation().state().get()).contains(running);
 
     actions.stop();
     window.until(() -> !actions.isBusy());

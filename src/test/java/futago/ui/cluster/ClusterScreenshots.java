@@ -6,9 +6,7 @@ import futago.cluster.health.Look;
 import futago.cluster.health.Uptime;
 import futago.cluster.model.OutageCause;
 import futago.cluster.reading.CapturedCluster;
-import futago.cluster.reading.Example;
 import futago.cluster.reading.Situation;
-import futago.operation.action.ClusterActions;
 import futago.ui.Picturing;
 import futago.ui.probe.HeldDatabase;
 import futago.ui.probe.ProbeModel;
@@ -52,11 +50,7 @@ class ClusterScreenshots {
     Scene(String answers) {
       cluster = new CapturedCluster(answers);
       actions =
-          new ActionModel(
-              model,
-              new ClusterActions(Example.SPEC, cluster.actions().cluster().nodes(), clock, 1),
-              clock,
-              Platform::runLater);
+          new ActionModel(model, cluster.worker(clock, Platform::runLater), Platform::runLater);
       view =
           new ClusterView(
               model,
@@ -248,7 +242,7 @@ class ClusterScreenshots {
         slot\t1761607680\told_replica
         """);
     scene.choose("make-room");
-    scene.actions.confirm();
+    scene.actions.operation().confirm();
   }
 
   private static void moved(Scene scene) {
@@ -269,7 +263,7 @@ class ClusterScreenshots {
     scene.then("healthy");
     scene.cluster.hangs("crm_resource", new CountDownLatch(1));
     scene.choose("switchover");
-    scene.actions.confirm();
+    scene.actions.operation().confirm();
     scene.then("moving-stopping", "moving-demoted");
   }
 }

@@ -7,9 +7,8 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.SplitBrainSide;
 import futago.cluster.model.Tone;
 import futago.cluster.reading.CapturedCluster;
-import futago.cluster.reading.Example;
 import futago.cluster.reading.Situation;
-import futago.operation.action.ActionPlan;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.text.Texts;
 import java.time.Instant;
@@ -72,7 +71,8 @@ class SplitBrainViewTest {
     var cluster = new CapturedCluster("split-brain-both-primary");
     var window = new LinkedBlockingQueue<Runnable>();
     var model = new ClusterModel(CapturedCluster.spec(), InstantSource.fixed(Instant.EPOCH), 1);
-    var actions = new ActionModel(model, cluster.actions(), InstantSource.system(), window::add);
+    var actions =
+        new ActionModel(model, cluster.worker(InstantSource.system(), window::add), window::add);
     model.update(partitioned());
     try {
       actions.choose(
@@ -80,8 +80,8 @@ class SplitBrainViewTest {
               .filter(offer -> offer.id().equals("repair"))
               .findFirst()
               .orElseThrow());
-      assertThat(actions.state().get()).containsInstanceOf(ActionState.AwaitingNodeName.class);
-      assertThat(actions.planOf("bob", true)).isEmpty();
+      assertThat(actions.awaitingNodeName().get()).isPresent();
+      assertThat(actions.offerFor("bob", true).orElseThrow().isPossible()).isFalse();
       window.poll(1, TimeUnit.MINUTES).run();
       List<SplitBrainSide> first = actions.sides().get();
 
@@ -99,10 +99,10 @@ class SplitBrainViewTest {
   void theLosingSideIsSavedBeforeItIsDiscarded() {
     var cluster = new CapturedCluster("split-brain-detected");
     var plan =
-        (ActionPlan.Ready)
+        (Proposal.Ready)
             cluster.actions().plan(new ActionRequest.Repair("alice", true), cluster.status());
 
-    assertThat(Example.commands(plan).toString())
+    assertThat(plan.plan().actions().toString())
         .containsSubsequence("secondary", "pg_dumpall", "--discard-my-data");
   }
 }

@@ -3,6 +3,7 @@ package futago.ui.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.client.FakeDatabase;
+import futago.cluster.client.ProbeTarget;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.reading.CapturedCluster;
 import futago.operation.drill.Drill;
@@ -160,6 +161,29 @@ class DrillModelTest {
 
     assertThat(((State.Refused) model.state().get()).why().getFirst().what().key())
         .isEqualTo("drill.refused.no-database");
+  }
+
+  @Test
+  void anInternalErrorEndsTheDrill() {
+    ProbeTarget broken =
+        () -> {
+          throw new IllegalStateException("while connecting");
+        };
+    model =
+        new DrillModel(
+            DrillEnvironment.real(
+                CapturedCluster.spec(), cluster.connections(), broken, Optional.empty()),
+            DrillOptions.DEFAULT,
+            log,
+            busy::get,
+            window);
+    ask("healthy", Drill.KILL);
+
+    model.confirm("");
+
+    window.until(model.state(), State.Failed.class);
+    assertThat(model.isBusy()).isFalse();
+    assertThat(model.isPossible()).isTrue();
   }
 
   @Test

@@ -8,6 +8,8 @@ import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.Proposal;
+import futago.operation.ScriptedHosts;
+import futago.operation.TypedConfirmation;
 import futago.operation.update.NodeUpdates;
 import futago.operation.update.PackageUpdate;
 import futago.operation.update.PendingUpdates;
@@ -43,12 +45,20 @@ class UpkeepScreenshots {
     Picturing.of(
         Map.of(
             "upkeep-pending",
-                () -> page(model -> model.check(TITLE, _ -> UpkeepModel.describe(pending()))),
-            "upkeep-confirming", () -> page(model -> model.propose(TITLE, new Sample())),
+            () -> page(model -> model.check(TITLE, _ -> UpkeepModel.describe(pending()))),
+            "upkeep-confirming",
+            () -> page(model -> model.propose(TITLE, new Sample())),
             "upkeep-running",
-                () -> page(model -> model.start(TITLE, "update", proposal("endless"))),
+            () -> page(model -> model.offer(TITLE, "update", () -> proposal("endless"), true)),
+            "upkeep-removal",
+            UpkeepScreenshots::removal,
             "upkeep-failed",
-                () -> page(model -> model.start(TITLE, "update", proposal("broken")))));
+            () -> page(model -> model.offer(TITLE, "update", () -> proposal("broken"), true))));
+  }
+
+  private static Picturing.Shown removal() {
+    ScriptedHosts hosts = ScriptedHosts.blank();
+    return page(hosts.alice, hosts.bob, model -> model.remove(true), 1);
   }
 
   private static PendingUpdates pending() {
@@ -83,7 +93,7 @@ class UpkeepScreenshots {
 
     @Override
     public Proposal propose(ClusterContext cluster) {
-      return proposal("true").confirmedByTyping("bob", Message.of("operation.type-token", "bob"));
+      return proposal("true").confirmedByTyping(TypedConfirmation.ofCluster(SPEC));
     }
   }
 
@@ -113,9 +123,14 @@ class UpkeepScreenshots {
                   new CountDownLatch(1).await();
                   throw new AssertionError("the command never ends");
                 });
+    return page(new ScriptedNode("alice"), bob, model -> start.accept(model.updates), 0.45);
+  }
+
+  /// @param scrolled the scroll position, from 0 to 1
+  private static Picturing.Shown page(
+      ScriptedNode alice, ScriptedNode bob, Consumer<UpkeepModel> start, double scrolled) {
     var cluster =
-        new ClusterContext(
-            SPEC, Example.nodes(() -> new ScriptedNode("alice"), () -> bob), Clock.systemUTC(), 1);
+        new ClusterContext(SPEC, Example.nodes(() -> alice, () -> bob), Clock.systemUTC(), 1);
     var model =
         new UpkeepModel(
             () -> new OperationWorker(cluster, Optional.empty(), Platform::runLater), Path.of("."));
@@ -128,8 +143,8 @@ class UpkeepScreenshots {
             Optional.empty(),
             language);
     view.addUpkeep(new UpkeepViews(model, language));
-    start.accept(model.updates);
+    start.accept(model);
     return new Picturing.Shown(
-        view, language, () -> ((ScrollPane) view.getChildren().getFirst()).setVvalue(0.55));
+        view, language, () -> ((ScrollPane) view.getChildren().getFirst()).setVvalue(scrolled));
   }
 }

@@ -13,6 +13,7 @@ import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.OperationResult;
 import futago.operation.Proposal;
+import futago.operation.TypedConfirmation;
 import futago.remote.ScriptedNode;
 import futago.spec.ClusterSpec;
 import futago.stage.StepBuilder;
@@ -84,7 +85,11 @@ class OperationPanelTest {
 
   @Test
   void nothingRunsUntilTheConfirmationIsTyped() throws Exception {
-    propose(() -> ready(step("discard").always()).confirmedByTyping("bob", TITLE));
+    propose(
+        () ->
+            ready(step("discard").always())
+                .confirmedByTyping(
+                    new TypedConfirmation(TypedConfirmation.Subject.STANDBY_NODE, "bob", TITLE)));
     type("alice");
     press("#test-yes");
     assertThat(bob.commands()).isEmpty();

@@ -2,6 +2,8 @@ package futago.ui.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.client.ProbeTarget;
+import futago.text.Message;
 import futago.ui.HeldWindow;
 import futago.ui.probe.ProbeModel.State;
 import java.time.Duration;
@@ -48,7 +50,8 @@ class ProbeModelTest {
     for (int attempt = 0; attempt < 2; attempt++) {
       model.start();
       assertThat(model.state().get()).isInstanceOf(State.Starting.class);
-      assertThat(await(State.Failed.class).reason()).isEqualTo("down");
+      assertThat(await(State.Failed.class).reason())
+          .isEqualTo(Message.of("ui.probe.failed", "down"));
       assertThat(model.isBusy()).isFalse();
     }
   }
@@ -64,5 +67,21 @@ class ProbeModelTest {
     model.close();
     await(State.Off.class);
     assertThat(window.waiting()).isZero();
+  }
+
+  @Test
+  void anInternalErrorEndsTheProbe() {
+    ProbeTarget broken =
+        () -> {
+          throw new IllegalStateException("while connecting");
+        };
+    var failing =
+        new ProbeModel(
+            broken, database, Duration.ofMillis(100), InstantSource.fixed(Instant.EPOCH), window);
+
+    failing.start();
+
+    window.until(failing.state(), State.Failed.class);
+    assertThat(failing.isBusy()).isFalse();
   }
 }

@@ -2,27 +2,25 @@ package futago.stage.backup;
 
 import futago.command.Probe;
 import futago.command.Run;
-import futago.engine.Plan;
 import futago.engine.Stage;
 import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.program.BackupProgram;
 import futago.platform.program.CorruptCopy;
 import futago.spec.ClusterSpec;
-import futago.spec.NodeSpec;
 import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// An on-demand backup or restore operation, run as a separate stage. If the database fails over in
-/// the meantime, `futago-backup` refuses to continue.
-///
-/// @param name the command that starts the operation, for the journal
-public record BackupOperation(String name, Stage stage) {
+/// The stages of on-demand backups and restores. If the database fails over in the meantime,
+/// `futago-backup` refuses to continue.
+public final class BackupStages {
+  private BackupStages() {}
+
   /// Creates a backup immediately.
-  public static BackupOperation backUp(boolean full) {
+  public static Stage backUp(boolean full) {
     return of(
         "backup",
         step(
@@ -31,19 +29,18 @@ public record BackupOperation(String name, Stage stage) {
   }
 
   /// Runs a restore drill.
-  public static BackupOperation drill() {
+  public static Stage drill() {
     return of(
-            "backup",
-            step("backup.mark", BackupProgram.call("mark")),
-            step("backup.drill", BackupProgram.call("prove")).on(Target.SBY))
-        .named("drill restore");
+        "backup",
+        step("backup.mark", BackupProgram.call("mark")),
+        step("backup.drill", BackupProgram.call("prove")).on(Target.SBY));
   }
 
   /// Restores a separate copy of the database, which stays available for reading.
   ///
   /// @param onStandby whether to restore on the standby node, where the copy does not compete with
   ///   the production load
-  public static BackupOperation copy(RestorePoint point, boolean onStandby) {
+  public static Stage copy(RestorePoint point, boolean onStandby) {
     return of(
         "restore",
         step("restore.catch-up", BackupProgram.call("catch_up")).plannedIf(onStandby),
@@ -55,7 +52,7 @@ public record BackupOperation(String name, Stage stage) {
   ///
   /// @param tables the tables to import; `SCHEMA.*` selects a schema
   /// @param rowsOnly whether to restore the tables without keys, triggers and privileges
-  public static BackupOperation importTables(
+  public static Stage importTables(
       RestorePoint point, String database, List<String> tables, boolean rowsOnly) {
     String what = tables.isEmpty() ? "database" : "tables";
     String[] arguments =
@@ -70,47 +67,36 @@ public record BackupOperation(String name, Stage stage) {
   }
 
   /// Makes a restored cluster the repository's writer, in place of the original.
-  public static BackupOperation replaceOriginal() {
+  public static Stage replaceOriginal() {
     return of(
-            "restore",
-            step("restore.adopt", BackupProgram.call("adopt")),
-            step("restore.backup", BackupProgram.call("backup")))
-        .named("restore --replace-original");
+        "restore",
+        step("restore.adopt", BackupProgram.call("adopt")),
+        step("restore.backup", BackupProgram.call("backup")));
   }
 
   /// Restores all databases. Requires the confirmation token from {@link
   /// BackupSteps#recoveryToken}.
-  public static BackupOperation restoreAll(ClusterSpec spec, RestorePoint point, boolean readOnly) {
-    return restoreAll(spec, point, readOnly, Optional.empty());
-  }
-
-  private static BackupOperation restoreAll(
+  ///
+  /// @param accepted the corrupt copy to put into service, if the user has confirmed its findings
+  public static Stage restoreAll(
       ClusterSpec spec, RestorePoint point, boolean readOnly, Optional<CorruptCopy> accepted) {
     var conflict =
         new StepState.Conflict(
             Message.of("backups.everything", spec.name()), BackupSteps.recoveryToken(spec));
     return of(
-            "restore",
-            accept(accepted.map(CorruptCopy::token).orElse("")).plannedIf(accepted.isPresent()),
-            step("restore.prepare", point.call("prepare")),
-            BackupOutput.step("restore.replace")
-                .on(Target.ACT)
-                .rule(_ -> Optional.of(conflict))
-                .runs(point.call("replace")),
-            step("restore.backup", BackupProgram.call("backup")).plannedIf(!readOnly))
-        .named("restore --everything");
-  }
-
-  /// Puts a corrupt copy into service, after the user has confirmed its findings. Requires the same
-  /// token as {@link #restoreAll}.
-  public static BackupOperation useCorruptCopy(
-      ClusterSpec spec, CorruptCopy copy, boolean readOnly) {
-    return restoreAll(spec, RestorePoint.of(copy), readOnly, Optional.of(copy));
+        "restore",
+        accept(accepted.map(CorruptCopy::token).orElse("")).plannedIf(accepted.isPresent()),
+        step("restore.prepare", point.call("prepare")),
+        BackupOutput.step("restore.replace")
+            .on(Target.ACT)
+            .rule(_ -> Optional.of(conflict))
+            .runs(point.call("replace")),
+        step("restore.backup", BackupProgram.call("backup")).plannedIf(!readOnly));
   }
 
   /// Lets the next restore to the same target continue with a corrupt copy.
-  public static BackupOperation acceptCorruption(CorruptCopy copy) {
-    return of("restore", accept(copy.token())).named("restore --accept-corruption");
+  public static Stage acceptCorruption(CorruptCopy copy) {
+    return of("restore", accept(copy.token()));
   }
 
   /// The node refuses the token if it now holds a different copy.
@@ -119,38 +105,20 @@ public record BackupOperation(String name, Stage stage) {
   }
 
   /// Deletes the restored copies.
-  public static BackupOperation discard() {
-    return of("restore", discarded()).named("restore --discard-copy");
+  public static Stage discard() {
+    return of("restore", discarded());
   }
 
   /// Permanently deletes the data directories that restores have replaced.
   ///
   /// @param directories the directories whose deletion the user has reviewed and confirmed
-  public static BackupOperation deleteReplaced(List<String> directories) {
+  public static Stage deleteReplaced(List<String> directories) {
     return of(
-            "restore",
-            step(
-                "restore.forget",
-                BackupProgram.call(
-                    Stream.concat(Stream.of("forget"), directories.stream())
-                        .toArray(String[]::new))))
-        .named("restore --erase-replaced");
-  }
-
-  /// Builds the plan for the operation. Only steps on the standby node, such as the drill, need
-  /// both nodes.
-  ///
-  /// @param active the name of the active node
-  /// @param peerUnreachable whether the peer is unreachable
-  public Plan plan(ClusterSpec spec, String active, boolean peerUnreachable) {
-    NodeSpec act = active.equals(spec.act().name()) ? spec.act() : spec.sby();
-    boolean enough =
-        peerUnreachable && stage.steps().stream().noneMatch(step -> step.target() == Target.SBY);
-    return new Plan(spec, act, List.of(stage), enough ? List.of(act) : spec.nodes());
-  }
-
-  private BackupOperation named(String command) {
-    return new BackupOperation(command, stage);
+        "restore",
+        step(
+            "restore.forget",
+            BackupProgram.call(
+                Stream.concat(Stream.of("forget"), directories.stream()).toArray(String[]::new))));
   }
 
   private static StepBuilder copied(RestorePoint point) {
@@ -173,7 +141,7 @@ public record BackupOperation(String name, Stage stage) {
   /// Prepends a step that updates `futago-backup`, because earlier releases do not isolate restored
   /// copies. Every release keeps its parts in the same directory, so if that is missing, there is
   /// nothing to update.
-  private static BackupOperation of(String stage, StepBuilder... steps) {
+  private static Stage of(String stage, StepBuilder... steps) {
     Probe hasParts = Probe.yesOrNo("backup-parts", "[ -d " + BackupFiles.PARTS + " ]");
     StepBuilder update =
         BackupOutput.step(stage + ".update")
@@ -182,6 +150,6 @@ public record BackupOperation(String name, Stage stage) {
             .runs(BackupFiles.parts());
     StepBuilder[] all =
         Stream.concat(Stream.of(update), Stream.of(steps)).toArray(StepBuilder[]::new);
-    return new BackupOperation(stage, new Stage(stage, StepBuilder.inOrder(all)));
+    return new Stage(stage, StepBuilder.inOrder(all));
   }
 }

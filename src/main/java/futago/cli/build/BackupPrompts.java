@@ -1,5 +1,6 @@
-package futago.cli.ask;
+package futago.cli.build;
 
+import futago.cli.ask.SecretPrompt;
 import futago.cli.context.Cli;
 import futago.command.Secret;
 import futago.operation.build.BackupAccess;
@@ -10,9 +11,9 @@ import java.util.Optional;
 
 /// Prompts for the backup secrets. A new encryption key is displayed as part of a prompt, so that
 /// it appears only on the terminal and never in redirected output.
-public record BackupPrompts(Cli cli) implements BackupAccess.UserPrompt {
+record BackupPrompts(Cli cli) implements BackupAccess.UserPrompt {
   /// Creates the backup repository access for a site.
-  public BackupAccess access(Site site) {
+  BackupAccess access(Site site) {
     return new BackupAccess(site, cli.context().environment(), cli.context().home());
   }
 

@@ -1,0 +1,49 @@
+package futago.cli.build;
+
+import futago.cli.context.Cli;
+import futago.local.FutagoVersion;
+import futago.operation.build.Site;
+import futago.platform.Platform;
+import futago.spec.ClusterSpec;
+import futago.spec.FencingSpec;
+import futago.spec.NodeSpec;
+import java.util.List;
+
+/// What the commands that build a cluster print about Futago, the spec and the hosts.
+final class HostNotices {
+  private HostNotices() {}
+
+  /// Warns on standard error about an outdated Futago and about secrets stored in fence device
+  /// options.
+  static void printWarnings(Cli cli, ClusterSpec spec) {
+    if (FutagoVersion.isOld(cli.context().clock().instant())) {
+      cli.report("cli.old");
+    }
+    for (NodeSpec node : spec.nodes()) {
+      node.fencing().map(FencingSpec::exposedSecrets).orElse(List.of()).stream()
+          .forEach(option -> cli.report("cli.exposed", node.name(), option));
+    }
+  }
+
+  /// Prints the detected platform, and a note if the PostgreSQL version is not the distribution's
+  /// default.
+  static void describe(Cli cli, Site site) {
+    ClusterSpec spec = site.survey().spec();
+    Platform platform = site.platform();
+    cli.out(
+        cli.text(
+            "cli.hosts.found",
+            spec.act().name(),
+            spec.sby().name(),
+            platform.title(),
+            site.survey().act().name()));
+    if (!spec.postgresql().version().equals(platform.distributionPostgresql())) {
+      cli.out(
+          cli.text(
+              "cli.hosts.other-postgresql",
+              spec.postgresql().version(),
+              platform.title(),
+              platform.distributionPostgresql()));
+    }
+  }
+}

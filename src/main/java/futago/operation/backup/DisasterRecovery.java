@@ -1,0 +1,120 @@
+package futago.operation.backup;
+
+import futago.command.Secret;
+import futago.engine.Plan;
+import futago.engine.RunOptions;
+import futago.operation.Operation;
+import futago.operation.PlanningException;
+import futago.operation.Proposal;
+import futago.operation.SecretResolver;
+import futago.operation.build.BackupAccess;
+import futago.operation.build.FencingSecrets;
+import futago.operation.build.Site;
+import futago.remote.RemoteException;
+import futago.spec.ClusterSpec;
+import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupStages;
+import futago.stage.backup.BackupSteps;
+import futago.stage.backup.RepositoryCheck;
+import futago.stage.backup.RestorePoint;
+import futago.text.Message;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Plans a build whose database comes from the backup repository, with its own passwords. Nothing
+/// is written to the repository.
+final class DisasterRecovery {
+  private final RestorePoint target;
+  private final Path home;
+
+  /// What the user has typed, so that planning again does not prompt again.
+  private final Map<Message, Secret> answers = new ConcurrentHashMap<>();
+
+  /// @param home the directory that `~` expands to
+  DisasterRecovery(RestorePoint target, Path home) {
+    this.target = target;
+    this.home = home;
+  }
+
+  /// Proposes the recovery on hosts that have no restored database yet.
+  ///
+  /// @param then what follows if the database was restored
+  Proposal propose(BackupState state, Proposal.FollowUp then)
+      throws PlanningException, RemoteException, InterruptedException {
+    Message announcement = Message.of("backups.recovery", state.spec().name());
+    Proposal proposal = build(state, List.of(state.describe(target), announcement));
+    if (!(proposal instanceof Proposal.Ready ready)) {
+      return proposal;
+    }
+    var unchanged =
+        new Operation.Decided(RestoreEverything.NAME, Proposal.refused("backups.already-running"));
+    return ready.followedBy(
+        () ->
+            state.readAgain().backups().replaced().equals(state.backups().replaced())
+                ? Optional.of(unchanged)
+                : then.next());
+  }
+
+  /// Returns the operation that builds whatever an interrupted recovery has left undone.
+  Operation completion(Proposal.FollowUp then) {
+    return new BackupOperation() {
+      @Override
+      public String name() {
+        return RestoreEverything.NAME;
+      }
+
+      @Override
+      public Proposal propose(BackupState state)
+          throws PlanningException, RemoteException, InterruptedException {
+        Proposal proposal = build(state, List.of());
+        return proposal instanceof Proposal.Ready ready
+            ? ready.withoutConsent().followedBy(then)
+            : proposal;
+      }
+    };
+  }
+
+  private Proposal build(BackupState state, List<Message> announcement)
+      throws PlanningException, RemoteException, InterruptedException {
+    ClusterSpec spec = state.spec();
+    SecretResolver secrets = state.cluster().secrets();
+    Site site = Site.of(state.cluster());
+    BackupInput found =
+        new BackupAccess(site, secrets.environment(), home).read(rememberingPrompt(secrets));
+    if (found.repositoryCheck() instanceof RepositoryCheck.Empty) {
+      return Proposal.refused(
+          "backups.nothing-to-restore", spec.backup().orElseThrow().to(), spec.name());
+    }
+    Map<String, Secret> fenceDevices = FencingSecrets.resolve(site, RunOptions.defaults(), secrets);
+    // Alerts are left out, so that a missing webhook URL cannot delay the recovery.
+    Plan plan =
+        site.installation(Secret.password(), fenceDevices, found.withTarget(target))
+            .without("alert");
+    Plan accepting =
+        state
+            .corruptCopyOf(target)
+            .map(BackupStages::acceptCorruption)
+            .map(plan::precededBy)
+            .orElse(plan);
+    return Proposal.ready(accepting, announcement)
+        .overwriting(Set.of(BackupSteps.recoveryToken(spec)));
+  }
+
+  /// Repeats the last answer to a question once. If it is asked again, that answer was wrong.
+  private BackupAccess.UserPrompt rememberingPrompt(SecretResolver secrets) {
+    var earlier = new HashMap<>(answers);
+    return question -> {
+      Optional<Secret> answer = Optional.ofNullable(earlier.remove(question));
+      if (answer.isEmpty()) {
+        answer = secrets.prompt(question);
+      }
+      answer.ifPresent(secret -> answers.put(question, secret));
+      return answer;
+    };
+  }
+}

@@ -1,0 +1,37 @@
+package futago.operation.backup;
+
+import futago.operation.Proposal;
+import futago.operation.TypedConfirmation;
+import futago.remote.RemoteException;
+import futago.spec.ClusterSpec;
+import futago.stage.backup.BackupStages;
+import futago.text.Message;
+import java.util.Optional;
+
+/// Makes a restored cluster the repository's writer, and verifies its first backup with a restore
+/// drill.
+///
+/// @param confirmed whether the user has confirmed this as part of a disaster recovery
+public record ReplaceOriginal(boolean confirmed) implements BackupOperation {
+  @Override
+  public String name() {
+    return "restore --replace-original";
+  }
+
+  @Override
+  public Proposal propose(BackupState state) throws RemoteException, InterruptedException {
+    Proposal.Ready ready =
+        state
+            .ready(BackupStages.replaceOriginal(), announcement(state.spec()))
+            .followedBy(
+                () -> state.hasBothNodes() ? Optional.of(new RestoreDrill()) : Optional.empty());
+    return confirmed
+        ? ready.withoutConsent()
+        : state.forThisDatabase(ready).confirmedByTyping(TypedConfirmation.ofCluster(state.spec()));
+  }
+
+  /// Describes what it means to replace the original.
+  public static Message announcement(ClusterSpec spec) {
+    return Message.of("backups.replace-original", spec.name());
+  }
+}

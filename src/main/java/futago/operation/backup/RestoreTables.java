@@ -1,0 +1,35 @@
+package futago.operation.backup;
+
+import futago.engine.Stage;
+import futago.operation.Proposal;
+import futago.remote.RemoteException;
+import futago.stage.backup.BackupStages;
+import futago.stage.backup.RestorePoint;
+import futago.text.Message;
+import java.util.List;
+import java.util.Optional;
+
+/// Restores tables, or a whole database, next to the live ones. Nothing is overwritten.
+///
+/// @param tables the tables to restore, or none for the database; `SCHEMA.*` selects a schema
+/// @param rowsOnly whether to restore the tables without keys, triggers and privileges
+public record RestoreTables(
+    RestorePoint target, String database, List<String> tables, boolean rowsOnly)
+    implements BackupOperation {
+  @Override
+  public String name() {
+    return "restore";
+  }
+
+  @Override
+  public Proposal propose(BackupState state) throws RemoteException, InterruptedException {
+    Optional<RestorePoint> point = state.resolve(target);
+    if (point.isEmpty()) {
+      return state.unreachable(target);
+    }
+    Stage stage = BackupStages.importTables(point.get(), database, tables, rowsOnly);
+    Message effect =
+        Message.of(tables.isEmpty() ? "step.restore.database.why" : "step.restore.tables.why");
+    return state.forThisDatabase(state.ready(stage, state.describe(point.get()), effect));
+  }
+}

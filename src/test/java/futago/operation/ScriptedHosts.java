@@ -1,0 +1,149 @@
+package futago.operation;
+
+import futago.cli.TestCli;
+import futago.cluster.reading.BackupExample;
+import futago.cluster.reading.CapturedCluster;
+import futago.cluster.reading.CapturedNode;
+import futago.cluster.reading.Example;
+import futago.operation.build.BackupAccess;
+import futago.operation.build.PostgresPassword;
+import futago.platform.ResourceNames;
+import futago.remote.CommandResult;
+import futago.remote.RemoteException;
+import futago.remote.RemoteNode;
+import futago.remote.ScriptedNode;
+import futago.spec.ClusterSpec;
+import futago.spec.InvalidSpecException;
+import futago.spec.NodeSpec;
+import futago.spec.SpecWriter;
+import futago.stage.backup.BackupKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/// The hosts alice and bob in a state for an operation. Their commands succeed unless scripted.
+public final class ScriptedHosts {
+  public static final Map<String, String> ENVIRONMENT =
+      Map.of(
+          PostgresPassword.VARIABLE,
+          "the database password",
+          BackupAccess.KEY,
+          BackupKey.formatForDisplay(BackupKey.generate()));
+
+  public final ScriptedNode alice = TestCli.host("alice");
+  public final ScriptedNode bob = TestCli.host("bob");
+  private ClusterSpec spec = Example.SPEC;
+  private boolean aliceIsOff;
+
+  /// Returns hosts without a cluster.
+  public static ScriptedHosts blank() {
+    return new ScriptedHosts();
+  }
+
+  /// Returns hosts that report a captured state of the cluster.
+  public static ScriptedHosts in(String state) {
+    return new ScriptedHosts().both(node -> CapturedCluster.replay(state, node));
+  }
+
+  /// Returns a healthy cluster whose active node reports these lines about its backups too.
+  public static ScriptedHosts backedUp(String lines) throws InvalidSpecException {
+    return in("healthy").reportingBackups(BackupExample.ofActiveNode(lines));
+  }
+
+  /// Returns a cluster that was restored from the repository, and does not write to it yet.
+  public static ScriptedHosts restored() throws InvalidSpecException {
+    return in("healthy").reportingBackups("now 1798164619\nwaiting 0\nread-only\nend");
+  }
+
+  /// Returns blank hosts whose share has the backups of a lost cluster, owned by a free UID.
+  public static ScriptedHosts afterDisaster() throws InvalidSpecException {
+    ScriptedHosts hosts =
+        blank()
+            .withBackupSection()
+            .prints("conf.d/key.conf", "\n\n.\n")
+            .prints("futago-trial-", "db-system-id=7001\ndb-version=15");
+    return hosts.both(
+        node ->
+            node.answers("backups", 0, "absent")
+                .answers("share-owner", 0, "free 105 111")
+                .answers("backup-database", 0, ""));
+  }
+
+  private ScriptedHosts withBackupSection() throws InvalidSpecException {
+    spec = BackupExample.spec("{\"to\": \"/mnt/nas\"}");
+    return this;
+  }
+
+  private ScriptedHosts reportingBackups(String onActive) throws InvalidSpecException {
+    alice.answers("backups", 0, onActive);
+    bob.answers("backups", 0, BackupExample.STANDBY);
+    return withBackupSection().both(node -> node.answers("backups-set-up", 0, ""));
+  }
+
+  /// Makes commands that contain a text succeed with this output, on both hosts.
+  public ScriptedHosts prints(String part, String output) {
+    return both(node -> node.on(part, (_, _) -> new CommandResult(0, output, "")));
+  }
+
+  public ScriptedHosts both(Consumer<ScriptedNode> script) {
+    script.accept(alice);
+    script.accept(bob);
+    return this;
+  }
+
+  /// Makes bob a blank host that takes the place of a dead node of the same name.
+  ScriptedHosts withReinstalledBob() {
+    String members =
+        spec.nodes().stream()
+            .map(
+                node ->
+                    "corosync name: %s\ncorosync ring0_addr: %s\n"
+                        .formatted(node.name(), node.address()))
+            .collect(Collectors.joining());
+    alice
+        .answers("applied-spec", 0, members + "end")
+        .answers("cib-resources", 0, ResourceNames.GROUP + "\n.")
+        .answers("survivor", 0, "serving\nmembers 1\nuid 102\ngid 109\ndisk 1073741824");
+    bob.answers("disk-size", 0, "1073741824");
+    return this;
+  }
+
+  ScriptedHosts withoutAlice() {
+    aliceIsOff = true;
+    return this;
+  }
+
+  public ClusterSpec spec() {
+    return spec;
+  }
+
+  public RemoteNode connect(NodeSpec node) throws RemoteException {
+    if (node.name().equals("bob")) {
+      return bob;
+    }
+    if (aliceIsOff) {
+      throw CapturedNode.unreachable("alice");
+    }
+    return alice;
+  }
+
+  /// Writes the spec as `cluster.json`, and returns its path.
+  public Path writeSpec(Path directory) throws IOException {
+    return Files.writeString(
+        Files.createDirectories(directory).resolve("cluster.json"), SpecWriter.write(spec));
+  }
+
+  /// Runs a command whose first argument is these hosts' `cluster.json`.
+  public TestCli.Result run(TestCli cli, Path directory, List<String> words) throws IOException {
+    cli.connector = (node, _, _) -> connect(node);
+    cli.environment.putAll(ENVIRONMENT);
+    var arguments = new ArrayList<>(words);
+    arguments.add(1, writeSpec(directory).toString());
+    return cli.run(arguments.toArray(String[]::new));
+  }
+}
