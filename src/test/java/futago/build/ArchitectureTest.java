@@ -10,51 +10,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import futago.engine.Journal;
+import futago.engine.Runner;
+import futago.operation.OperationRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Enforces the package dependencies that docs/architecture.md lists.
+/// Enforces the rules of docs/architecture.md.
 class ArchitectureTest {
-  private static final Path TABLES = Path.of("docs/architecture.md");
-  private static final Pattern ROW = Pattern.compile("\\| `([a-z.]+)` \\| [^|]* \\| ([^|]*) \\|");
-  private static final Pattern NAME = Pattern.compile("`([a-z.]+)`");
-  private static final String ALL_BUT = "All of the above except ";
-
-  private static String tables() throws IOException {
-    return Files.readString(TABLES).replaceFirst("(?s).*\n## Package dependencies\n", "");
-  }
-
-  private static Map<String, List<String>> packages() throws IOException {
-    var packages = new LinkedHashMap<String, List<String>>();
-    for (String line : tables().lines().toList()) {
-      Matcher row = ROW.matcher(line);
-      if (row.matches() && !row.group(2).equals("All packages")) {
-        List<String> named =
-            NAME.matcher(row.group(2)).results().map(each -> each.group(1)).toList();
-        packages.put(
-            row.group(1),
-            row.group(2).startsWith(ALL_BUT) ? allBut(named, packages.keySet()) : named);
-      }
-    }
-    return packages;
-  }
-
-  private static List<String> allBut(List<String> named, Set<String> packages) {
-    return packages.stream()
-        .filter(name -> named.stream().noneMatch(each -> (name + ".").startsWith(each + ".")))
-        .toList();
-  }
+  /// The layers, from the lowest. A package can use those of its own layer and of lower ones.
+  private static final List<List<String>> LAYERS =
+      List.of(
+          List.of("text", "local", "log", "command", "spec", "remote", "platform"),
+          List.of("engine", "stage", "slide", "cluster"),
+          List.of("operation"),
+          List.of("practice", "report"),
+          List.of("cli", "ui"),
+          List.of("app"));
 
   private static final String TESTS =
       ArchitectureTest.class.getProtectionDomain().getCodeSource().getLocation().getPath();
@@ -65,39 +43,71 @@ class ArchitectureTest {
           .importPackages("futago");
 
   @Test
-  void everyPackageUsesOnlyWhatItsRowAllows() throws IOException {
-    Map<String, List<String>> packages = packages();
-    assertThat(packages).hasSizeGreaterThan(40);
-    packages.forEach(
-        (name, mayUse) -> {
-          String[] allowed =
-              Stream.concat(
-                      Stream.of(packagesOf(name)),
-                      mayUse.stream().flatMap(r -> Stream.of(packagesOf(r))))
-                  .toArray(String[]::new);
-          noClasses()
-              .that(resideInAnyPackage(packagesOf(name)))
-              .should()
-              .dependOnClassesThat(
-                  resideInAPackage("futago..").and(not(resideInAnyPackage(allowed))))
-              .because("package " + name + " may use only " + mayUse)
-              .check(CLASSES);
-        });
+  void everyTopLevelPackageIsInALayer() throws IOException {
+    try (Stream<Path> directories = Files.list(Path.of("src/main/java/futago"))) {
+      assertThat(directories.filter(Files::isDirectory).map(each -> each.getFileName().toString()))
+          .containsExactlyInAnyOrderElementsOf(LAYERS.stream().flatMap(List::stream).toList());
+    }
   }
 
   @Test
-  void everyListedPackageExists() throws IOException {
-    String[] listed =
-        ROW.matcher(tables())
-            .results()
-            .flatMap(row -> NAME.matcher(row.group(2) + " `" + row.group(1) + "`").results())
-            .flatMap(name -> Stream.of(packagesOf(name.group(1))))
-            .distinct()
-            .toArray(String[]::new);
-    assertThat(listed).hasSizeGreaterThan(40);
-    assertThat(Stream.of(listed).filter(name -> CLASSES.that(resideInAPackage(name)).isEmpty()))
-        .as("packages that %s lists but that have no classes", TABLES)
-        .isEmpty();
+  void noPackageUsesAHigherLayer() {
+    for (int layer = 0; layer < LAYERS.size() - 1; layer++) {
+      List<String> higher =
+          LAYERS.subList(layer + 1, LAYERS.size()).stream().flatMap(List::stream).toList();
+      forbid(LAYERS.get(layer), higher);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"futago.(*)..", "futago.(**)"})
+  void packagesFormNoCycle(String slice) {
+    JavaClasses product = CLASSES.that(not(resideInAPackage("futago.simulator..")));
+    slices().matching(slice).should().beFreeOfCycles().check(product);
+  }
+
+  @Test
+  void observingAClusterNeedsNoEngine() {
+    forbid(List.of("cluster"), List.of("engine", "stage"));
+  }
+
+  @Test
+  void theFrontEndsDoNotUseEachOther() {
+    forbid(List.of("cli"), List.of("ui"));
+    forbid(List.of("ui"), List.of("cli"));
+  }
+
+  @Test
+  void oneClassStartsTheEngineAndOpensTheJournal() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("futago.engine")
+        .and()
+        .doNotBelongToAnyOf(OperationRun.class)
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(Runner.class, Journal.class)
+        .check(CLASSES);
+  }
+
+  @Test
+  void theSimulatorIsIndependentOfWhatItTests() {
+    forbid(LAYERS.stream().flatMap(List::stream).toList(), List.of("simulator"));
+    forbid(
+        List.of("simulator"),
+        List.of("remote", "platform", "engine", "stage", "cluster", "operation"));
+  }
+
+  private static void forbid(List<String> users, List<String> used) {
+    noClasses()
+        .that(resideInAnyPackage(packages(users)))
+        .should()
+        .dependOnClassesThat(resideInAnyPackage(packages(used)))
+        .check(CLASSES);
+  }
+
+  private static String[] packages(List<String> topLevel) {
+    return topLevel.stream().map(name -> "futago." + name + "..").toArray(String[]::new);
   }
 
   @Test
@@ -157,18 +167,5 @@ class ArchitectureTest {
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
-  }
-
-  private static String[] packagesOf(String name) {
-    // A package name excludes its subpackages, except in these cases.
-    return switch (name) {
-      case "cluster" ->
-          Stream.of("model", "reading", "health", "action")
-              .map(part -> "futago.cluster." + part)
-              .toArray(String[]::new);
-      case "stage", "simulator.host", "simulator.pacemaker" ->
-          new String[] {"futago." + name + ".."};
-      default -> new String[] {"futago." + name};
-    };
   }
 }
