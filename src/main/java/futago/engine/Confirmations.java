@@ -15,15 +15,19 @@ import java.util.stream.Collectors;
 ///
 /// @param tokens the subjects of the confirmed conflicts
 /// @param shown the conflicts that the user saw; empty if there was no prompt, as in a script
-public record Confirmations(Set<String> tokens, Optional<Set<StepState.Conflict>> shown) {
+/// @param announced the tokens that were confirmed with an announcement instead of a conflict, and
+///   so cover their object in any state
+public record Confirmations(
+    Set<String> tokens, Optional<Set<StepState.Conflict>> shown, Set<String> announced) {
   public Confirmations {
     tokens = Set.copyOf(tokens);
     shown = shown.map(Set::copyOf);
+    announced = Set.copyOf(announced);
   }
 
   /// Returns the confirmations for tokens that were given without a prompt.
   public static Confirmations of(Set<String> tokens) {
-    return new Confirmations(tokens, Optional.empty());
+    return new Confirmations(tokens, Optional.empty(), Set.of());
   }
 
   /// Returns the confirmations for conflicts whose tokens the user typed at a prompt.
@@ -34,14 +38,21 @@ public record Confirmations(Set<String> tokens, Optional<Set<StepState.Conflict>
 
   /// Returns a copy that covers these conflicts only for as long as they stay the same.
   public Confirmations asShown(Collection<StepState.Conflict> conflicts) {
-    return new Confirmations(tokens, Optional.of(Set.copyOf(conflicts)));
+    return new Confirmations(tokens, Optional.of(Set.copyOf(conflicts)), announced);
+  }
+
+  /// Returns a copy that also covers these subjects, in any state.
+  public Confirmations plusAnnounced(Set<String> subjects) {
+    var all = new HashSet<>(tokens);
+    all.addAll(subjects);
+    return new Confirmations(all, shown, subjects);
   }
 
   /// Returns a copy that may also break the nodes' stale locks.
   public Confirmations breakingLocksOf(List<NodeSpec> nodes) {
     var all = new HashSet<>(tokens);
     nodes.forEach(node -> all.add(NodeLock.confirmationToken(node.name())));
-    return new Confirmations(all, shown);
+    return new Confirmations(all, shown, announced);
   }
 
   /// Whether a conflict may be overwritten.
@@ -52,7 +63,9 @@ public record Confirmations(Set<String> tokens, Optional<Set<StepState.Conflict>
     if (conflict.subject().isEmpty() || !tokens.contains(conflict.subject())) {
       return false;
     }
-    if (shown.isEmpty() || shown.get().contains(conflict)) {
+    if (announced.contains(conflict.subject())
+        || shown.isEmpty()
+        || shown.get().contains(conflict)) {
       return true;
     }
     return afterChanges

@@ -32,7 +32,7 @@ public final class OperationRun {
   private final String name;
   private final Optional<Path> state;
   private Optional<Runner> runner = Optional.empty();
-  private boolean canceled;
+  private volatile boolean canceled;
   private Optional<Journal> journal = Optional.empty();
   private Optional<Message> journalProblem = Optional.empty();
 
@@ -96,6 +96,18 @@ public final class OperationRun {
   public synchronized void cancel() {
     canceled = true;
     runner.ifPresent(Runner::cancel);
+  }
+
+  /// Returns the operation that continues the finished run, if any.
+  ///
+  /// @throws InterruptedException if there is one, but the user canceled during the last step
+  public Optional<Operation> followUp(Proposal.Ready proposal, RunOutcome outcome)
+      throws InterruptedException {
+    Optional<Operation> next = proposal.followUp(outcome);
+    if (next.isPresent() && canceled) {
+      throw new InterruptedException("the operation was canceled");
+    }
+    return next;
   }
 
   /// Appends an event to the journal. The start of a run opens the journal, and its end closes it.

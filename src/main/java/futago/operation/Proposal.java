@@ -170,7 +170,7 @@ public sealed interface Proposal {
     }
 
     /// Returns the operation that continues this one after a run, if any.
-    public Optional<Operation> followUp(RunOutcome outcome) throws InterruptedException {
+    Optional<Operation> followUp(RunOutcome outcome) throws InterruptedException {
       return switch (outcome) {
         case RunOutcome.Done _ -> afterSuccess.next();
         case RunOutcome.Failed _ -> afterFailure.next();

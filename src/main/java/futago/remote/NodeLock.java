@@ -176,10 +176,10 @@ public record NodeLock(RemoteNode node, LockHolder holder) {
   }
 
   /// Sends a heartbeat, or acquires the lock again if a reboot has cleared it.
-  void renew() throws RemoteException, InterruptedException, LockFailedException {
-    if (!heartbeat()) {
-      runLockScript(node, holder, "");
-    }
+  ///
+  /// @return whether this run holds the lock
+  boolean renew() throws RemoteException, InterruptedException, LockFailedException {
+    return heartbeat() || isTaken(runLockScript(node, holder, ""));
   }
 
   /// Releases the lock if this run still holds it.

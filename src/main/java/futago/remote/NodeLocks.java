@@ -152,7 +152,8 @@ public final class NodeLocks {
         Thread.sleep((long) Math.max(1, RENEWAL_INTERVAL.toMillis() / pace));
         for (NodeLock lock : locks) {
           try {
-            lock.renew();
+            String node = lock.node().name();
+            lostOn = lock.renew() ? lostOn.filter(other -> !other.equals(node)) : Optional.of(node);
           } catch (RemoteException | NodeLock.LockFailedException _) {
             // The node is off or still booting. The next round tries again.
           }

@@ -103,6 +103,16 @@ class ChangesDuringPromptTest {
   }
 
   @Test
+  void applyDoesNotRunAPlanThatHasChangedDuringThePrompt() throws IOException {
+    cli.duringPrompt = () -> bob.answers("data-mounted", 0, "");
+
+    TestCli.Result result = cli.typing("yes").run("apply", cli.example(), "--until", "install");
+
+    assertThat(result.status()).as(result.toString()).isEqualTo(ExitStatus.REFUSED);
+    assertThat(alice.commands()).isEmpty();
+  }
+
+  @Test
   void removeRefusesHostsThatRunAnotherCluster() throws IOException {
     alice.answers(
         "applied-spec", 0, "record # Futago: applied spec, format 1\nrecord name=payroll\nend");

@@ -283,9 +283,9 @@ class BackupLabTest {
     try (var person =
         new LabTerminal(
             cluster, LabCluster.words("restore", nas.spec(LabNas.DIRECTORY), "--everything"))) {
-      person.answerPrompt("type the name of the cluster", "pgha");
       person.answerPrompt("from your written copy", "A".repeat(28));
       person.answerPrompt("Enter the key again", LabNas.KEY.toLowerCase(Locale.ROOT));
+      person.answerPrompt("type the name of the cluster", "pgha");
       person.answerPrompt("or press Enter if this is a rehearsal", "replace");
       assertThat(person.succeeds()).contains("Verified: ").doesNotContainIgnoringCase(LabNas.KEY);
     }

@@ -15,7 +15,7 @@ interface Contender {
 
   /// Waits until the cluster is healthy. A timeout includes the diagnostics.
   default void awaitHealthy() throws Exception {
-    awaitCondition("whole", this::isHealthy);
+    awaitCondition("healthy", this::isHealthy);
   }
 
   /// Waits for a condition that normally holds within a minute.

@@ -45,7 +45,7 @@ abstract class DoubleFailure {
     Instant repaired = Instant.now();
     succeeds("repair", "--discard", node, "--wait", "5m");
     inspector.awaitHealthy(LONG);
-    log("measured: repair, whole after " + since(repaired));
+    log("measured: repair, healthy after " + since(repaired));
     client.close();
     inspector.assertNothingIsLost(client, since);
     succeeds("switchover", "--wait", "5m");
@@ -141,7 +141,7 @@ abstract class DoubleFailure {
     inspector.sql("DROP TABLE client_rows");
     inspector.awaitHealthy(LONG);
     log(
-        "measured: %s, whole after %s; nothing served for %.1f s at most"
+        "measured: %s, healthy after %s; nothing served for %.1f s at most"
             .formatted(name, whole, client.longestGapMillis() / 1000.0));
   }
 }

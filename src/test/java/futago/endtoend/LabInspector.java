@@ -26,7 +26,7 @@ record LabInspector(LabCluster cluster) {
 
   /// Waits until the cluster is healthy.
   void awaitHealthy(Duration deadline) throws Exception {
-    await("both are whole", deadline, this::isHealthy);
+    await("both nodes are healthy", deadline, this::isHealthy);
   }
 
   /// Whether both nodes are online and in sync, and nothing blocks a failover.

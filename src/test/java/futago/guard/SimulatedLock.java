@@ -45,4 +45,13 @@ public final class SimulatedLock {
                 .orElseThrow()
                 .modifiedAt(simulation.clock().instant().minus(ago)));
   }
+
+  /// Gives the lock that a run holds on alice to carol.
+  public static void stealOnAlice(Simulation simulation) {
+    try {
+      simulation.machine("alice").launcher().run("1-2-3\ncarol\n", "sh", "-c", "cat >" + HOLDER);
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
 }

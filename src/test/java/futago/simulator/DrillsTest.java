@@ -14,6 +14,7 @@ import futago.operation.drill.DrillPlan;
 import futago.operation.drill.DrillRefusedException;
 import futago.operation.drill.DrillResult;
 import futago.operation.drill.DrillRunner;
+import futago.remote.NodeLock;
 import futago.simulator.machine.PacketFilter;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
@@ -120,6 +121,29 @@ class DrillsTest {
         .filteredOn(RunEvent.RunFinished.class::isInstance)
         .containsExactly(events.getLast());
     cluster.everythingIsModelled();
+  }
+
+  @Test
+  void aDrillThatLosesItsLockDoesNotSwitchBack() throws Exception {
+    SimulatedCluster cluster = CLUSTERS.whole(PlatformName.DEBIAN_COROSYNC);
+    var plan = (DrillPlan.Ready) cluster.drills().plan(Drill.SWITCHOVER);
+
+    DrillResult result =
+        cluster
+            .drills()
+            .run(
+                plan,
+                ClusterWork.DRILLING,
+                event -> {
+                  if (event instanceof DrillEvent.PhaseBegan began
+                      && began.phase() == DrillEvent.Phase.WATCH) {
+                    SimulatedLock.stealOnAlice(cluster.simulation);
+                  }
+                });
+    cluster.command("alice", "rm", "-rf", NodeLock.PATH);
+
+    assertThat(result.returned()).isFalse();
+    assertThat(cluster.read().groupOn()).isEqualTo(result.ranOnAfter());
   }
 
   private static List<String> lockedNodes(SimulatedCluster cluster) {

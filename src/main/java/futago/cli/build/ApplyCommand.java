@@ -79,14 +79,14 @@ public final class ApplyCommand implements Callable<Integer> {
       var apply = new Apply(selection, options.dryRun() ? existing : secrets.complete(existing));
       return runner.run(new Operation.Decided(Apply.NAME, apply.propose(site)), given);
     }
-    // The user confirms before choosing new passwords. The hosts are inspected again afterward,
-    // because the database can move while the prompts are open.
-    Confirmations confirmed =
-        runner.confirm(
-            new Apply(selection, existing).propose(site),
-            (_, shown) -> askAboutPendingSteps(runner, shown));
+    // The user confirms before choosing new passwords.
+    var preview = new Apply(selection, existing);
+    Proposal.Ready shown = preview.propose(site);
+    Confirmations confirmed = runner.confirm(shown, (_, _) -> askAboutPendingSteps(runner, shown));
     var apply = new Apply(selection, secrets.complete(existing));
-    return runner.execute(Apply.NAME, apply.propose(runner.cluster()), confirmed, given);
+    Site current = Site.of(runner.cluster());
+    OperationRunner.requireUnchanged(shown, preview.propose(current));
+    return runner.execute(Apply.NAME, apply.propose(current), confirmed, given);
   }
 
   private RunOptions selection() {

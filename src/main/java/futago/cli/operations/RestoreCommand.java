@@ -10,6 +10,7 @@ import futago.cli.plan.OperationRunner;
 import futago.cluster.model.Backups;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
+import futago.operation.Proposal;
 import futago.operation.TypedConfirmation.Subject;
 import futago.operation.backup.DiscardCopy;
 import futago.operation.backup.EraseReplaced;
@@ -142,26 +143,27 @@ public final class RestoreCommand implements Callable<Integer> {
     if (cluster.status().backups().filter(Backups::readOnly).isEmpty()) {
       return ExitStatus.DONE;
     }
-    String question =
-        cli.texts().format(ReplaceOriginal.announcement(cluster.spec()))
-            + "\n"
-            + cli.text("cli.restore.type-replace", REPLACE)
-            + ": ";
-    boolean replaces =
-        !rehearse
-            && confirm.isEmpty()
-            && cli.context()
-                .prompter()
-                .flatMap(prompter -> prompter.line(question))
-                .map(String::strip)
-                .filter(REPLACE::equalsIgnoreCase)
-                .isPresent();
-    if (replaces) {
+    if (!rehearse && confirm.isEmpty() && runner.canPrompt() && confirmsReplacement(cluster)) {
       return runner.run(new ReplaceOriginal(true), Consent.yes(true));
     }
     cli.report(
         rehearse ? "cli.restore.rehearsed" : "cli.restore.read-only", options.file().typed());
     return ExitStatus.DONE;
+  }
+
+  private boolean confirmsReplacement(ClusterContext cluster) throws Exception {
+    Operation replacement = new ReplaceOriginal(false);
+    if (!(replacement.propose(cluster) instanceof Proposal.Ready shown)) {
+      return false;
+    }
+    shown.announcement().forEach(line -> cli.err(cli.texts().format(line)));
+    String question = cli.text("cli.restore.type-replace", REPLACE) + ": ";
+    String typed = cli.context().prompter().flatMap(prompter -> prompter.line(question)).orElse("");
+    if (!typed.strip().equalsIgnoreCase(REPLACE)) {
+      return false;
+    }
+    OperationRunner.requireUnchanged(shown, replacement.propose(cluster));
+    return true;
   }
 
   private boolean restoresPart() {

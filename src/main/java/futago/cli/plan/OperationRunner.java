@@ -93,10 +93,7 @@ public final class OperationRunner implements AutoCloseable {
     }
     Confirmations confirmations = confirm(ready, consent);
     if (canPrompt() && ready.needsConfirmation()) {
-      Optional<Finding> obstacle = Recheck.obstacle(ready, propose(operation));
-      if (obstacle.isPresent()) {
-        throw failure(ExitStatus.REFUSED, obstacle.get());
-      }
+      requireUnchanged(ready, propose(operation));
     }
     return execute(operation.name(), ready, confirmations, consent);
   }
@@ -104,6 +101,15 @@ public final class OperationRunner implements AutoCloseable {
   private Proposal propose(Operation operation)
       throws PlanningException, RemoteException, InterruptedException {
     return cluster.propose(operation, options.waitTimeout(), this::printWaiting);
+  }
+
+  /// Requires that an operation would still do what the user has confirmed.
+  public static void requireUnchanged(Proposal.Ready confirmed, Proposal current)
+      throws CliFailure {
+    Optional<Finding> obstacle = Recheck.obstacle(confirmed, current);
+    if (obstacle.isPresent()) {
+      throw failure(ExitStatus.REFUSED, obstacle.get());
+    }
   }
 
   /// Whether there is a terminal to prompt on.
@@ -150,7 +156,7 @@ public final class OperationRunner implements AutoCloseable {
     }
     run.journalProblem().ifPresent(problem -> cli.err(cli.texts().format(problem)));
     display.conclude(outcome, run.journal(), conclusion(proposal, outcome));
-    Optional<Operation> followUp = proposal.followUp(outcome);
+    Optional<Operation> followUp = run.followUp(proposal, outcome);
     return followUp.isPresent() ? run(followUp.get(), consent) : RunDisplay.exitStatus(outcome);
   }
 

@@ -48,6 +48,7 @@ public final class ClusterWatch implements AutoCloseable {
   private final EvidenceCollector evidence;
   private Instant lastTaken = Instant.MIN;
   private int turn;
+  private boolean holdsLocks;
 
   /// Creates a watch that uses the system clock.
   ///
@@ -81,6 +82,12 @@ public final class ClusterWatch implements AutoCloseable {
     this.watched = spec.nodes().stream().map(NodeSpec::name).map(Watched::new).toList();
   }
 
+  /// Declares that the caller holds the node locks, which then indicate no other operation.
+  public ClusterWatch asLockHolder() {
+    holdsLocks = true;
+    return this;
+  }
+
   /// Queries both nodes, except a node whose previous query is still pending.
   ///
   /// If the last answers of both nodes were unchanged, one node is queried first. If its answer is
@@ -104,7 +111,8 @@ public final class ClusterWatch implements AutoCloseable {
     for (Watched each : watched) {
       answers.add(each.answer(now + each.effectiveGracePeriod().toNanos() - System.nanoTime()));
     }
-    return evidence.complete(StatusAssembly.of(spec, asOf, answers));
+    boolean isBeingChanged = !holdsLocks && answers.stream().anyMatch(NodeAnswer::locked);
+    return evidence.complete(StatusAssembly.of(spec, asOf, answers, isBeingChanged));
   }
 
   /// Queries the node whose turn it is, if both nodes are idle.

@@ -29,7 +29,9 @@ final class StatusAssembly {
 
   private StatusAssembly() {}
 
-  static ClusterStatus of(ClusterSpec spec, Instant taken, List<NodeAnswer> answers) {
+  /// @param isBeingChanged whether an operation is running, whose move constraints are no leftovers
+  static ClusterStatus of(
+      ClusterSpec spec, Instant taken, List<NodeAnswer> answers, boolean isBeingChanged) {
     List<PacemakerView> views = answers.stream().flatMap(each -> each.view().stream()).toList();
     boolean partitioned = isPartitioned(views);
     Optional<PacemakerView> best =
@@ -48,11 +50,7 @@ final class StatusAssembly {
         spec.drbd().resource(),
         taken,
         answers.stream().flatMap(each -> each.platform().stream()).findFirst().or(spec::platform),
-        best.map(
-            view ->
-                answers.stream().anyMatch(NodeAnswer::locked)
-                    ? withoutMoveConstraints(view)
-                    : view),
+        best.map(view -> isBeingChanged ? withoutMoveConstraints(view) : view),
         answers.stream().map(NodeAnswer::report).toList(),
         known.flatMap(view -> groupOn(view).filter(node -> !contradictsView(node, view, answers))),
         known.flatMap(

@@ -1,6 +1,7 @@
 package futago.operation.action;
 
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.NodeCondition;
 import futago.engine.Guard;
 import futago.operation.ClusterContext;
 import futago.operation.Proposal;
@@ -40,7 +41,11 @@ public final class ActionGuards {
   public static boolean expectsDatabase(ClusterStatus status) {
     return status
         .pacemaker()
+        .filter(_ -> status.oldData().isEmpty())
         .filter(view -> view.quorum() && !view.maintenanceMode())
+        .filter(
+            view ->
+                view.nodes().stream().anyMatch(node -> node.condition() == NodeCondition.ONLINE))
         .filter(
             view ->
                 view.failedActions().stream()

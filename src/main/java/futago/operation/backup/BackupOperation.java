@@ -14,12 +14,19 @@ interface BackupOperation extends Operation {
   Proposal propose(BackupState state)
       throws PlanningException, RemoteException, InterruptedException;
 
+  /// Whether the operation waits for a failover that is in progress.
+  default boolean needsDataDisk() {
+    return true;
+  }
+
   @Override
   default Proposal propose(ClusterContext cluster)
       throws PlanningException, RemoteException, InterruptedException {
     var state = new BackupState(cluster, cluster.status());
     if (state.backups().activeNode().isEmpty()) {
-      if (!state.backups().clocks().isEmpty() && ActionGuards.expectsDatabase(state.status())) {
+      if (needsDataDisk()
+          && !state.backups().clocks().isEmpty()
+          && ActionGuards.expectsDatabase(state.status())) {
         return new Proposal.Refused(Finding.of("backups.no-active-node"), true);
       }
       state.requireBothNodes();

@@ -10,6 +10,7 @@ import futago.operation.SecretResolver;
 import futago.operation.build.BackupAccess;
 import futago.operation.build.FencingSecrets;
 import futago.operation.build.Site;
+import futago.platform.program.CorruptCopy;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupInput;
@@ -47,7 +48,8 @@ final class DisasterRecovery {
   Proposal propose(BackupState state, Proposal.FollowUp then)
       throws PlanningException, RemoteException, InterruptedException {
     Message announcement = Message.of("backups.recovery", state.spec().name());
-    Proposal proposal = build(state, List.of(state.describe(target), announcement));
+    Proposal proposal =
+        build(state, List.of(state.describe(target), announcement), state.corruptCopyOf(target));
     if (!(proposal instanceof Proposal.Ready ready)) {
       return proposal;
     }
@@ -71,7 +73,7 @@ final class DisasterRecovery {
       @Override
       public Proposal propose(BackupState state)
           throws PlanningException, RemoteException, InterruptedException {
-        Proposal proposal = build(state, List.of());
+        Proposal proposal = build(state, List.of(), Optional.empty());
         return proposal instanceof Proposal.Ready ready
             ? ready.withoutConsent().followedBy(then)
             : proposal;
@@ -79,7 +81,9 @@ final class DisasterRecovery {
     };
   }
 
-  private Proposal build(BackupState state, List<Message> announcement)
+  /// @param accepted the corrupt copy to put into service, which needs its own confirmation
+  private Proposal build(
+      BackupState state, List<Message> announcement, Optional<CorruptCopy> accepted)
       throws PlanningException, RemoteException, InterruptedException {
     ClusterSpec spec = state.spec();
     SecretResolver secrets = state.cluster().secrets();
@@ -96,11 +100,7 @@ final class DisasterRecovery {
         site.installation(Secret.password(), fenceDevices, found.withTarget(target))
             .without("alert");
     Plan accepting =
-        state
-            .corruptCopyOf(target)
-            .map(BackupStages::acceptCorruption)
-            .map(plan::precededBy)
-            .orElse(plan);
+        accepted.map(BackupStages::acceptCorruption).map(plan::precededBy).orElse(plan);
     return Proposal.ready(accepting, announcement)
         .overwriting(Set.of(BackupSteps.recoveryToken(spec)));
   }

@@ -15,4 +15,9 @@ public record DiscardCopy() implements BackupOperation {
   public Proposal propose(BackupState state) throws RemoteException, InterruptedException {
     return state.ready(BackupStages.discard()).withoutConsent();
   }
+
+  @Override
+  public boolean needsDataDisk() {
+    return false;
+  }
 }

@@ -31,7 +31,7 @@ public record ReplaceOriginal(boolean confirmed) implements BackupOperation {
   }
 
   /// Describes what it means to replace the original.
-  public static Message announcement(ClusterSpec spec) {
+  static Message announcement(ClusterSpec spec) {
     return Message.of("backups.replace-original", spec.name());
   }
 }

@@ -42,7 +42,9 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
         site.withAlerts(secrets.alerts())
             .installation(secrets.postgres(), secrets.fenceDevices(), secrets.backups());
     ClusterSpec spec = plan.spec();
-    boolean setsUpBackups = spec.backup().isPresent() && plan.hasStage(BACKUP_STAGE);
+    boolean setsUpBackups =
+        spec.backup().isPresent()
+            && selection.selects(plan, step -> step.id().stage().equals(BACKUP_STAGE));
     RepositoryCheck repository = secrets.backups().repositoryCheck();
     if (!(repository instanceof RepositoryCheck.Failed failed)) {
       return setsUpBackups && BackupAccess.needsRestart(site)
@@ -72,7 +74,9 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
 
   private Proposal.Ready ready(Plan plan, Site site) throws RemoteException, InterruptedException {
     Secret postgres = secrets.postgres();
-    return Proposal.ready(plan, ChangeList.describe(site.changes()))
+    List<Change> changes = site.changes();
+    return Proposal.ready(plan, ChangeList.describe(changes))
+        .assuming(changes)
         .withOptions(postgres.isEmpty() ? selection : selection.masking(Set.of(postgres)));
   }
 }

@@ -37,6 +37,7 @@ final class DrillExecution implements AutoCloseable {
 
   DrillExecution(
       DrillEnvironment environment,
+      DrillLocks locks,
       DrillJournal journal,
       DrillPlan.Ready plan,
       DrillOptions options,
@@ -47,7 +48,8 @@ final class DrillExecution implements AutoCloseable {
     this.options = options;
     this.probe = probe;
     this.observer = new DrillObserver(environment, listener);
-    this.steps = new DrillStepExecutor(environment, journal, rows, options.timeout(), observer);
+    this.steps =
+        new DrillStepExecutor(environment, locks, journal, rows, options.timeout(), observer);
     this.recovery =
         new Recovery(
             plan,

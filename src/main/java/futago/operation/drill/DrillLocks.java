@@ -44,6 +44,11 @@ record DrillLocks(NodeLocks locks) implements AutoCloseable {
     }
   }
 
+  /// Whether no other run has taken a lock, for example on a node that had just rebooted.
+  boolean areHeld() {
+    return locks.lostOn().isEmpty();
+  }
+
   @Override
   public void close() {
     locks.release();

@@ -28,7 +28,9 @@ final class DrillObserver implements AutoCloseable {
   DrillObserver(DrillEnvironment environment, DrillListener listener) {
     this.environment = environment;
     this.listener = listener;
-    this.watch = new ClusterWatch(environment.spec(), environment.nodes(), environment.clock());
+    this.watch =
+        new ClusterWatch(environment.spec(), environment.nodes(), environment.clock())
+            .asLockHolder();
     this.begun = environment.time().now();
   }
 

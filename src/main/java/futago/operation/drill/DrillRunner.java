@@ -154,13 +154,15 @@ public final class DrillRunner {
           journal.onEvent(event);
           listener.onEvent(event);
         };
-    try (var _ = DrillLocks.acquire(environment.cluster(), name, options.breakLock(), listener);
+    try (var locks =
+            DrillLocks.acquire(environment.cluster(), name, options.breakLock(), listener);
         var probe =
             new RowWriter(
                 environment.target(),
                 environment.time(),
                 environment.clock().instant().toEpochMilli());
-        var execution = new DrillExecution(environment, journal, plan, options, both, probe)) {
+        var execution =
+            new DrillExecution(environment, locks, journal, plan, options, both, probe)) {
       DrillResult result = journal.record(execution::run);
       journal.problem().map(DrillEvent.Noticed::new).ifPresent(listener::onEvent);
       return result;

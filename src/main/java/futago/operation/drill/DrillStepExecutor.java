@@ -33,6 +33,7 @@ final class DrillStepExecutor {
   private static final int ROWS_AHEAD = 5;
 
   private final DrillEnvironment environment;
+  private final DrillLocks locks;
   private final DrillJournal journal;
   private final WriteTracker rows;
   private final Duration timeout;
@@ -40,11 +41,13 @@ final class DrillStepExecutor {
 
   DrillStepExecutor(
       DrillEnvironment environment,
+      DrillLocks locks,
       DrillJournal journal,
       WriteTracker rows,
       Duration timeout,
       DrillObserver observer) {
     this.environment = environment;
+    this.locks = locks;
     this.journal = journal;
     this.rows = rows;
     this.timeout = timeout;
@@ -129,13 +132,13 @@ final class DrillStepExecutor {
         : Optional.empty();
   }
 
-  /// Runs a cluster action if it is possible in this status.
+  /// Runs a cluster action if it is possible in this status, and no other run has taken a lock.
   ///
   /// @return whether it ran and succeeded
   boolean tryAction(ActionRequest request, ClusterStatus status) throws InterruptedException {
     Optional<Proposal.Ready> action =
         new ActionOperation(request).propose(environment.cluster(), status).runnable();
-    return action.isPresent() && run(action.get()).isEmpty();
+    return locks.areHeld() && action.isPresent() && run(action.get()).isEmpty();
   }
 
   private Optional<Finding> run(Proposal.Ready action) throws InterruptedException {

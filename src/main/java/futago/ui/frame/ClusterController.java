@@ -5,6 +5,7 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterWatch;
 import futago.cluster.reading.HistoryReader;
+import futago.engine.Plan;
 import futago.operation.ClusterContext;
 import futago.operation.SecretResolver;
 import futago.operation.drill.Drill;
@@ -226,19 +227,19 @@ final class ClusterController {
     return actions;
   }
 
-  /// Adds a listener for the end of an operation that can have changed what is installed.
+  /// Adds a listener for the start of an operation that installs or removes the cluster on a host.
   void addReinstallListener(Runnable listener) {
-    Stream.of(upkeep.removal(), backups.operation())
-        .forEach(
-            operation ->
-                operation
-                    .state()
-                    .addListener(
-                        (_, _, state) -> {
-                          if (state.orElse(null) instanceof OperationState.Ended) {
-                            listener.run();
-                          }
-                        }));
+    for (OperationModel operation : operations()) {
+      operation
+          .state()
+          .addListener(
+              (_, _, state) -> {
+                if (state.orElse(null) instanceof OperationState.Running(_, Plan plan, _)
+                    && (plan.hasStage("install") || plan.hasStage("remove"))) {
+                  listener.run();
+                }
+              });
+    }
   }
 
   ProbeModel probe() {

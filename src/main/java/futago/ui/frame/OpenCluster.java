@@ -45,8 +45,9 @@ final class OpenCluster {
   private Optional<Path> file;
   private Optional<InstallSession> session = Optional.empty();
 
-  /// Whether the steps must be checked again, because a removal or a restore has run since.
-  private boolean isCheckOutdated;
+  /// Whether the hosts are no longer those that were inspected for the plan, for example after a
+  /// removal.
+  private boolean isPlanObsolete;
 
   /// The parts of the window that every open cluster uses.
   record Context(Frame frame, HomeController home, ConnectTask connectTask) {
@@ -80,7 +81,7 @@ final class OpenCluster {
     session =
         Optional.of(
             InstallSession.start(shared, opened, runs, language, time, form(), this::installed));
-    controller.addReinstallListener(() -> isCheckOutdated = true);
+    controller.addReinstallListener(() -> isPlanObsolete = true);
   }
 
   /// Opens a cluster for monitoring and actions only. It has no plan, so one node can be down.
@@ -234,13 +235,10 @@ final class OpenCluster {
   void show(ClusterPage page, Consumer<Node> show) {
     switch (page) {
       case BUILD -> {
-        Optional<WorkView> slides = slides();
+        Optional<WorkView> slides = slides().filter(_ -> !isPlanObsolete);
         show.accept(slides.<Node>map(view -> view).orElseGet(this::noPlan));
         slides.ifPresent(WorkView::focus);
-        if (isCheckOutdated) {
-          isCheckOutdated = false;
-          work().ifPresent(work -> work.control().dryRun());
-        }
+
         slides.ifPresent(
             view ->
                 view.outdated(
@@ -257,7 +255,8 @@ final class OpenCluster {
   }
 
   private Node noPlan() {
-    var box = new VBox(16, Widgets.label(language.bind("ui.open.no-plan")));
+    String why = isPlanObsolete ? "ui.open.obsolete-plan" : "ui.open.no-plan";
+    var box = new VBox(16, Widgets.label(language.bind(why)));
     file.ifPresent(
         path ->
             box.getChildren()

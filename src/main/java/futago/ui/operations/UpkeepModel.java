@@ -28,7 +28,7 @@ public final class UpkeepModel {
   final OperationModel updates;
   final OperationModel disk;
   final OperationModel replacement;
-  private final OperationModel removal;
+  final OperationModel removal;
   private final Path home;
 
   /// @param workers creates a worker for each card
@@ -96,11 +96,6 @@ public final class UpkeepModel {
 
   void remove(boolean eraseData) {
     removal.propose(Message.of("operation.card.remove"), new Remove(eraseData));
-  }
-
-  /// The removal that is running or ran last.
-  public OperationModel removal() {
-    return removal;
   }
 
   /// The operation of each card.

@@ -39,7 +39,7 @@ public final class UpkeepViews {
             button("operation.card.node.start", model::replaceNode, "#replace-start"));
     this.removal =
         content(
-            OperationPanel.of("remove", model.removal(), language),
+            OperationPanel.of("remove", model.removal, language),
             button("operation.card.remove.start", () -> model.remove(false), "#remove-start"),
             button("operation.card.remove.erase", () -> model.remove(true), "#remove-erase"));
   }

@@ -17,7 +17,6 @@ import futago.ui.theme.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -216,12 +215,8 @@ public final class OperationModel {
   }
 
   private Confirmations confirmations(Proposal.Ready proposal, boolean breakLock) {
-    var tokens = new HashSet<>(proposal.options().erase());
-    // The proposal's own tokens were confirmed with its announcement, not with a conflict.
-    boolean hasOwnTokens = !tokens.isEmpty();
-    overwritten.forEach(conflict -> tokens.add(conflict.subject()));
     Confirmations given =
-        hasOwnTokens ? Confirmations.of(tokens) : Confirmations.ofShown(overwritten);
+        Confirmations.ofShown(overwritten).plusAnnounced(proposal.options().erase());
     return breakLock ? given.breakingLocksOf(proposal.plan().nodes()) : given;
   }
 

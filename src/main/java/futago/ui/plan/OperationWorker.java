@@ -115,7 +115,7 @@ public final class OperationWorker {
               started.execute(proposal, event -> fxExecutor.execute(() -> onEvent(event)));
           started.journalProblem().ifPresent(problem -> fxExecutor.execute(() -> notice(problem)));
           return new Finished(
-              OperationResult.of(outcome, proposal, cluster), proposal.followUp(outcome));
+              OperationResult.of(outcome, proposal, cluster), started.followUp(proposal, outcome));
         },
         endings);
   }

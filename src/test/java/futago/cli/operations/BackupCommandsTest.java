@@ -122,15 +122,45 @@ class BackupCommandsTest {
         .contains("Retrying for up to 60 s", "The restored copy is running on bob");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"wanted-stopped", "newest-away"})
+  void anOutageThatNeedsTheUserIsNotWaitedFor(String state) {
+    alice.shows(Captures.DEBIAN_12, state).says("backups", "now 1798164619\nend");
+    bob.shows(Captures.DEBIAN_12, state);
+
+    assertThat(run("backup", "--wait", "0").err()).doesNotContain("No node has the data disk");
+    assertThat(backupCalls()).containsExactly("backup");
+  }
+
   @Test
-  void aDatabaseThatIsStoppedOnPurposeIsNotWaitedFor() {
-    alice.shows(Captures.DEBIAN_12, "wanted-stopped").says("backups", "now 1798164619\nend");
-    bob.shows(Captures.DEBIAN_12, "wanted-stopped");
+  void aCopyIsDiscardedEvenDuringAFailover() {
+    alice.shows(Captures.DEBIAN_12, "moving-starting").says("backups", "now 1798164619\nend");
+    bob.shows(Captures.DEBIAN_12, "moving-starting");
 
-    TestCli.Result result = run("restore", "--discard-copy");
-
-    assertThat(result.status()).as(result.toString()).isZero();
+    assertThat(run("restore", "--discard-copy", "--wait", "0").status()).isZero();
     assertThat(backupCalls()).containsExactly("discard");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theOriginalIsReplacedOnlyByTheDatabaseThatWasRestored(boolean restoredAgain) {
+    String readOnly = "now 1798164619\nwaiting 0\nread-only\n%send";
+    alice.says("backups", readOnly.formatted(""));
+    bobIsDown = true;
+    cli.duringPrompt =
+        () -> {
+          if (restoredAgain && cli.questions.size() == 2) {
+            alice.says("backups", readOnly.formatted("replaced /disk/replaced-2\n"));
+          }
+        };
+    cli.typing("pgha", "replace");
+
+    TestCli.Result result = run("restore", "--everything");
+
+    assertThat(result.status())
+        .as(result.toString())
+        .isEqualTo(restoredAgain ? ExitStatus.REFUSED : ExitStatus.DONE);
+    assertThat(backupCalls().contains("adopt")).isEqualTo(!restoredAgain);
   }
 
   @Test

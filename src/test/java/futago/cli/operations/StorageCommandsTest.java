@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,6 +156,21 @@ class StorageCommandsTest {
 
     assertThat(run("verify-disks", "--repair", "--overwrite", "bob").status()).isEqualTo(1);
     assertThat(changes).isEmpty();
+  }
+
+  @Test
+  void controlCDuringTheOverwriteStartsNoSecondComparison() throws IOException {
+    disks("checksums\tgood\n", DIFFERS, SAME);
+    var handler = new AtomicReference<Runnable>();
+    cli.interrupts =
+        current -> {
+          handler.set(current);
+          return () -> {};
+        };
+    alice.takes("futago-storage resync", () -> handler.get().run());
+
+    assertThat(run("verify-disks", "--repair", "--overwrite", "bob").status()).isEqualTo(130);
+    assertThat(alice.ran()).filteredOn(line -> line.endsWith("futago-storage verify")).hasSize(1);
   }
 
   @Test

@@ -107,7 +107,8 @@ class ClusterWatchTest {
     List<NodeAnswer> answers =
         Stream.of("alice", "bob").map(NodeReport::slow).map(NodeAnswer::none).toList();
 
-    ClusterHealth health = ClusterHealth.of(StatusAssembly.of(Example.SPEC, Example.NOW, answers));
+    ClusterHealth health =
+        ClusterHealth.of(StatusAssembly.of(Example.SPEC, Example.NOW, answers, false));
 
     assertThat(health.headline().summary().what().key()).isEqualTo("cluster.slow");
   }

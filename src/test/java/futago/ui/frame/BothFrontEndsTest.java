@@ -65,6 +65,33 @@ class BothFrontEndsTest {
     assertThat(runInWindow(build).steps().getFirst().id()).isEqualTo(StepId.of("restore.owner"));
   }
 
+  @Test
+  void theBuildPageOffersNoPlanFromBeforeARemoval() throws Exception {
+    ScriptedHosts hosts = ScriptedHosts.blank();
+    Path file = hosts.writeSpec(home);
+    try (var window = open(hosts)) {
+      window.on(() -> window.frame().open(file));
+      window.await(window::isReady);
+      window.turnTo(ClusterPage.CARE);
+      window.draw();
+      use(window, "remove-start");
+      use(window, "remove-yes");
+      use(window, "remove-close");
+
+      window.turnTo(ClusterPage.BUILD);
+
+      assertThat(window.has("#run-all")).isFalse();
+      assertThat(window.has("#connect-again")).isTrue();
+    }
+  }
+
+  private TestWindow open(ScriptedHosts hosts) throws Exception {
+    return TestWindow.open(
+        TestWindow.context(home, ScriptedHosts.ENVIRONMENT, (node, _, _) -> hosts.connect(node)),
+        1280,
+        800);
+  }
+
   /// Describes each journaled run by its name, its planned steps and its outcome.
   private static List<String> runsIn(Path state) throws IOException {
     var runs = new ArrayList<String>();
@@ -81,9 +108,7 @@ class BothFrontEndsTest {
   /// Runs the operation to its end, and returns the plan of its first run.
   private Plan runInWindow(EveryOperation operation) throws Exception {
     ScriptedHosts hosts = operation.hosts().call();
-    WindowContext context =
-        TestWindow.context(home, ScriptedHosts.ENVIRONMENT, (node, _, _) -> hosts.connect(node));
-    try (var window = TestWindow.open(context, 1280, 800)) {
+    try (var window = open(hosts)) {
       return operation.name().equals("apply")
           ? build(window, hosts)
           : operate(window, hosts, operation.clicks());

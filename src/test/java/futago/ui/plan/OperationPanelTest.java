@@ -25,6 +25,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -35,6 +36,8 @@ import javafx.scene.control.TextField;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// Tests an operation from its proposal to its result, through the panel's controls.
@@ -133,10 +136,12 @@ class OperationPanelTest {
     assertThat(bob.commands()).containsExactly("erase bob:one", "erase bob:two", "discard");
   }
 
-  @Test
-  void aTokenDoesNotCoverAnObjectThatWasExchangedMeanwhile() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aTokenDoesNotCoverAnObjectThatWasExchangedMeanwhile(boolean hasOwnToken) throws Exception {
+    Set<String> own = hasOwnToken ? Set.of("pgha:database") : Set.of();
     var found = new AtomicReference<>(conflict("one", "ext4"));
-    propose(() -> ready(erasing(() -> List.of(found.get()))));
+    propose(() -> ready(erasing(() -> List.of(found.get()))).overwriting(own));
     press("#test-yes");
     press("#test-take-over");
     type("bob:one");
