@@ -7,6 +7,7 @@ import futago.operation.TypedConfirmation;
 import futago.text.Message;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
+import futago.ui.theme.Scrolling;
 import futago.ui.theme.Widgets;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +105,11 @@ public class OperationPanel extends VBox {
     reset(state.isPresent());
     state.ifPresent(this::draw);
     finish();
+    if (detail == Detail.STEPS
+        && getScene() != null
+        && state.orElse(null) instanceof OperationState.Confirming) {
+      Scrolling.to(this);
+    }
   }
 
   /// Shows a confirmation that has its own form instead of a state.
@@ -174,7 +180,8 @@ public class OperationPanel extends VBox {
     boolean typed = confirmation.isPresent();
     Button yes =
         button("ui.cluster.action.go", model::confirm, id("yes"), typed ? "danger" : "primary");
-    head(typed ? Icon.WARNING : Icon.NEXT, title, cancelButton(model::dismiss), yes);
+    Button cancel = cancelButton(model::dismiss);
+    head(typed ? Icon.WARNING : Icon.NEXT, title, cancel, yes);
     Stream.concat(proposal.warnings().stream(), proposal.announcement().stream())
         .forEach(line -> getChildren().add(text(line)));
     if (detail == Detail.STEPS) {
@@ -188,7 +195,9 @@ public class OperationPanel extends VBox {
                 PlanViews.commands(proposal.plan(), language),
                 "ui.cluster.action.details",
                 "block"));
-    confirmation.ifPresentOrElse(question -> requireTyping(question, yes), yes::requestFocus);
+    // A second Enter must not start a long operation, such as a removal, before it has been read.
+    Button focused = detail == Detail.STEPS ? cancel : yes;
+    confirmation.ifPresentOrElse(question -> requireTyping(question, yes), focused::requestFocus);
   }
 
   private void requireTyping(TypedConfirmation confirmation, Button yes) {

@@ -75,6 +75,10 @@ class BothFrontEndsTest {
       window.turnTo(ClusterPage.CARE);
       window.draw();
       use(window, "remove-start");
+      window.await(() -> window.has("#remove-yes"));
+      window.draw();
+      assertThat(window.isInside("#remove-yes", ".reading")).as("scrolled into view").isTrue();
+      assertThat(window.isFocused("#remove-yes")).isFalse();
       use(window, "remove-yes");
       use(window, "remove-close");
 
