@@ -33,8 +33,7 @@ class BackupLabTest {
   private static final Optional<String> GIVEN =
       Optional.ofNullable(System.getProperty("futago.lab.name"));
   private static final String ORDERS =
-      "SELECT count(*), md5(string_agg(o::text, $$,$$ ORDER BY n)) FROM orders o"
-          .replace("$", "\\$");
+      "SELECT count(*), md5(string_agg(o::text, $$,$$ ORDER BY n)) FROM orders o";
 
   private static LabCluster cluster;
   private static LabInspector inspector;

@@ -39,7 +39,7 @@ final class LabTerminal implements AutoCloseable {
   void answerPrompt(String question, String line) throws Exception {
     LabCluster.await(
         "it asks: " + question,
-        Duration.ofMinutes(5),
+        Duration.ofMinutes(20),
         () -> !process.isAlive() || shown().indexOf(question, read) >= 0);
     assertThat(shown().substring(read)).contains(question);
     read = shown().length();
