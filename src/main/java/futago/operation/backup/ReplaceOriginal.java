@@ -1,5 +1,6 @@
 package futago.operation.backup;
 
+import futago.engine.Stage;
 import futago.operation.Proposal;
 import futago.operation.TypedConfirmation;
 import futago.remote.RemoteException;
@@ -20,9 +21,9 @@ public record ReplaceOriginal(boolean confirmed) implements BackupOperation {
 
   @Override
   public Proposal propose(BackupState state) throws RemoteException, InterruptedException {
+    Stage stage = BackupStages.replaceOriginal();
     Proposal.Ready ready =
-        state
-            .ready(BackupStages.replaceOriginal(), announcement(state.spec()))
+        (confirmed ? state.ready(stage) : state.ready(stage, announcement(state.spec())))
             .followedBy(
                 () -> state.hasBothNodes() ? Optional.of(new RestoreDrill()) : Optional.empty());
     return confirmed
