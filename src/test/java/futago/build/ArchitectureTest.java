@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,8 @@ class ArchitectureTest {
           List.of("practice", "report"),
           List.of("cli", "ui"),
           List.of("app"));
+
+  private static final Pattern TEXT_BLOCK = Pattern.compile("(?s)\"{3}\n(.*?)\"{3}");
 
   private static final String TESTS =
       ArchitectureTest.class.getProtectionDomain().getCodeSource().getLocation().getPath();
@@ -159,6 +163,24 @@ class ArchitectureTest {
               .toList();
       assertThat(silent).isEmpty();
     }
+  }
+
+  /// ShellCheck does not see a script in a Java string. The exceptions are tables.
+  @Test
+  void longScriptsAreInFiles() throws IOException {
+    var found = new TreeSet<String>();
+    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (TEXT_BLOCK
+            .matcher(Files.readString(file))
+            .results()
+            .anyMatch(block -> block.group(1).strip().lines().count() >= 10)) {
+          found.add(file.getFileName().toString());
+        }
+      }
+    }
+
+    assertThat(found).containsExactly("BackupCause.java", "Diagnosis.java", "SettingNames.java");
   }
 
   private static boolean holdsSources(Path directory) {

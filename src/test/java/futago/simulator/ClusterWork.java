@@ -37,6 +37,8 @@ import java.util.stream.Stream;
 record ClusterWork(SimulatedCluster cluster, Secret switches) {
   static final DrillOptions DRILLING =
       new DrillOptions(false, Duration.ofSeconds(1), Duration.ofMinutes(30));
+  static final DrillOptions STAYING =
+      new DrillOptions(true, DRILLING.writeInterval(), DRILLING.timeout());
 
   private static final Texts TEXTS = Texts.in(Locale.ENGLISH);
 
@@ -136,7 +138,7 @@ record ClusterWork(SimulatedCluster cluster, Secret switches) {
             .filter(each -> each.id().equals(words[0]))
             .findFirst()
             .orElseThrow();
-    DrillOptions options = words.length > 1 ? DRILLING.staying() : DRILLING;
+    DrillOptions options = words.length > 1 ? STAYING : DRILLING;
     return switch (cluster.drills().plan(drill)) {
       case DrillPlan.Refused refused ->
           refused(refused.why().stream().map(why -> "refused: " + words(why)));

@@ -67,7 +67,7 @@ class DrillsTest {
             .drills()
             .run(
                 plan,
-                ClusterWork.DRILLING.staying(),
+                ClusterWork.STAYING,
                 event -> {
                   if (event instanceof DrillEvent.PhaseBegan began
                       && began.phase() == DrillEvent.Phase.RECOVERY) {

@@ -20,14 +20,4 @@ public record DrillOptions(
   public DrillOptions(boolean stay, Duration writeInterval, Duration timeout) {
     this(stay, writeInterval, timeout, false);
   }
-
-  /// Returns a copy that leaves the database on its new node.
-  public DrillOptions staying() {
-    return new DrillOptions(true, writeInterval, timeout, breakLock);
-  }
-
-  /// Returns a copy with a different timeout.
-  public DrillOptions withTimeout(Duration longest) {
-    return new DrillOptions(stay, writeInterval, longest, breakLock);
-  }
 }
