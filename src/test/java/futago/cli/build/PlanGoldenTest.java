@@ -3,6 +3,7 @@ package futago.cli.build;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.build.Golden;
+import futago.build.UtcTimeZone;
 import futago.cli.TestCli;
 import futago.cluster.reading.BackupExample;
 import futago.operation.EveryOperation;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// updates the files.
 ///
 /// A file repeats neither a shell script nor a step that another file has. It names them instead.
+@ExtendWith(UtcTimeZone.class)
 class PlanGoldenTest {
   private static final String DEBIAN = "debian-corosync";
 
