@@ -106,7 +106,7 @@ public sealed interface Proposal {
       return with(copy -> copy.locksNodes = false);
     }
 
-    /// Sets what the user is told after a successful run.
+    /// Sets the messages to show after a successful run.
     public Ready concluding(Conclusion other) {
       return with(copy -> copy.conclusion = other);
     }

@@ -238,7 +238,10 @@ class AlertLabTest {
     hasSettled();
     post.empty();
     inject.run();
-    await("it is told", LONG, () -> !post.webhookMessages().isEmpty() && !post.mails().isEmpty());
+    await(
+        "the alert arrives",
+        LONG,
+        () -> !post.webhookMessages().isEmpty() && !post.mails().isEmpty());
     repair.run();
     inspector.awaitHealthy(LONG);
     await("it is told as mended", LONG, () -> post.mails().getLast().startsWith("Resolved"));
