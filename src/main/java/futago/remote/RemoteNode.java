@@ -36,6 +36,15 @@ public interface RemoteNode extends AutoCloseable {
     throw new UnsupportedOperationException("there is no network behind " + name());
   }
 
+  /// Opens a port on this node's loopback interface, whose connections go through this computer.
+  /// The forward ends with the connection.
+  ///
+  /// @param host the destination host, as this computer resolves it
+  /// @throws IOException if the node does not allow it
+  default Forward reverseForward(String host, int port) throws RemoteException, IOException {
+    throw new IOException(name() + " cannot forward connections");
+  }
+
   /// Closes the connection; commands that are still running are abandoned.
   @Override
   void close();

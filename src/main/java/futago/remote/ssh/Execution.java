@@ -38,7 +38,7 @@ final class Execution {
       List.of("0 HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM".split(" "));
 
   private final String line;
-  private final byte[] input;
+  private final CommandInput input;
   private final boolean first;
   private final OutputPump.Shared shared;
   private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.WAITING);
@@ -62,7 +62,11 @@ final class Execution {
   /// @param first whether the login shell is not yet known to run commands. If so, input is held
   ///   back until the command starts, because a login menu would read it as a selection
   Execution(
-      String line, byte[] input, CommandEnvelope envelope, OutputListener listener, boolean first) {
+      String line,
+      CommandInput input,
+      CommandEnvelope envelope,
+      OutputListener listener,
+      boolean first) {
     this.line = line;
     this.input = input;
     this.first = first;

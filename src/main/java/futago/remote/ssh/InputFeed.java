@@ -1,6 +1,7 @@
 package futago.remote.ssh;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Optional;
@@ -18,12 +19,12 @@ final class InputFeed implements Runnable {
   private static final int PAUSE_MS = 5;
 
   private final Session.Command command;
-  private final byte[] input;
+  private final CommandInput input;
   private final BooleanSupplier ready;
   private volatile IOException failure;
 
   /// @param ready whether the input may be sent yet
-  InputFeed(Session.Command command, byte[] input, BooleanSupplier ready) {
+  InputFeed(Session.Command command, CommandInput input, BooleanSupplier ready) {
     this.command = command;
     this.input = input;
     this.ready = ready;
@@ -48,24 +49,36 @@ final class InputFeed implements Runnable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      Arrays.fill(input, (byte) 0);
+      input.wipe();
     }
   }
 
   private void send() throws IOException, InterruptedException {
     OutputStream out = command.getOutputStream();
+    byte[] chunk = new byte[MAX_CHUNK];
+    try (InputStream in = input.open()) {
+      for (int length = in.read(chunk); length >= 0 && command.isOpen(); length = in.read(chunk)) {
+        send(chunk, length, out);
+      }
+    } finally {
+      Arrays.fill(chunk, (byte) 0);
+    }
+    out.close();
+  }
+
+  private void send(byte[] chunk, int length, OutputStream out)
+      throws IOException, InterruptedException {
     int sent = 0;
-    while (sent < input.length && command.isOpen()) {
-      int space = ready.getAsBoolean() ? (int) Math.min(command.getRemoteWinSize(), MAX_CHUNK) : 0;
-      if (space <= 0) {
+    while (sent < length && command.isOpen()) {
+      int count =
+          ready.getAsBoolean() ? (int) Math.min(command.getRemoteWinSize(), length - sent) : 0;
+      if (count <= 0) {
         Thread.sleep(PAUSE_MS);
         continue;
       }
-      int count = Math.min(space, input.length - sent);
-      out.write(input, sent, count);
+      out.write(chunk, sent, count);
       out.flush();
       sent += count;
     }
-    out.close();
   }
 }

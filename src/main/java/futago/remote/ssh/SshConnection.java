@@ -1,5 +1,6 @@
 package futago.remote.ssh;
 
+import futago.remote.Forward;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
@@ -44,6 +45,11 @@ final class SshConnection {
     } catch (IllegalStateException notConnected) {
       throw new IOException(notConnected.getMessage(), notConnected);
     }
+  }
+
+  /// See {@link futago.remote.RemoteNode#reverseForward}.
+  Forward reverseForward(String host, int port) throws IOException {
+    return new ReverseForward(node().getRemotePortForwarder(), host, port);
   }
 
   /// Disconnects gracefully, but waits only briefly: a dead server would block the disconnect for

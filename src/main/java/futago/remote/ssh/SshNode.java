@@ -137,7 +137,7 @@ final class SshNode implements RemoteNode {
     var envelope = new CommandEnvelope("FUTAGO_RUN=" + id);
     return new Execution(
         as.line(Shell.argvForRoot(run), envelope),
-        as.input(run.input().bytes()),
+        CommandInput.of(run.input(), as),
         envelope,
         output,
         first && !(as instanceof Privilege.SudoWithPassword));
@@ -231,6 +231,11 @@ final class SshNode implements RemoteNode {
   @Override
   public Forward forward(String host, int port) throws IOException {
     return new SshForward(name, () -> liveConnectionOrFail().openDirect(host, port));
+  }
+
+  @Override
+  public Forward reverseForward(String host, int port) throws RemoteException, IOException {
+    return liveConnection().reverseForward(host, port);
   }
 
   /// Returns a live connection without queuing: fails immediately if another thread is already

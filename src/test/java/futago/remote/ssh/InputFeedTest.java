@@ -6,15 +6,20 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class InputFeedTest {
   private final Recorder stream = new Recorder();
 
   @Test
   void sendsEverythingAndThenTheEnd() {
-    var feed = new InputFeed(command(true), new byte[100_000], () -> true);
+    var feed = new InputFeed(command(true), input(new byte[100_000]), () -> true);
     feed.run();
     assertThat(stream.bytes.size()).isEqualTo(100_000);
     assertThat(stream.closed).isTrue();
@@ -24,7 +29,7 @@ class InputFeedTest {
   @Test
   void doesNotEndAnInputThatBrokeOff() {
     stream.room = 50_000;
-    var feed = new InputFeed(command(true), new byte[100_000], () -> true);
+    var feed = new InputFeed(command(true), input(new byte[100_000]), () -> true);
     feed.run();
     assertThat(feed.failure()).isPresent();
     assertThat(stream.closed).as("the command must not take the half for the whole").isFalse();
@@ -32,7 +37,7 @@ class InputFeedTest {
 
   @Test
   void mindsNothingWhereNobodyReads() {
-    var feed = new InputFeed(command(false), new byte[100_000], () -> true);
+    var feed = new InputFeed(command(false), input(new byte[100_000]), () -> true);
     feed.run();
     assertThat(feed.failure()).isEmpty();
   }
@@ -40,8 +45,23 @@ class InputFeedTest {
   @Test
   void leavesNoSecretBehind() {
     byte[] secret = {'s', 'e', 'c'};
-    new InputFeed(command(true), secret, () -> true).run();
+    new InputFeed(command(true), input(secret), () -> true).run();
     assertThat(secret).containsOnly(0);
+  }
+
+  @Test
+  void aFileFollowsTheFirstBytes(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("dump"), "row\n".repeat(50_000));
+
+    new InputFeed(command(true), new CommandInput(new byte[] {'x'}, Optional.of(file)), () -> true)
+        .run();
+
+    assertThat(stream.bytes.toString(StandardCharsets.UTF_8))
+        .isEqualTo("x" + Files.readString(file));
+  }
+
+  private static CommandInput input(byte[] bytes) {
+    return new CommandInput(bytes, Optional.empty());
   }
 
   private Session.Command command(boolean open) {
