@@ -124,7 +124,7 @@ public final class Runner {
           reportLostLock(reporter, cancelled.next());
         }
         if (!(beforeCleanup instanceof RunOutcome.Done)) {
-          cleanUp(reporter, meter, counter);
+          cleanUp(beforeCleanup instanceof RunOutcome.Cancelled, reporter, meter, counter);
         }
       } finally {
         locks.release();
@@ -149,14 +149,14 @@ public final class Runner {
 
   /// Runs each cleanup step, even if another one fails. Their events are reported, but the run
   /// keeps its outcome. Without its locks, the run must not change the nodes.
-  private void cleanUp(Reporter reporter, RemoteMeter meter, RunCounter counter) {
+  private void cleanUp(boolean canceled, Reporter reporter, RemoteMeter meter, RunCounter counter) {
     if (!locks.areAcquired() || locks.lostOn().isPresent()) {
       return;
     }
     boolean interrupted = Thread.interrupted();
     cancellation = new Cancellation(options.pace());
     for (Step step : plan.steps()) {
-      if (step.runsAfterFailure()) {
+      if (step.runsAfterFailure() && (canceled || !step.needsCancellation())) {
         var _ = createLoop(List.of(step), reporter, meter, counter).run();
       }
     }

@@ -37,6 +37,11 @@ public interface Step {
     return false;
   }
 
+  /// Whether such a cleanup step is left out after a failure, and runs only after a cancellation.
+  default boolean needsCancellation() {
+    return false;
+  }
+
   /// Returns the interpreter for the output of the step's programs.
   default OutputReader outputReader() {
     return OutputReader.PLAIN;

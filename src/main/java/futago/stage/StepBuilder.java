@@ -37,6 +37,7 @@ public final class StepBuilder implements Step {
   private final List<Guard> guards = new ArrayList<>();
   private OutputReader outputReader = OutputReader.PLAIN;
   private boolean runsAfterFailure;
+  private boolean needsCancellation;
   private boolean involvesWitness;
   private boolean verifiesOnly;
   private boolean skippable;
@@ -126,6 +127,12 @@ public final class StepBuilder implements Step {
   public StepBuilder onlyAfterFailure() {
     runsAfterFailure = true;
     return this;
+  }
+
+  /// See {@link Step#needsCancellation}.
+  public StepBuilder onlyAfterCancellation() {
+    needsCancellation = true;
+    return onlyAfterFailure();
   }
 
   /// See {@link Step#involvesWitness}.
@@ -275,6 +282,11 @@ public final class StepBuilder implements Step {
   @Override
   public boolean runsAfterFailure() {
     return runsAfterFailure;
+  }
+
+  @Override
+  public boolean needsCancellation() {
+    return needsCancellation;
   }
 
   @Override
