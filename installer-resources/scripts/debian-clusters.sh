@@ -12,6 +12,16 @@ read_cluster() {
   data=${data%"${data##*[! ]}"}
 }
 
+# Whether the cluster has the HA cluster's port, and is running or would start at boot.
+is_in_the_way() {
+  [ "$port" = {{port}} ] || return 1
+  case $status in online*) return 0 ;; esac
+  [ -e "/etc/postgresql/$version/$name/start.conf" ] || return 0
+  while read -r mode _ || [ -n "$mode" ]; do
+    case $mode in manual | disabled) return 1 ;; esac
+  done <"/etc/postgresql/$version/$name/start.conf"
+}
+
 # Runs a client program for the cluster, as its superuser.
 as_owner() (
   superuser_environment "$version"

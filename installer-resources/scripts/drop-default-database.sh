@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
 # Dumps and drops the database cluster VERSION/NAME, which the user has confirmed. Without an argument, it does so for
-# every cluster that is empty, and fails if another one is left. Needs debian-clusters.sh.
+# every empty cluster that is in the way, and fails if another one is left there. Needs debian-clusters.sh.
 confirmed=${1:-}
 backups=/var/lib/futago/backup
 umask 077
@@ -71,6 +71,7 @@ drop() {
 
 mkdir -p "$backups" && clusters=$(pg_lsclusters -h) || exit
 printf '%s\n' "$clusters" | while read_cluster; do
+  is_in_the_way || continue
   if [ -n "$confirmed" ]; then
     [ "$version/$name" = "$confirmed" ] || continue
   elif ! used=$(used_databases -p "$port") || [ -n "$used" ] || [ "${status%%,*}" != online ]; then

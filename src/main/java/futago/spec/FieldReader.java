@@ -90,6 +90,10 @@ final class FieldReader {
     return members.containsKey(name);
   }
 
+  boolean isEmptyList(String name) {
+    return members.get(name) instanceof Json.Items(List<Json> values) && values.isEmpty();
+  }
+
   /// Reads a required string; empty if it is missing or invalid.
   ///
   /// @param example a valid value, for the error message

@@ -12,12 +12,14 @@ import java.util.TreeMap;
 /// @param clients the networks that can connect with a password, in CIDR notation
 /// @param access the login settings
 /// @param settings parameters for `postgresql.conf`, keyed by lowercase name
+/// @param content the locales, the encoding and the extensions
 public record PostgresqlSpec(
     String version,
     int port,
     List<String> clients,
     AccessSpec access,
-    SortedMap<String, String> settings) {
+    SortedMap<String, String> settings,
+    ContentSpec content) {
   public PostgresqlSpec {
     clients = List.copyOf(clients);
     settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
@@ -25,7 +27,7 @@ public record PostgresqlSpec(
 
   /// Creates a spec without custom `postgresql.conf` parameters.
   public PostgresqlSpec(String version, int port, List<String> clients, AccessSpec access) {
-    this(version, port, clients, access, new TreeMap<>());
+    this(version, port, clients, access, new TreeMap<>(), ContentSpec.UNSPECIFIED);
   }
 
   /// Creates a spec without custom parameters or login settings.

@@ -168,13 +168,16 @@ final class SpecMapper {
         spec.section(
             "postgresql",
             "{\"version\": \"15\"}",
-            "version port clients database owner superuser tls settings");
+            "version port clients database owner superuser tls settings locale encoding"
+                + " extensions");
+    String version = fields.required("version", "15", PostgresqlRules::version);
     return new PostgresqlSpec(
-        fields.required("version", "15", PostgresqlRules::version),
+        version,
         fields.number("port", PostgresqlRules.PORT, 5432),
         ClientNetworks.read(fields, virtualIp),
         PostgresqlRules.access(fields),
-        SettingsMapper.read(fields));
+        SettingsMapper.read(fields),
+        ContentMapper.read(fields, version));
   }
 
   private static PacemakerSpec pacemaker(FieldReader spec, List<NodeSpec> nodes) {

@@ -116,6 +116,7 @@ public final class SpecWriter {
     access.owner().ifPresent(name -> json.put("owner", name));
     access.superuser().ifPresent(word -> json.put("superuser", word));
     access.tls().ifPresent(word -> json.put("tls", word));
+    ContentMapper.write(postgresql.content(), json);
     if (!postgresql.settings().isEmpty()) {
       postgresql.settings().forEach(json.putObject("settings")::put);
     }

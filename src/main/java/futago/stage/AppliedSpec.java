@@ -57,6 +57,7 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
   private static final Pattern NODE_DISK = line("drbd", "disk (/\\S+);");
   private static final Pattern NODE_ID = line("drbd", NODE_SECTION + "\\ndrbd node-id ([01]);");
   private static final Pattern CLIENTS = line("clients", "host(?:ssl)? +all +all +(\\S+) .*");
+  private static final Pattern MD5_CLIENTS = line("clients", "host(?:ssl)? +all +all +\\S+ +md5");
   private static final Pattern RECORDED = line("record", "([^#=][^=]*=.*)");
 
   public AppliedSpec {
@@ -119,6 +120,11 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
         .results()
         .forEach(match -> ids.put(match.group(1), Integer.valueOf(match.group(2))));
     return ids;
+  }
+
+  /// Reads from the answer to [#PROBE] whether the client rules accept MD5 passwords.
+  static boolean acceptsMd5(String answer) {
+    return MD5_CLIENTS.matcher(answer).find();
   }
 
   private static List<String> all(Pattern pattern, String answer) {

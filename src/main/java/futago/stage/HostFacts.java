@@ -20,13 +20,16 @@ import java.util.stream.Stream;
 /// @param applied the spec that is in effect on the running cluster
 /// @param replacement present if one of the nodes is new to the running cluster
 /// @param drbdNodeIds the DRBD 9 node IDs that are in use, by node name
+/// @param acceptsMd5 whether the client rules accept MD5 passwords, as they do after an import of
+///   roles that have them
 public record HostFacts(
     Map<String, String> fullNames,
     Optional<Long> memoryMiB,
     boolean hasDatabase,
     AppliedSpec applied,
     Optional<Replacement> replacement,
-    Map<String, Integer> drbdNodeIds) {
+    Map<String, Integer> drbdNodeIds,
+    boolean acceptsMd5) {
   public static final HostFacts UNKNOWN =
       new HostFacts(Map.of(), Optional.empty(), false, AppliedSpec.NONE);
 
@@ -59,7 +62,7 @@ public record HostFacts(
       Optional<Long> memoryMiB,
       boolean hasDatabase,
       AppliedSpec applied) {
-    this(fullNames, memoryMiB, hasDatabase, applied, Optional.empty(), Map.of());
+    this(fullNames, memoryMiB, hasDatabase, applied, Optional.empty(), Map.of(), false);
   }
 
   /// Reads the answers to [#PROBES].
@@ -84,7 +87,9 @@ public record HostFacts(
         hasDatabase,
         applied(facts, active),
         Replacement.find(spec, facts),
-        drbdNodeIds(facts, active));
+        drbdNodeIds(facts, active),
+        facts.values().stream()
+            .anyMatch(answers -> AppliedSpec.acceptsMd5(answers.text(AppliedSpec.PROBE))));
   }
 
   private static Map<String, Integer> drbdNodeIds(Map<String, Facts> facts, String active) {

@@ -17,9 +17,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Drops the database clusters that Debian's tools manage, because they would stay outside the HA
-/// cluster and might occupy its port. Each one that might contain data needs its own confirmation.
-final class DebianClusters {
+/// Drops the database clusters that Debian's tools manage if they occupy the cluster's port. Each
+/// one that might contain data needs its own confirmation. Those on other ports keep running.
+///
+/// @param port the port of the HA cluster
+record DebianClusters(int port) {
   private static final String EMPTY = "empty ";
   private static final String TOKEN = "postgresql/";
   private static final Pattern NOT_EMPTY =
@@ -29,34 +31,33 @@ final class DebianClusters {
 
   /// Lists the database clusters as `empty`, `used` or `stopped`. Only a running server can report
   /// whether it is empty, so a stopped one is a conflict.
-  private static final Probe CLUSTERS =
-      Probe.text(
-          "debian-database-clusters",
-          "((empty|used|stopped) \\S+/.*(\\n|$))*",
-          script("debian-database-clusters"));
+  private Probe clusters() {
+    return Probe.text(
+        "debian-database-clusters",
+        "((empty|used|stopped) \\S+/.*(\\n|$))*",
+        script("debian-database-clusters"));
+  }
 
-  private DebianClusters() {}
-
-  static StepBuilder step() {
+  StepBuilder step() {
     return StepBuilder.of("install.drop-default-database")
-        .probing(CLUSTERS)
-        .conflictsEach(DebianClusters::conflicts, DebianClusters::dropConfirmed)
-        .rule(DebianClusters::emptyClusters)
+        .probing(clusters())
+        .conflictsEach(this::conflicts, this::dropConfirmed)
+        .rule(this::emptyClusters)
         .runs(
             drop().withBrief(Message.of("stage.brief.drop"), "pg_dropcluster --stop VERSION NAME"));
   }
 
-  private static String script(String name) {
+  private String script(String name) {
     return Superuser.functions()
-        + CommonProbes.shell("debian-clusters", Map.of())
+        + CommonProbes.shell("debian-clusters", Map.of("port", port))
         + CommonProbes.shell(name, Map.of());
   }
 
-  private static Run drop(String... confirmed) {
+  private Run drop(String... confirmed) {
     return Run.script(script("drop-default-database"), confirmed).within(Duration.ofHours(12));
   }
 
-  private static List<Action> dropConfirmed(StepState.Conflict conflict) {
+  private List<Action> dropConfirmed(StepState.Conflict conflict) {
     String token = conflict.subject();
     String name = token.substring(token.indexOf(":" + TOKEN) + 1 + TOKEN.length());
     return List.of(
@@ -66,9 +67,9 @@ final class DebianClusters {
                 "pg_dropcluster --stop " + name.replace('/', ' ')));
   }
 
-  private static List<StepState> conflicts(CheckContext context) {
+  private List<StepState> conflicts(CheckContext context) {
     return context
-        .text(CLUSTERS)
+        .text(clusters())
         .lines()
         .filter(line -> !line.startsWith(EMPTY))
         .flatMap(line -> conflict(context, line).stream())
@@ -97,9 +98,9 @@ final class DebianClusters {
             : Message.of("stage.cluster.stopped", cluster.group("data"), time));
   }
 
-  private static Optional<StepState> emptyClusters(CheckContext context) {
+  private Optional<StepState> emptyClusters(CheckContext context) {
     List<String> names =
-        context.text(CLUSTERS).lines().map(line -> line.substring(EMPTY.length())).toList();
+        context.text(clusters()).lines().map(line -> line.substring(EMPTY.length())).toList();
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(

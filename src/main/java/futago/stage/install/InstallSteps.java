@@ -9,8 +9,10 @@ import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.Services;
 import futago.spec.NodeSpec;
+import futago.spec.PostgresqlSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
+import futago.stage.DatabaseSoftware;
 import futago.stage.FenceDevice;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -50,8 +52,12 @@ public final class InstallSteps {
   }
 
   private List<Step> packages(boolean isDebian) {
+    PostgresqlSpec postgresql = input.spec().postgresql();
+    var software = new DatabaseSoftware(input.platform(), postgresql.version());
     return StepBuilder.inOrder(
         packages.install("install.postgresql", packages.postgresql()),
+        software.locales(postgresql.content().locales()),
+        software.extensions(postgresql.content().extensions()),
         samePostgresUser(input),
         packages.install("install.pacemaker", packages.cluster()),
         // The module ships with Debian's kernel, but comes from ELRepo on Enterprise Linux.
@@ -60,7 +66,7 @@ public final class InstallSteps {
         packages.install("install.system", input.platform().systemPackages()),
         fenceAgents(),
         witness(),
-        DebianClusters.step().plannedIf(isDebian),
+        new DebianClusters(postgresql.port()).step().plannedIf(isDebian),
         stopWhatPackagesStarted());
   }
 
@@ -191,27 +197,45 @@ public final class InstallSteps {
   /// configuration, and PostgreSQL and DRBD must be started by Pacemaker (slide
   /// "DRBDはPacemakerによって起動されるので").
   ///
-  /// Once Futago's corosync.conf is in place, Corosync and Pacemaker are left running.
+  /// Once Futago's corosync.conf is in place, Corosync and Pacemaker are left running. So is
+  /// PostgreSQL's service if it runs a server of the owner beside the cluster.
   private StepBuilder stopWhatPackagesStarted() {
     Services services = input.platform().services();
     String postgresql =
         input.platform().postgresql().service(input.spec().postgresql().version()) + ".service";
-    List<String> neverAtBoot = List.of(postgresql, "drbd.service");
+    Probe hasOwnServer =
+        Probe.yesOrNo(
+            "own-server",
+            """
+            for file in /etc/postgresql/*/*/postgresql.conf /var/lib/pgsql/%s/data/postmaster.pid; do
+              [ ! -e "$file" ] || exit 0
+            done
+            exit 1
+            """
+                .formatted(input.spec().postgresql().version()));
     List<String> notYet = List.of("pacemaker.service", "corosync.service");
     return StepBuilder.of(
             input.platform().packages().startsServices()
                 ? "install.services-off"
                 : "install.services-not-at-boot")
-        .probing(OURS, CommonProbes.services(input))
+        .probing(OURS, hasOwnServer, CommonProbes.services(input))
         .rule(
             context ->
-                Stream.concat(
-                        neverAtBoot.stream(), context.yes(OURS) ? Stream.empty() : notYet.stream())
+                Stream.of(
+                        context.yes(hasOwnServer) ? List.<String>of() : List.of(postgresql),
+                        List.of("drbd.service"),
+                        context.yes(OURS) ? List.<String>of() : notYet)
+                    .flatMap(List::stream)
                     .filter(service -> isOn(context, service))
                     .reduce((one, other) -> one + ", " + other)
                     .map(names -> StepState.missing("stage.missing.services-on", names)))
         .runs(
-            services.disableNow(neverAtBoot.toArray(String[]::new)),
+            new OnlyIf(
+                Message.of("stage.condition.no-own-server"),
+                Run.script(Shell.not(hasOwnServer.script()))
+                    .withBrief(Message.of("stage.brief.own-server"), "ls /etc/postgresql"),
+                List.of(services.disableNow(postgresql))),
+            services.disableNow("drbd.service"),
             new OnlyIf(
                 Message.of("stage.condition.corosync-not-ours"),
                 Run.script("! " + OURS.script()),

@@ -10,6 +10,7 @@ import futago.platform.Superuser;
 import futago.platform.program.HealthProgram;
 import futago.spec.AccessSpec;
 import futago.spec.ClusterSpec;
+import futago.spec.ContentSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
 import futago.stage.NodePaths;
@@ -94,8 +95,10 @@ public final class Access {
       lines.add("host    all       postgres  samehost            " + method);
       lines.add("host    all       postgres  all                 reject");
     }
+    // The method md5 uses SCRAM for the roles that have a SCRAM password.
+    String clientMethod = input.hosts().acceptsMd5() ? "md5" : method;
     for (String network : input.spec().postgresql().clients()) {
-      lines.add("%s all       all       %s    %s".formatted(type, network, method));
+      lines.add("%s all       all       %s    %s".formatted(type, network, clientMethod));
     }
     if (input.platform().name().hasCorosync()) {
       lines.add("# futago-health, from both nodes:");
@@ -145,7 +148,16 @@ public final class Access {
                 "-p",
                 port,
                 "-c",
-                "CREATE DATABASE %s OWNER %s".formatted(name, access.role())));
+                "CREATE DATABASE %s OWNER %s%s".formatted(name, access.role(), localeClause())));
+  }
+
+  /// The templates of an existing cluster might have another locale than the spec.
+  private String localeClause() {
+    ContentSpec content = input.spec().postgresql().content();
+    return content.locales().isEmpty() && content.encoding().isEmpty()
+        ? ""
+        : " TEMPLATE template0 ENCODING '%s' LOCALE '%s'"
+            .formatted(content.defaultEncoding(), content.defaultLocale().name());
   }
 
   /// Transfers ownership of an existing database when `postgresql.owner` has changed.

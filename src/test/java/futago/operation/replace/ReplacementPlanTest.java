@@ -69,7 +69,8 @@ class ReplacementPlanTest {
             true,
             new AppliedSpec(SpecFields.of(before), true),
             Optional.of(new Replacement(spec.act(), spec.sby(), old, progress)),
-            Map.of("alice", 0, "bob", 1));
+            Map.of("alice", 0, "bob", 1),
+            false);
     PlanInput fresh = TalkFixture.input(spec, platform);
     return new PlanInput(
         spec,

@@ -34,7 +34,7 @@ class DebianClustersTest {
   private static final String TOKEN = "alice:postgresql/15/";
 
   private final ClusterSpec spec = StageFixture.input().spec();
-  private final StepBuilder step = DebianClusters.step();
+  private final StepBuilder step = new DebianClusters(5432).step();
   private IsolatedHost host;
 
   @BeforeEach
@@ -49,28 +49,43 @@ class DebianClustersTest {
 
   @Test
   void confirmingOneOfThreeClustersLeavesTheOthersIntact() throws Exception {
-    List.of("main", "main2", "old").forEach(this::createWithData);
-    host.script("pg_ctlcluster 15 old stop");
+    for (String name : List.of("older", "old")) {
+      createWithData(name);
+      host.script("pg_ctlcluster 15 \"$1\" stop", name);
+    }
+    createWithData("main");
 
     assertThat(conflicts(apply()))
         .extracting(StepState.Conflict::subject)
-        .containsExactly(TOKEN + "main", TOKEN + "main2", TOKEN + "old");
-    assertThat(conflicts(apply(TOKEN + "main")))
+        .containsExactly(TOKEN + "main", TOKEN + "old", TOKEN + "older");
+    assertThat(conflicts(apply(TOKEN + "old")))
         .extracting(StepState.Conflict::subject)
-        .containsExactly(TOKEN + "main2", TOKEN + "old");
-    assertThat(clusters()).containsExactly("main online", "main2 online", "old down");
+        .containsExactly(TOKEN + "main", TOKEN + "older");
+    assertThat(clusters()).containsExactly("main online", "old down", "older down");
 
     // As if the other two had appeared after the check.
-    assertThat(dropConfirmed("main").status()).isZero();
-    assertThat(dropEmpty().error()).contains("15/main2 was not dropped");
-    assertThat(clusters()).containsExactly("main2 online", "old down");
-    assertThat(host.sql("15/main2", "postgres", "TABLE orders")).isEqualTo("order of main2");
+    assertThat(dropConfirmed("old").status()).isZero();
+    assertThat(dropEmpty().error()).contains("15/main was not dropped");
+    assertThat(clusters()).containsExactly("main online", "older down");
+    assertThat(host.sql("15/main", "postgres", "TABLE orders")).isEqualTo("order of main");
 
-    create("unused");
-    assertThat(apply(TOKEN + "main2", TOKEN + "old")).isInstanceOf(RunOutcome.Done.class);
+    assertThat(apply(TOKEN + "main", TOKEN + "older")).isInstanceOf(RunOutcome.Done.class);
     assertThat(clusters()).isEmpty();
-    List.of("main", "main2", "old")
+    List.of("main", "old", "older")
         .forEach(name -> assertThat(dump(name)).contains("order of " + name));
+  }
+
+  @Test
+  void aServerOnAnotherPortKeepsRunningAndOneThatNeverStartsIsKept() throws Exception {
+    createWithData("retired");
+    host.script(
+        "pg_ctlcluster 15 retired stop && echo manual >/etc/postgresql/15/retired/start.conf");
+    host.script("pg_createcluster --start --port 5440 15 beside -- --no-sync");
+    create("unused");
+
+    assertThat(apply()).isInstanceOf(RunOutcome.Done.class);
+
+    assertThat(clusters()).containsExactly("beside online", "retired down");
   }
 
   @Test
@@ -139,7 +154,7 @@ class DebianClustersTest {
   }
 
   private void create(String name) {
-    host.script("pg_createcluster --start 15 \"$1\" -- --no-sync", name);
+    host.script("pg_createcluster --start --port 5432 15 \"$1\" -- --no-sync", name);
   }
 
   private void createWithData(String name) {

@@ -1,0 +1,49 @@
+package futago.platform;
+
+import futago.command.Template;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// How the extensions of one PostgreSQL version are packaged on a platform.
+public record ExtensionPackages(Platform platform, String version) {
+  private static final String IN_SERVER = "server";
+  private static final String NONE = "-";
+  private static final List<List<String>> TABLE =
+      Template.render("common/extensions.txt", Map.of())
+          .lines()
+          .filter(line -> !line.startsWith("#"))
+          .map(line -> List.of(line.split(" ")))
+          .toList();
+
+  /// Whether Futago knows a package that has the extension.
+  public boolean isKnown(String extension) {
+    return entry(extension).isPresent();
+  }
+
+  /// Returns the package to install besides the server's own, if any.
+  public Optional<String> packageOf(String extension) {
+    return entry(extension)
+        .filter(name -> !name.equals(IN_SERVER))
+        .map(name -> name.formatted(version));
+  }
+
+  /// Returns the directory of the control files.
+  public String directory() {
+    return isDebian()
+        ? "/usr/share/postgresql/" + version + "/extension"
+        : platform.postgresqlPrograms(version).replaceFirst("/bin$", "/share/extension");
+  }
+
+  private Optional<String> entry(String extension) {
+    return TABLE.stream()
+        .filter(row -> row.subList(2, row.size()).contains(extension))
+        .map(row -> row.get(isDebian() ? 0 : 1))
+        .filter(name -> !name.equals(NONE))
+        .findFirst();
+  }
+
+  private boolean isDebian() {
+    return platform.repositories().isEmpty();
+  }
+}
