@@ -22,6 +22,7 @@ import futago.cli.lab.LabCommand;
 import futago.cli.operations.ActionSubcommands;
 import futago.cli.operations.BackupCommand;
 import futago.cli.operations.GrowCommand;
+import futago.cli.operations.ImportCommand;
 import futago.cli.operations.ReplaceNodeCommand;
 import futago.cli.operations.RestoreCommand;
 import futago.cli.operations.UpdateCommand;
@@ -147,6 +148,7 @@ public final class FutagoCommand implements Callable<Integer> {
     all.put("plan", PlanCommand::new);
     all.put("check", CheckCommand::new);
     all.put("apply", ApplyCommand::new);
+    all.put("import", ImportCommand::new);
     all.put("status", StatusCommand::new);
     all.put("history", HistoryCommand::new);
     all.putAll(ActionSubcommands.all());

@@ -4,6 +4,7 @@ import futago.engine.RunOutcome;
 import futago.engine.StepFailure;
 import futago.engine.StepId;
 import futago.engine.StepOutcome;
+import futago.text.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Optional;
 /// @param steps the finished steps, in order
 /// @param commands all executed actions, in order
 /// @param failures the step failures
+/// @param proof the notices in which an import has reported its comparison
 record PastRun(
     String journal,
     String operation,
@@ -29,12 +31,14 @@ record PastRun(
     Optional<RunOutcome> outcome,
     List<PastStep> steps,
     List<PastCommand> commands,
-    List<StepFailure> failures) {
+    List<StepFailure> failures,
+    List<Message> proof) {
   PastRun {
     planned = List.copyOf(planned);
     steps = List.copyOf(steps);
     commands = List.copyOf(commands);
     failures = List.copyOf(failures);
+    proof = List.copyOf(proof);
   }
 
   Duration duration() {

@@ -6,6 +6,7 @@ import futago.engine.RunOutcome;
 import futago.engine.StepFailure;
 import futago.engine.StepId;
 import futago.spec.PlatformName;
+import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -66,7 +67,8 @@ record PastRuns(List<PastRun> runs, List<String> unreadable) {
             reading.outcome,
             reading.steps,
             reading.commands.stream().map(Open::closed).toList(),
-            reading.failures));
+            reading.failures,
+            reading.proof));
   }
 
   /// Infers the command of a run that names no operation. Earlier releases did not name backups and
@@ -133,6 +135,7 @@ record PastRuns(List<PastRun> runs, List<String> unreadable) {
     private final Map<Key, Open> open = new HashMap<>();
     private final Map<String, Open> latest = new HashMap<>();
     private final List<StepFailure> failures = new ArrayList<>();
+    private final List<Message> proof = new ArrayList<>();
     private Optional<RunOutcome> outcome = Optional.empty();
 
     private void take(RunEvent event) {
@@ -154,6 +157,10 @@ record PastRuns(List<PastRun> runs, List<String> unreadable) {
             steps.add(new PastStep(finished.step(), finished.outcome(), finished.duration()));
         case RunEvent.Failed failed -> failures.add(failed.failure());
         case RunEvent.RunFinished finished -> outcome = Optional.of(finished.outcome());
+        case RunEvent.Noticed notice
+            when notice.step().equals(ImportSection.PROOF)
+                && notice.what().key().startsWith("import.") ->
+            proof.add(notice.what());
         case RunEvent.RunStarted _,
             RunEvent.Started _,
             RunEvent.Checked _,

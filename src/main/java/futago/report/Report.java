@@ -27,6 +27,7 @@ public final class Report {
     sections.add(VersionSection.of(source, reportTexts));
     sections.add(RunSection.of(source, reportTexts));
     VerifySection.of(source, reportTexts).ifPresent(sections::add);
+    ImportSection.of(source, reportTexts).ifPresent(sections::add);
     sections.add(DrillSection.of(source, reportTexts));
     sections.add(AvailabilitySection.of(source, reportTexts));
     sections.add(ClientSection.of(source, reportTexts));

@@ -52,6 +52,7 @@ class SectionsTest {
         Optional.of(outcome),
         List.of(),
         List.of(),
+        List.of(),
         List.of());
   }
 

@@ -39,6 +39,8 @@ class TextsTest {
           "backups.gap.",
           "backups.said.",
           "backups.version.",
+          "import.failed.",
+          "import.result.",
           "ui.switch.",
           "ui.repository.",
           "talk.page.",
@@ -62,7 +64,7 @@ class TextsTest {
 
   /// The remedy for a finding or a node error uses the same key with the suffix `.cure`.
   private static final String REMEDY =
-      "((?:alerts|backups|cluster|growth|health|operation|remote|replacement|storage|updates)\\..*)\\.cure";
+      "((?:alerts|backups|cluster|growth|health|import|operation|remote|replacement|storage|updates)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
       Pattern.compile(

@@ -59,6 +59,9 @@ final class LabUpCommand implements Callable<Integer> {
   @Option(names = "--services", descriptionKey = "lab-services")
   private boolean services;
 
+  @Option(names = "--old-server", descriptionKey = "lab-old-server")
+  private boolean oldServer;
+
   LabUpCommand(Cli cli) {
     this.cli = cli;
   }
@@ -81,6 +84,9 @@ final class LabUpCommand implements Callable<Integer> {
     }
     if (services) {
       cli.out(cli.text("cli.lab.services", lab.addServices().toString()));
+    }
+    if (oldServer) {
+      cli.out(cli.text("cli.lab.old-server", lab.addOldServer(), Lab.OLD_SERVER_PASSWORD));
     }
     return ExitStatus.DONE;
   }

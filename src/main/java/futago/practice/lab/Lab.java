@@ -20,6 +20,9 @@ public final class Lab {
   /// The file on the third machine that lists the received alerts, one JSON object per line.
   public static final String INBOX = "/var/lib/futago-lab/inbox";
 
+  /// The password of the roles on the old database server. It is public, like all of the lab's.
+  public static final String OLD_SERVER_PASSWORD = "old-server";
+
   private final LabSettings settings;
   private final LabFiles files;
   private final LabNamespace namespace;
@@ -113,6 +116,14 @@ public final class Lab {
   public Path addServices() throws LabException, InterruptedException {
     addWitness();
     return withLock(new LabServices(settings, files, ssh)::setUp);
+  }
+
+  /// Adds the third machine, and sets up a database server on it to import from.
+  ///
+  /// @return the server's URI
+  public String addOldServer() throws LabException, InterruptedException {
+    addWitness();
+    return withLock(new LabServices(settings, files, ssh)::setUpOldServer);
   }
 
   /// Writes the SSH client configuration with which a program outside the lab reaches its machines.

@@ -64,6 +64,11 @@ public record LabNetwork(String base) {
     return base + ".9";
   }
 
+  /// Returns the URI of the old database server, which runs on the witness.
+  public String oldServer() {
+    return "postgresql://postgres@" + witness();
+  }
+
   /// Returns a node's address on the replication network, which connects only the two nodes.
   ///
   /// @param index 0 or 1

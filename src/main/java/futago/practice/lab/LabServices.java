@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// The backup server and the alert inbox on a lab's third machine.
+/// The backup server, the alert inbox and the old database server on a lab's third machine.
 record LabServices(LabSettings settings, LabFiles files, SshAccess ssh) {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -25,5 +25,20 @@ record LabServices(LabSettings settings, LabFiles files, SshAccess ssh) {
     String spec = new ClusterJson(settings, files, SshPorts.of(files)).withServices();
     Resources.write(files.servicesJson(), spec, "rw-r--r--");
     return files.servicesJson();
+  }
+
+  /// Sets up the old database server on the running machine, and returns its URI.
+  String setUpOldServer() throws LabException, IOException, InterruptedException {
+    String script =
+        Shell.quote(
+            List.of(
+                "sh",
+                "-c",
+                Resources.read("old-server.sh"),
+                "old-server",
+                settings.network().cidr(),
+                Lab.OLD_SERVER_PASSWORD));
+    LocalCommand.require(TIMEOUT, ssh.command(LabNode.witness(settings), List.of(script)));
+    return settings.network().oldServer();
   }
 }

@@ -35,6 +35,11 @@ public interface PracticeHosts extends AutoCloseable {
     return Optional.empty();
   }
 
+  /// Returns the server to import from, if the hosts are real.
+  default Optional<OldServer> oldServer() {
+    return Optional.empty();
+  }
+
   /// Shuts the hosts down.
   @Override
   void close();

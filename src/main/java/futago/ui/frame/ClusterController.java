@@ -29,12 +29,15 @@ import futago.ui.operations.AlertModel;
 import futago.ui.operations.AlertView;
 import futago.ui.operations.BackupModel;
 import futago.ui.operations.BackupView;
+import futago.ui.operations.ImportModel;
+import futago.ui.operations.ImportView;
 import futago.ui.operations.UpkeepModel;
 import futago.ui.operations.UpkeepViews;
 import futago.ui.plan.OperationModel;
 import futago.ui.plan.OperationState;
 import futago.ui.plan.OperationWorker;
 import futago.ui.probe.ProbeModel;
+import futago.ui.theme.FileDialogs;
 import futago.ui.theme.Language;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -70,6 +73,8 @@ final class ClusterController {
   private final List<Drill> offeredDrills;
   private final BackupModel backups;
   private final UpkeepModel upkeep;
+  private final ImportModel imports;
+  private final FileDialogs files;
   private final AlertModel alerts;
   private final HistoryPoller history;
   private final UsagePoller usage;
@@ -84,6 +89,7 @@ final class ClusterController {
   private Optional<BackupView> backupView = Optional.empty();
   private Optional<AlertView> alertView = Optional.empty();
   private Optional<UpkeepViews> upkeepViews = Optional.empty();
+  private Optional<ImportView> importView = Optional.empty();
   private Optional<StatusPoller> poller = Optional.empty();
 
   /// @param environment the cluster; the caller remains responsible for closing its connections
@@ -150,6 +156,10 @@ final class ClusterController {
     this.usage = new UsagePoller(model, nodes, fxExecutor);
     this.backups = new BackupModel(workers.get(), context.home());
     this.upkeep = new UpkeepModel(workers, context.home());
+    this.imports =
+        new ImportModel(
+            workers.get(), context.home(), practice.flatMap(PracticeHosts::oldServer), fxExecutor);
+    this.files = context.files();
     this.alerts = new AlertModel(spec, nodes, fxExecutor);
     this.history =
         new HistoryPoller(new HistoryReader(spec, nodes, clock), fxExecutor, model::record);
@@ -157,7 +167,7 @@ final class ClusterController {
   }
 
   private boolean isChangingCluster() {
-    return actions.isBusy() || upkeep.isBusy();
+    return actions.isBusy() || upkeep.isBusy() || imports.operation().isBusy();
   }
 
   private static Duration pace(double speed) {
@@ -203,6 +213,13 @@ final class ClusterController {
       upkeepViews = Optional.of(new UpkeepViews(upkeep, language));
     }
     return upkeepViews.get();
+  }
+
+  ImportView importView() {
+    if (importView.isEmpty()) {
+      importView = Optional.of(new ImportView(imports, files, language));
+    }
+    return importView.get();
   }
 
   /// Returns the alert view; empty if no alerts are configured.
@@ -281,7 +298,9 @@ final class ClusterController {
 
   /// The operation of the Cluster page, and those of the cards on the Operations page.
   List<OperationModel> operations() {
-    return Stream.concat(Stream.of(actions.operation(), backups.operation()), upkeep.all().stream())
+    return Stream.concat(
+            Stream.of(actions.operation(), backups.operation(), imports.operation()),
+            upkeep.all().stream())
         .toList();
   }
 

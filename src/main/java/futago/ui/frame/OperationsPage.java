@@ -47,14 +47,24 @@ record OperationsPage(
       view.addTo("stage.backup.title", labReferral(language));
     } else {
       view.addUpkeep(controller.upkeepViews());
+      view.addImport(controller.importView());
     }
     return view;
   }
 
   Node nextSteps(Language language) {
-    var steps = new NextStepsView(context, language);
+    var steps =
+        new NextStepsView(
+            context,
+            Optional.<Runnable>of(this::openImport).filter(_ -> !cluster.isSimulated()),
+            language);
     keyOffer(language).ifPresent(steps.getChildren()::add);
     return steps;
+  }
+
+  private void openImport() {
+    shared.frame().showPage(ClusterPage.CARE);
+    cluster.controller().importView().reveal();
   }
 
   private Node labReferral(Language language) {

@@ -3,12 +3,15 @@ package futago.ui.operations;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
+import java.util.Optional;
 import javafx.scene.layout.VBox;
 
 /// The next steps after installation: connect, read the report, and add more protection.
 public final class NextStepsView extends VBox {
 
-  public NextStepsView(OperationsView.Context cluster, Language language) {
+  /// @param openImport shows the import form; empty for a simulated cluster
+  public NextStepsView(
+      OperationsView.Context cluster, Optional<Runnable> openImport, Language language) {
     super(6);
     Widgets.setChildren(
         this,
@@ -22,6 +25,17 @@ public final class NextStepsView extends VBox {
             "small"),
         Widgets.wrappingLabel(
             language.bindText(() -> language.format(cluster.advice().next())), "remedy"));
+    openImport.ifPresent(
+        open ->
+            getChildren()
+                .add(
+                    2,
+                    Widgets.button(
+                        Icon.DATABASE.of(18),
+                        language.bind("import.card"),
+                        open,
+                        "#use-import",
+                        "small")));
     OperationsView.protect(cluster, language).ifPresent(getChildren()::add);
   }
 }

@@ -158,6 +158,13 @@ public final class OperationsView extends StackPane {
                 upkeep.removal));
   }
 
+  /// Adds the card for imports, after that for connecting to the database.
+  public void addImport(ImportView view) {
+    int position = all.getChildren().indexOf(cards.get("ui.care.use")) + 1;
+    all.getChildren()
+        .add(position, upkeepCard(Icon.DATABASE, "import.card", "import.card.state", view));
+  }
+
   private Node upkeepCard(Icon icon, String title, String description, Node content) {
     return card(icon, title, Message.of(description), content, Optional.empty());
   }

@@ -1,0 +1,23 @@
+#!/bin/bash
+# Written by Futago for one import. "bash PROGRAM VERB" calls do_VERB. Only do_start runs as root.
+# The verbs that call read_job get the details, including any password, as assignments on standard input.
+set -u -o pipefail
+shopt -s nullglob
+umask 077
+export LC_ALL=C HOME=/nonexistent PATH={{programs}}:/usr/sbin:/usr/bin:/sbin:/bin
+
+self={{self}}
+work={{work}}
+mount={{mount}}
+resource={{resource}}
+port={{port}}
+version={{version}}
+data=$mount/data
+records=$mount/futago-import
+scratch=$work/scratch
+
+{{parts}}
+
+cd / || exit
+"do_$1" "${@:2}"
+exit

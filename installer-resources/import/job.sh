@@ -1,0 +1,139 @@
+# shellcheck shell=bash
+# The job that does the long work. It is detached from the SSH connection, and undoes its own changes if it fails.
+# Its files are on the system disk, so that it never keeps the data disk from being unmounted.
+
+readonly SOURCE_TIMEOUT_SECONDS=600 ARCHIVE_TIMEOUT_SECONDS=600 ARCHIVE_BACKLOG_SEGMENTS=4
+readonly AS_POSTGRES=(setpriv --reuid postgres --regid postgres --init-groups)
+
+is_running() {
+  [ -e "$work/lock" ] && ! flock --shared --nonblock "$work/lock" true
+}
+
+delete_local_files() {
+  stop_scratch_server
+  [ ! -d "$work" ] || find "$work" -mindepth 1 -delete
+}
+
+# detach COMMAND...: outside of the SSH session, and without the variable by which Futago kills its commands.
+detach() {
+  local scope=()
+  [ ! -d /run/systemd/system ] || scope=(systemd-run --scope --quiet --collect)
+  setsid --fork env -i "PATH=$PATH" "${scope[@]}" "$@" <<<"$job" >>"${self%/*}/log" 2>&1
+}
+
+# Runs as root.
+do_start() {
+  read_job
+  "${AS_POSTGRES[@]}" bash "$self" reset || exit
+  is_mounted || fail_with no-database
+  [ "$mode" != move ] || [ -d "$records" ] || install -d -m 700 -o postgres -g postgres "$records" || exit
+  install -m 644 /dev/null "${self%/*}/log" || exit
+  [ "$mode" != stage ] || launch_sandbox
+  detach "${AS_POSTGRES[@]}" bash "$self" run
+  for _ in {1..600}; do
+    [ ! -e "$work/pid" ] || return 0
+    sleep 0.1
+  done
+  fail_with not-started "$(summary_of "${self%/*}/log")"
+}
+
+do_reset() {
+  ! is_running || fail_with busy
+  find "$work" -mindepth 1 -maxdepth 1 ! -name scratch -exec rm -rf {} +
+}
+
+# Prints the progress, and succeeds once the job has ended.
+do_poll() {
+  is_running || return 0
+  printf 'progress:%s' "$(cat "$work/progress" 2>/dev/null)"
+  return 1
+}
+
+do_outcome() {
+  [ ! -e "$work/results" ] || cat "$work/results"
+  [ ! -e "$work/succeeded" ] || { rm "$work/succeeded" && return; }
+  [ -s "$work/failure" ] || fail_with interrupted "$(summary_of "${self%/*}/log")"
+  head -n 1 "$work/failure"
+  rm "$work/failure"
+  return 1
+}
+
+do_stop() {
+  is_running || return 0
+  kill "$(<"$work/pid")"
+  flock --shared --timeout 300 "$work/lock" true || fail_with busy
+  grep -a '^result: \(not-\)\?reopened' "$work/results" || :
+}
+
+# abort CODE [VALUE...]: ends a part of the job. The first failure is the cause of any others.
+abort() {
+  result failed "$@" >>"$work/failure"
+  exit 1
+}
+
+# step CODE SUBJECT COMMAND...: aborts with the command's errors if it fails.
+step() {
+  local errors=$work/errors.$BASHPID
+  "${@:3}" 2>"$errors" || abort "$1" "$2" "$(summary_of "$errors")"
+}
+
+do_run() {
+  local worker
+  read_job
+  exec 9>"$work/lock" && flock --timeout 10 9 || exit
+  prepare_credentials
+  trap 'result failed canceled >>"$work/failure"' HUP INT TERM
+  echo "$id" >"$work/id" && echo $$ >"$work/pid" || exit
+  # The worker gets a process group, so that all of its programs can be stopped at once.
+  set -m
+  ("work_$mode" && touch "$work/worked") >"$work/results" </dev/null 9>&- &
+  worker=$!
+  set +m
+  while kill -0 "$worker" 2>/dev/null && [ ! -s "$work/failure" ]; do
+    "watch_$mode" "$worker" >>"$work/failure"
+    sleep 0.2
+  done
+  trap '' HUP INT TERM
+  kill -KILL -- "-$worker" 2>/dev/null
+  wait "$worker" 2>/dev/null
+  "end_$mode" >>"$work/results"
+}
+
+# watch_copy WORKER: prints a failure if the load must stop.
+watch_copy() {
+  local free heartbeat
+  is_mounted || { result failed no-database && return; }
+  free=$(free_bytes "$data")
+  ((free >= floor)) || { result failed disk-full "$mount" && return; }
+  ((free >= 2 * floor)) || await_archiver "$1"
+  ((SECONDS > ${watched_at:-0})) || return 0
+  watched_at=$((SECONDS + 1))
+  note_progress
+  for heartbeat in "$work"/*/heartbeat; do
+    [ -z "$(find "$heartbeat" ! -newermt "$SOURCE_TIMEOUT_SECONDS seconds ago")" ] ||
+      result failed source-silent "$SOURCE_TIMEOUT_SECONDS"
+  done
+}
+
+# WAL stays on the disk until it is archived. The load pauses for as long as the archiver makes progress.
+await_archiver() {
+  local waiting=("$data"/pg_wal/archive_status/*.ready) fewest end
+  ((${#waiting[@]} > ARCHIVE_BACKLOG_SEGMENTS)) || return 0
+  pkill -STOP -g "$1" -x pg_restore || return 0
+  fewest=${#waiting[@]} end=$((SECONDS + ARCHIVE_TIMEOUT_SECONDS))
+  while ((${#waiting[@]} > 1 && $(free_bytes "$data") >= floor)) && [ ! -s "$work/failure" ]; do
+    ((${#waiting[@]} >= fewest)) || fewest=${#waiting[@]} end=$((SECONDS + ARCHIVE_TIMEOUT_SECONDS))
+    ((SECONDS < end)) || { result failed archive-stalled && return; }
+    sleep 0.2
+    waiting=("$data"/pg_wal/archive_status/*.ready)
+  done
+  pkill -CONT -g "$1" -x pg_restore
+}
+
+note_progress() {
+  local directories bytes
+  [ -s "$work/directories" ] || return 0
+  mapfile -t directories <"$work/directories"
+  bytes=$(du -scb "${directories[@]}" 2>/dev/null | tail -n 1 | cut -f 1)
+  echo $((bytes < expected_bytes ? 99 * bytes / expected_bytes : 99)) >"$work/progress"
+}

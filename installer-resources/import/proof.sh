@@ -1,0 +1,79 @@
+# shellcheck shell=bash
+# Compares the source with its copy. The same queries describe both, one fact per line: KIND, NAME, VALUES.
+
+# The settings under which a value has the same text on every server.
+readonly CANONICAL_TEXT='-c TimeZone=GMT -c DateStyle=ISO,MDY -c IntervalStyle=postgres -c bytea_output=hex -c lc_monetary=C'
+readonly SHOWN_TABLES=2000 SHOWN_DIFFERENCES=10
+
+# read_facts INDEX: runs the statements of standard input.
+read_facts() {
+  [ "${encodings[$1]}" != SQL_ASCII ] || local -x PGCLIENTENCODING=SQL_ASCII
+  with_options "$CANONICAL_TEXT" psql -XAtqw -F $'\t' -v ON_ERROR_STOP=1 -v "source_version=$source_version"
+}
+
+# hash_source INDEX [SNAPSHOT]
+hash_source() {
+  step compare "${names[$1]}" on_source "${names[$1]}" read_facts "$1" >"$work/$1/source.rows" \
+    <<<"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; ${2:+"SET TRANSACTION SNAPSHOT '$2';"} $ROWS_SQL"
+}
+
+hash_copy() {
+  step compare "${names[$1]}" on_cluster "${copies[$1]}" read_facts "$1" >"$work/$1/copy.rows" <<<"$ROWS_SQL"
+}
+
+# A sequence can advance during the dump, whatever the locks and snapshots.
+copy_sequences() {
+  {
+    echo "CREATE TEMPORARY TABLE source (kind text, name text, value bigint, called boolean);
+      COPY source FROM STDIN (FORMAT csv, DELIMITER E'\\t', QUOTE E'\\b');"
+    grep -a $'^sequence\t' "$work/$1/source.catalog"
+    printf '%s\n' '\.' "SELECT setval(c.oid, value, called) FROM source, pg_class c, pg_namespace n
+      WHERE relkind = 'S' AND n.oid = relnamespace AND name = translate(nspname || '.' || relname, E'\\t\\n\\r', '???');"
+  } | on_cluster "${copies[$1]}" read_facts "$1" >/dev/null
+}
+
+# compare INDEX: prints the proof.
+compare() {
+  local directory=$work/$1 name=${targets[$1]} side table rows hash count
+  await_file "$directory/cataloged"
+  step compare "$name" copy_sequences "$1"
+  step compare "$name" on_cluster "${copies[$1]}" read_facts "$1" >"$directory/copy.catalog" <<<"$CATALOG_SQL"
+  for side in source copy; do
+    sort "$directory/$side.rows" "$directory/$side.catalog" >"$directory/$side" || exit
+  done
+  grep -aq $'^database\t' "$directory/source" || abort compare "$name" 'the source has described nothing'
+  cmp -s "$directory/source" "$directory/copy" || abort differs "$name" \
+    "$(comm -23 "$directory/source" "$directory/copy" | head -n "$SHOWN_DIFFERENCES" | paste -s -d ';')" \
+    "$(comm -13 "$directory/source" "$directory/copy" | head -n "$SHOWN_DIFFERENCES" | paste -s -d ';')"
+
+  grep -a $'^table\t' "$directory/copy" | sed -n "1,${SHOWN_TABLES}p" | while IFS=$'\t' read -r _ table rows hash; do
+    result table "$name" "$table" "$rows" "$hash"
+  done
+  read -r -a count < <(awk -F '\t' '{ facts[$1]++ } $1 == "table" { rows += $3 } $1 == "large-objects" { large = $2 }
+    END { printf "%d %.0f %d %d %d %d\n", facts["table"], rows, facts["sequence"], large, facts["object"], facts["grant"] }' \
+    "$directory/copy")
+  result equal "$name" "${count[@]}"
+  cat "$directory/sort-order"
+}
+
+# Sorts a sample of the copy's text on both servers. Another order is no loss of data, but applications can see it.
+compare_sort_order() {
+  local sample sorting on_source in_copy first second
+  sample=$(step compare "${names[$1]}" on_cluster "${copies[$1]}" read_facts "$1" <<<"$SAMPLE_SQL") || exit
+  sample=$(sort -u <<<"$sample" | grep . | paste -s -d ,)
+  sorting="SELECT hex FROM unnest('{$sample}'::text[]) hex
+    ORDER BY convert_from(decode(hex, 'hex'), getdatabaseencoding()), hex COLLATE \"C\""
+  on_source=$(step compare "${names[$1]}" on_source "${names[$1]}" sql "$sorting") || exit
+  in_copy=$(step compare "${names[$1]}" on_cluster "${copies[$1]}" sql "$sorting") || exit
+  if [ "$on_source" = "$in_copy" ]; then
+    result same-order "${targets[$1]}" "$(grep -c . <<<"$in_copy")"
+  else
+    read -r first second < <(paste <(echo "$on_source") <(echo "$in_copy") | awk '$1 "" != $2 "" && !found++')
+    result other-order "${targets[$1]}" "$(text_of "$1" "$first")" "$(text_of "$1" "$second")"
+  fi >"$work/$1/sort-order"
+}
+
+# text_of INDEX HEX
+text_of() {
+  on_cluster "${copies[$1]}" sql "SELECT convert_from('\\x$2', getdatabaseencoding())" 2>/dev/null || echo "\\x$2"
+}

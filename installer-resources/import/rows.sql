@@ -1,0 +1,41 @@
+-- Prints each table with its row count and the sum of the first 64 bits of its rows' MD5 hashes, which needs no key and
+-- no sorting. Runs on PostgreSQL 9.2 and later.
+-- The text of floating-point numbers changed in 12. For an older source, they are compared by their bits.
+SELECT :source_version < 120000 AS by_bits, CASE WHEN :source_version < 120000 THEN 0 ELSE 3 END AS digits \gset
+SET extra_float_digits = :digits;
+
+WITH RECURSIVE tables AS (
+  SELECT c.oid, translate(nspname || '.' || relname, E'\t\n\r', '???') AS name, dumped.condition
+  FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+    LEFT JOIN (SELECT unnest(extconfig) AS oid, unnest(extcondition) AS condition FROM pg_extension) dumped ON dumped.oid = c.oid
+  WHERE relkind = 'r' AND nspname !~ '^pg_' AND nspname <> 'information_schema'
+    AND (dumped.oid IS NOT NULL
+      OR NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype = 'e'))),
+-- The columns. For an older source, domains and composite types are resolved down to their fields.
+parts (relation, expression, type) AS (
+  SELECT attrelid, ('t."' || replace(attname, '"', '""') || '"')::text COLLATE "C", atttypid
+  FROM pg_attribute WHERE attrelid IN (SELECT oid FROM tables) AND attnum > 0 AND NOT attisdropped
+  UNION ALL
+  SELECT relation, coalesce('(' || expression || ')."' || replace(attname, '"', '""') || '"', expression)::text COLLATE "C",
+    coalesce(atttypid, typbasetype)
+  FROM parts JOIN pg_type t ON t.oid = type
+    LEFT JOIN pg_attribute ON attrelid = typrelid AND attnum > 0 AND NOT attisdropped
+  WHERE :'by_bits' AND (typtype = 'd' OR attname IS NOT NULL)),
+fields AS (
+  SELECT relation, expression, CASE
+    WHEN NOT :'by_bits' THEN expression
+    WHEN typtype = 'c' THEN expression || '::text IS NULL'
+    WHEN type IN ('float4'::regtype, 'float8'::regtype)
+      THEN format('CASE %1$s WHEN ''NaN'' THEN ''NaN'' ELSE float8send(%1$s) END', expression)
+    WHEN type IN ('float4[]'::regtype, 'float8[]'::regtype)
+      THEN format('ROW(%1$s IS NULL, array_dims(%1$s),
+        ARRAY(SELECT CASE e WHEN ''NaN'' THEN ''NaN'' ELSE float8send(e) END FROM unnest(%1$s) e))', expression)
+    WHEN typcategory = 'G' AND type < 16384 THEN format('%s(%s)', typsend, expression)
+    ELSE expression END AS value
+  FROM parts JOIN pg_type t ON t.oid = type WHERE NOT (:'by_bits' AND typtype = 'd'))
+SELECT format('SELECT ''table'', %L, count(*),
+    left(md5(coalesce(sum((''x'' || left(md5(ROW(%s)::text), 16))::bit(64)::bigint), 0)::text), 16)
+    FROM (SELECT * FROM ONLY %s %s) t', name, list, tables.oid::regclass, condition)
+FROM tables LEFT JOIN (
+  SELECT relation, string_agg(value, ', ' ORDER BY expression) AS list FROM fields GROUP BY relation) lists ON relation = tables.oid
+ORDER BY name \gexec

@@ -1,0 +1,143 @@
+# shellcheck shell=bash
+# Loads a dump file into a scratch server, from which it is imported like any other source. A dump can run programs, so
+# the server and psql run in the sandbox of sandbox.sh, with their own process IDs as well.
+
+readonly LOADER=futago_loader UNNAMED=futago_unnamed SCRATCH_FLOOR_BYTES=$((256 * 1024 * 1024))
+
+is_scratch_running() {
+  [ -e "$scratch/alive" ] && ! flock --shared --nonblock "$scratch/alive" true
+}
+
+stop_scratch_server() {
+  rm -f "$scratch/wanted"
+  [ ! -e "$scratch/alive" ] || flock --shared --timeout 60 "$scratch/alive" true
+}
+
+do_discard() {
+  is_running || { stop_scratch_server && rm -rf "$scratch"; }
+}
+
+# make_room BYTES
+do_make_room() {
+  ! is_running || fail_with busy
+  delete_local_files && mkdir -p "$scratch/input" && touch "$scratch/wanted" || exit
+  (($(free_bytes "$work") > $1 + SCRATCH_FLOOR_BYTES)) || fail_with disk-full "$work"
+}
+
+# receive NAME BYTES: stores standard input.
+do_receive() {
+  local file=$scratch/input/$1 copying
+  cat >"$file" <&0 &
+  copying=$!
+  while kill -0 "$copying" 2>/dev/null && (($2 > 1 << 24)) && sleep 1; do
+    echo "progress:$((100 * $(stat -c %s "$file") / $2))"
+  done
+  wait "$copying" && [ "$(stat -c %s "$file")" = "$2" ] || fail_with upload "$1"
+}
+
+launch_sandbox() {
+  mkdir -p "$SANDBOX_MOUNT_POINT" || exit
+  detach unshare --mount --net --ipc --pid --fork --propagation private \
+    bash -c "$(declare -f enter_sandbox); enter_sandbox \"\$@\"" sandbox \
+    "$SANDBOX_MOUNT_POINT" "$scratch" "$mount" "$(system_paths)" bash "$self" sandboxed
+}
+
+# Process 1 of the sandbox. Everything in it ends when this does.
+do_sandboxed() {
+  read_job
+  exec 9>"$scratch/alive" && flock 9 && cd "$scratch" || exit
+  { load_file >"$scratch/outcome" 2>&1 && echo "$id" >"$scratch/loaded" || touch "$scratch/failed"; } 9>&- &
+  while [ -e "$scratch/wanted" ]; do sleep 0.2 9>&-; done
+}
+
+work_stage() {
+  local end=$((SECONDS + 60))
+  until [ -s "$scratch/loaded" ]; do
+    [ ! -e "$scratch/failed" ] || abort file '' "$(summary_of "$scratch/outcome")"
+    is_scratch_running || ((SECONDS < end)) || abort sandbox '' "$(summary_of "${self%/*}/log")"
+    sleep 0.2
+  done
+}
+
+watch_stage() {
+  (($(free_bytes "$work") >= SCRATCH_FLOOR_BYTES)) || result failed disk-full "$work"
+}
+
+end_stage() {
+  if [ -e "$work/worked" ]; then
+    touch "$work/succeeded"
+  else
+    stop_scratch_server
+    rm -rf "$scratch"
+  fi
+}
+
+# The locales that the node lacks are generated here, so that a check changes nothing.
+generate_locales() {
+  local recipe name definition charmap
+  for recipe in "${locales[@]}"; do
+    IFS=: read -r name definition charmap <<<"$recipe"
+    [ -n "$(env LC_ALL="$name" locale 2>&1 >/dev/null)" ] || [ -n "${LOCPATH:-}" ] || continue
+    export LOCPATH=$scratch/locales
+    mkdir -p "$LOCPATH" && localedef --no-archive -c -i "$definition" -f "$charmap" "$LOCPATH/$name" || [ $? = 1 ] || return
+  done
+}
+
+# Starts an empty server with the roles of the file "roles".
+start_empty_server() {
+  [ ! -e data/postmaster.pid ] || pg_ctl stop -s -m immediate -D data || return
+  rm -rf data && cp -a empty data || return
+  pg_ctl start -s -w -t 600 -D data -l /dev/null -o "-c listen_addresses= -c unix_socket_directories=$scratch -p 5432 \
+    -c fsync=off -c full_page_writes=off -c wal_level=minimal -c max_wal_senders=0 -c max_wal_size=128MB \
+    -c autovacuum=off -c max_worker_processes=0 -c max_locks_per_transaction=1024 -c shared_buffers=64MB" || return
+  PGUSER=postgres sql "CREATE ROLE $LOADER SUPERUSER LOGIN; ALTER DATABASE template0 ALLOW_CONNECTIONS true" -d template1 || return
+  # A dump says only how the schema "public" differs from the default of its own version.
+  ((source_version >= 150000)) || sql 'ALTER SCHEMA public OWNER TO postgres; GRANT ALL ON SCHEMA public TO PUBLIC' -d template0 || return
+  ! $creates_postgres || sql 'DROP DATABASE postgres' -d template1 || return
+  sql "ALTER DATABASE template0 ALLOW_CONNECTIONS false; CREATE DATABASE $UNNAMED TEMPLATE template0;
+    CREATE TEMPORARY TABLE missing (name text);
+    \\copy missing FROM roles (FORMAT csv, DELIMITER E'\\t', QUOTE E'\\b')
+    SELECT DISTINCT format('CREATE ROLE %I LOGIN', name) FROM missing \\gexec" -d template1
+}
+
+# print_sql schema|all
+print_sql() {
+  local options=(--create --no-tablespaces --file=-) without_rows=''
+  [ "$1" = all ] || options+=(--schema-only) without_rows='/^COPY .* FROM stdin;$/,/^\\\.$/d;'
+  case $format in
+    directory) pg_restore "${options[@]}" input ;;
+    custom | tar) gzip -dcf input/dump | { pg_restore "${options[@]}" "--format=$format" && cat >/dev/null; } ;;
+    utf-16) gzip -dcf input/dump | iconv -f "$transcoding" -t UTF-8 ;;
+    plain) gzip -dcf input/dump ;;
+  esac | sed -e "$rewriting" | if [ -n "$without_rows" ]; then sed -e "$without_rows"; else cat; fi
+}
+
+# run_file schema|all: fails at the first real error. The roles that do not exist are appended to "roles".
+run_file() {
+  local statuses
+  start_empty_server || exit
+  print_sql "$1" 2>reader-errors | psql -Xqw --echo-errors --file=- -d "$UNNAMED" 2>&1 >/dev/null |
+    awk -v drops_oids="$drops_oids" -v goes_on="$([ "$1" = all ] || echo yes)" "$ERRORS_AWK" >errors
+  statuses=${PIPESTATUS[*]}
+  [ "$statuses" = '0 0 0' ]
+}
+
+# A dump of one database does not create its roles. A pass without the rows finds nearly all of them.
+load_file() {
+  local known
+  export PGHOST=$scratch PGUSER=$LOADER PGOPTIONS='-c default_transaction_read_only=off -c statement_timeout=0 -c lc_messages=C'
+  generate_locales && initdb -N -A trust -U postgres -E "$encoding" "--locale=$locale" --lc-messages=C empty >/dev/null || return
+  : >roles
+  run_file schema
+  while :; do
+    known=$(sort -u roles)
+    run_file all && [ "$known" = "$(sort -u roles)" ] && break
+    [ "$known" != "$(sort -u roles)" ] || { cat reader-errors errors && return 1; }
+  done
+  rm -rf input empty
+  # The file can leave the owners out, and then the loader owns everything.
+  sql "SELECT format(E'\\\\connect %I\\n\\\\i owners.sql', datname) FROM pg_database
+    WHERE datallowconn AND datname !~ '[[:cntrl:]]' \\g all-owners.sql" -d "$UNNAMED" &&
+    printf '%s\n' "$OWNERS_SQL" >owners.sql &&
+    sql '\i all-owners.sql' -d "$UNNAMED" -v "owner=${default_owner:-postgres}" >/dev/null
+}

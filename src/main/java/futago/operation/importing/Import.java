@@ -1,0 +1,338 @@
+package futago.operation.importing;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.command.FileScripts;
+import futago.operation.ClusterContext;
+import futago.operation.Operation;
+import futago.operation.Proposal;
+import futago.operation.action.ActionGuards;
+import futago.operation.importing.ImportRequest.Mode;
+import futago.operation.importing.ImportState.Move;
+import futago.operation.importing.ImportState.Progress;
+import futago.operation.importing.catalog.CatalogReader;
+import futago.operation.importing.catalog.QueryException;
+import futago.operation.importing.source.DumpContents;
+import futago.operation.importing.source.DumpFile;
+import futago.operation.importing.source.ServerUri;
+import futago.operation.importing.source.UnusableDumpException;
+import futago.platform.Platform;
+import futago.platform.Platforms;
+import futago.remote.RemoteException;
+import futago.spec.ClusterSpec;
+import futago.spec.PlatformName;
+import futago.text.Message;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// Checks, rehearses, makes or cancels an import. The same request continues an interrupted one.
+///
+/// Close it after its last part, to end its tunnels and to delete the copy of a dump file.
+public final class Import implements Operation, AutoCloseable {
+  private final ImportRequest request;
+  private final Optional<SourceConnector> connector;
+  private final RolePasswords passwords = new RolePasswords();
+  private Optional<DumpContents> dump = Optional.empty();
+  private Optional<Destination> scratchHost = Optional.empty();
+  private boolean hasStaged;
+  private ImportFindings findings;
+
+  public Import(ImportRequest request) {
+    this.request = request;
+    this.findings = new ImportFindings(request.mode());
+    this.connector =
+        request.source() instanceof ServerUri uri
+            ? Optional.of(new SourceConnector(uri, request.namedDatabases()))
+            : Optional.empty();
+  }
+
+  @Override
+  public String name() {
+    return request.mode() == Mode.MOVE
+        ? "import"
+        : "import --" + request.mode().name().toLowerCase(Locale.ROOT);
+  }
+
+  /// Returns the findings of the last proposal.
+  public ImportFindings findings() {
+    return findings;
+  }
+
+  @Override
+  public Proposal propose(ClusterContext cluster) throws RemoteException, InterruptedException {
+    findings = new ImportFindings(request.mode());
+    try {
+      ClusterStatus status = cluster.status();
+      if (cluster.spec().postgresql().version().equals("9.3")
+          || (status.groupOn().isPresent() && !status.isManagedWithCorosync())) {
+        return Proposal.refused("import.unsupported");
+      }
+      if (status.groupOn().isPresent()) {
+        return proposeFor(Destination.of(cluster, status));
+      }
+      if (request.mode() == Mode.CHECK) {
+        return checkWithoutCluster(cluster, status);
+      }
+      return new Proposal.Refused(
+          Finding.of("import.no-cluster"), ActionGuards.expectsDatabase(status));
+    } catch (UnusableDumpException e) {
+      return refusal(e.problem());
+    } catch (SourceConnector.UnreachableException e) {
+      return refusal(e.problem);
+    }
+  }
+
+  private Proposal refusal(Message obstacle) {
+    findings.add(ImportFindings.Severity.OBSTACLE, obstacle);
+    return verdict();
+  }
+
+  private Proposal verdict() {
+    return findings.verdict(request.source().label());
+  }
+
+  private Proposal checkWithoutCluster(ClusterContext cluster, ClusterStatus status)
+      throws UnusableDumpException,
+          SourceConnector.UnreachableException,
+          RemoteException,
+          InterruptedException {
+    ClusterSpec spec = cluster.spec();
+    findings.warning(
+        request.isFile() ? "import.warning.file-not-loaded" : "import.warning.not-built");
+    if (request.isFile()) {
+      new Staging(request, spec, dump()).check(findings);
+      return verdict();
+    }
+    Platform platform =
+        Platforms.planned(
+            status.platform().or(spec::platform).orElse(PlatformName.DEBIAN_COROSYNC), spec);
+    CatalogReader reader =
+        connector
+            .orElseThrow()
+            .connectWithoutCluster(cluster, new ImportProgram(spec, platform))
+            .reader();
+    Optional<Transfer> _ = inspect(reader, cluster, platform, Optional.empty());
+    return verdict();
+  }
+
+  private Proposal proposeFor(Destination destination)
+      throws UnusableDumpException,
+          SourceConnector.UnreachableException,
+          RemoteException,
+          InterruptedException {
+    ImportState state = destination.state();
+    if (request.mode() == Mode.CANCEL) {
+      boolean hasLeftovers =
+          state.running().isPresent()
+              || state.interrupted().isPresent()
+              || state.staged().isPresent();
+      return hasLeftovers
+          ? undo(
+              destination,
+              ready -> ready.concluding(() -> List.of(Message.of("import.done.cancel"))))
+          : new Proposal.NothingToDo(Message.of("import.nothing-to-cancel"));
+    }
+    Optional<Staging> staging =
+        request.isFile()
+            ? Optional.of(new Staging(request, destination.spec(), dump()))
+            : Optional.empty();
+    if (state.running().isPresent()
+        && !state.running().equals(Optional.of(id()))
+        && !state.running().equals(staging.map(Staging::id))) {
+      return Proposal.refused("import.busy", destination.active().name());
+    }
+    if (state.running().isEmpty() && state.interrupted().isPresent()) {
+      return request.mode() == Mode.CHECK
+          ? Proposal.refused("import.interrupted", state.interrupted().get().source())
+          : undo(destination, ready -> ready.withoutConsent().followedBy(() -> Optional.of(this)));
+    }
+    Optional<Move> move = state.moves().stream().filter(each -> each.id().equals(id())).findFirst();
+    if (move.isPresent() && move.get().progress() == Progress.FINISHED) {
+      return new Proposal.NothingToDo(
+          Message.of(
+              "import.already", String.join(", ", move.get().databases()), move.get().source()));
+    }
+    if (!destination.hasBothNodes()) {
+      return new Proposal.Refused(
+          Finding.of("import.no-standby", destination.standby().name()), true);
+    }
+    return resumption(destination, move).orElse(null) instanceof Proposal resumed
+        ? resumed
+        : start(destination, staging);
+  }
+
+  /// Returns what is left of a job or a move of the same request, if there is one.
+  private Optional<Proposal> resumption(Destination destination, Optional<Move> move) {
+    ImportState state = destination.state();
+    boolean isRunning = state.running().equals(Optional.of(id()));
+    if (move.isPresent()) {
+      return Optional.of(proposals(destination).resume(move.get().databases(), !isRunning));
+    }
+    if (request.mode() == Mode.REHEARSE
+        && (isRunning || state.succeeded().equals(Optional.of(id())))) {
+      scratchHost = Optional.of(destination).filter(_ -> request.isFile());
+      return Optional.of(proposals(destination).resume(List.of(), false));
+    }
+    // The job has no record during its first moments, and while it undoes a failure.
+    return Optional.<Proposal>of(
+            new Proposal.Refused(Finding.of("import.busy", destination.active().name()), true))
+        .filter(_ -> isRunning);
+  }
+
+  private Proposal start(Destination destination, Optional<Staging> staging)
+      throws SourceConnector.UnreachableException, RemoteException, InterruptedException {
+    destination
+        .state()
+        .failure()
+        .ifPresent(why -> findings.warning("import.warning.last-attempt", why.what()));
+    if (staging.isEmpty()) {
+      SourceConnector.Connection connection = connect(destination);
+      return transfer(destination, connection.reader(), connection.access().orElseThrow());
+    }
+    staging.get().check(findings);
+    if (findings.hasObstacles()) {
+      return verdict();
+    }
+    scratchHost = Optional.of(destination);
+    if (!destination.state().staged().equals(Optional.of(staging.get().id()))) {
+      return hasStaged
+          ? Proposal.refused("import.scratch-lost")
+          : proposals(destination).stage(staging.get()).followedBy(this::afterStaging);
+    }
+    SourceAccess access = SourceAccess.toScratchServer((DumpFile) request.source());
+    try {
+      return transfer(
+          destination,
+          CatalogReader.open(destination.session(Optional.of(access)), List.of("futago_unnamed")),
+          access);
+    } catch (QueryException e) {
+      return refusal(Message.of("import.obstacle.catalog", e.getMessage()));
+    }
+  }
+
+  private Optional<Operation> afterStaging() {
+    hasStaged = true;
+    return Optional.of(this);
+  }
+
+  private Proposal transfer(Destination destination, CatalogReader reader, SourceAccess access)
+      throws RemoteException, InterruptedException {
+    ImportProgram program = destination.program();
+    if (access.isTunneled()) {
+      findings.warning("import.warning.tunnel", destination.active().name());
+    }
+    if (!new ImportSteps(destination).takesBackup()) {
+      findings.warning("import.warning.no-backup");
+    }
+    Optional<Transfer> transfer =
+        inspect(reader, destination.cluster(), program.platform(), Optional.of(destination));
+    if (transfer.isEmpty() || request.mode() == Mode.CHECK) {
+      return verdict();
+    }
+    Optional<SourceAccess> fromStandby =
+        transfer.get().stopsWriters()
+            ? Optional.of(
+                connector
+                    .orElseThrow()
+                    .accessAfterFailover(
+                        access, destination.standby(), destination.cluster(), program))
+            : Optional.empty();
+    return proposals(destination).transfer(transfer.get(), findings, access, fromStandby);
+  }
+
+  private Optional<Transfer> inspect(
+      CatalogReader reader,
+      ClusterContext cluster,
+      Platform platform,
+      Optional<Destination> destination)
+      throws RemoteException, InterruptedException {
+    if (!reader.identity().superuser()) {
+      connector
+          .flatMap(SourceConnector::password)
+          .ifPresent(password -> passwords.remember(reader.identity().role(), password));
+    }
+    Optional<Transfer> transfer =
+        new Inspection(request, cluster, platform, destination, passwords, findings).run(reader);
+    transfer
+        .flatMap(each -> each.fieldsToAdd(cluster.spec().postgresql().content()))
+        .ifPresent(fields -> findings.note("import.add-fields", fields));
+    return transfer;
+  }
+
+  /// A job that is running reopens its source itself.
+  private Proposal undo(Destination destination, UnaryOperator<Proposal.Ready> refinement)
+      throws SourceConnector.UnreachableException, InterruptedException {
+    ImportState state = destination.state();
+    Optional<Move> stopped =
+        state.interrupted().filter(move -> move.progress() == Progress.SOURCE_STOPPED);
+    boolean isSameSource =
+        connector.isPresent()
+            && stopped.filter(move -> move.source().equals(request.source().label())).isPresent();
+    if (stopped.isPresent() && !isSameSource) {
+      return Proposal.refused("import.interrupted", stopped.get().source());
+    }
+    Optional<SourceAccess> access =
+        isSameSource && state.running().isEmpty()
+            ? connect(destination).access()
+            : Optional.empty();
+    Proposal.Ready ready = refinement.apply(proposals(destination).undo(access));
+    return state
+        .failure()
+        .map(why -> ready.warning(Message.of("import.warning.last-attempt", why.what())))
+        .orElse(ready);
+  }
+
+  private SourceConnector.Connection connect(Destination destination)
+      throws SourceConnector.UnreachableException, InterruptedException {
+    return connector
+        .orElseThrow()
+        .connectFrom(destination.active(), destination.cluster(), destination.program());
+  }
+
+  private ImportProposals proposals(Destination destination) {
+    return new ImportProposals(request, id(), destination);
+  }
+
+  /// Identifies the request on the nodes.
+  private String id() {
+    String source = dump.map(DumpContents::digest).orElse(request.source().label());
+    return digest(
+        request.mode(),
+        source,
+        request.namedDatabases().stream().sorted().toList(),
+        request.newName());
+  }
+
+  static String digest(Object... values) {
+    return FileScripts.digest(Arrays.toString(values)).substring(0, 16);
+  }
+
+  private DumpContents dump() throws UnusableDumpException {
+    if (dump.isEmpty()) {
+      dump = Optional.of(((DumpFile) request.source()).read());
+    }
+    return dump.get();
+  }
+
+  /// A job that is still running keeps its scratch server.
+  @Override
+  public void close() {
+    connector.ifPresent(SourceConnector::close);
+    try {
+      if (scratchHost.isPresent()) {
+        Destination host = scratchHost.get();
+        host.cluster()
+            .nodes()
+            .get(host.active().name())
+            .run(host.program().callDirectly("discard", new JobVariables()));
+      }
+    } catch (RemoteException _) {
+      // The next import on that node deletes the files.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

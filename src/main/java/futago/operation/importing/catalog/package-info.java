@@ -1,0 +1,2 @@
+/// Reads what a source server contains, through any `SqlSession`. Start with `CatalogReader`.
+package futago.operation.importing.catalog;
