@@ -69,3 +69,4 @@ WITH RECURSIVE chunks (id, number, size, hash) AS (
 SELECT 'large-objects', (SELECT count(*) FROM pg_largeobject_metadata),
   coalesce(sum(('x' || left(md5(id || ' ' || number || ' ' || hash), 16))::bit(64)::bigint), 0)
 FROM chunks WHERE number >= 0 AND size > 0;
+SELECT 'end';

@@ -16,9 +16,10 @@ fail_with() {
   exit 1
 }
 
-# Joins the first lines of a program's errors.
+# Joins the first lines of a program's errors. The statements are left out, because they can contain passwords.
 summary_of() {
-  grep -av '^\(Command was\|LINE [0-9]*:\| *^\|$\)' "$1" | head -n 8 | cut -b 1-600 | tr -s ' \n' ' '
+  awk '/^pg_(restore|dump): / { in_statement = 0 } /^Command was/ { in_statement = 1 }
+    !in_statement && !/^(LINE [0-9]*:| *\^|$)/' "$1" | head -n 8 | cut -b 1-600 | tr -s ' \n' ' '
 }
 
 # The variables that Futago assigns. The arrays below source_files have one element for each database.
@@ -28,7 +29,7 @@ read_job() {
   names=() targets=() copies=() encodings=() load_options=() search_paths=() setup_sql=() keeps_unlogged=false
   create_sql='' settings_sql='' password_sql='' rename_sql='' stop_sql='' close_sql='' reopen_sql=''
   database='' statements='' format='' transcoding='' rewriting='' locales=() locale=C encoding=UTF8 default_owner=''
-  drops_oids=false creates_postgres=false login_password='' virtual_ip=''
+  is_pg_dump=false drops_oids=false creates_postgres=false login_password='' virtual_ip=''
   job=$(cat)
   eval "$job"
 }
@@ -41,9 +42,9 @@ free_bytes() {
   echo $(($(stat -f -c '%a*%S' "$1")))
 }
 
-# sql STATEMENTS [OPTION...]
+# sql STATEMENTS [OPTION...]: gives up after sql_timeout seconds, if that is set.
 sql() {
-  psql -XAtqw -F $'\t' -v ON_ERROR_STOP=1 "${@:2}" <<<"$1"
+  ${sql_timeout:+timeout "$sql_timeout"} psql -XAtqw -F $'\t' -v ON_ERROR_STOP=1 "${@:2}" <<<"$1"
 }
 
 # on_cluster DATABASE COMMAND...: the replica role keeps the owner's event triggers off.

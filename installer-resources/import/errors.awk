@@ -6,6 +6,7 @@ function is_harmless(message, statement) {
   return statement ~ /^DROP / || statement ~ /^ALTER (TABLE|DOMAIN) .* DROP (CONSTRAINT|DEFAULT)/ ||
     statement ~ /^SELECT pg_catalog\.lo_unlink/ || statement ~ /^(CREATE|ALTER) TABLESPACE / ||
     statement ~ /^(GRANT|REVOKE|COMMENT) .*ON TABLESPACE / || statement ~ /^SET (default_tablespace|transaction_timeout) / ||
+    (statement ~ /^CREATE OR REPLACE VIEW / && message ~ /^ERROR: +schema ".*" does not exist/) ||
     (statement ~ /^SET default_with_oids / && drops_oids == "true") ||
     message ~ /^ERROR: +(role "postgres"|schema "public"|language "plpgsql") already exists/
 }

@@ -8,6 +8,8 @@ export LC_ALL=C HOME=/nonexistent PATH={{programs}}:/usr/sbin:/usr/bin:/sbin:/bi
 
 self={{self}}
 work={{work}}
+# In memory, so that a full system disk cannot keep a job from noting its failure.
+status=${self%/*}/status
 mount={{mount}}
 resource={{resource}}
 port={{port}}

@@ -3,15 +3,16 @@
 # Its files are on the system disk, so that it never keeps the data disk from being unmounted.
 
 readonly SOURCE_TIMEOUT_SECONDS=600 ARCHIVE_TIMEOUT_SECONDS=600 ARCHIVE_BACKLOG_SEGMENTS=4
+readonly SYSTEM_FLOOR_BYTES=$((32 * 1024 * 1024))
 readonly AS_POSTGRES=(setpriv --reuid postgres --regid postgres --init-groups)
 
 is_running() {
-  [ -e "$work/lock" ] && ! flock --shared --nonblock "$work/lock" true
+  [ -e "$status/lock" ] && ! flock --shared --nonblock "$status/lock" true
 }
 
 delete_local_files() {
   stop_scratch_server
-  [ ! -d "$work" ] || find "$work" -mindepth 1 -delete
+  find "$work" "$status" -mindepth 1 -delete
 }
 
 # detach COMMAND...: outside of the SSH session, and without the variable by which Futago kills its commands.
@@ -31,7 +32,7 @@ do_start() {
   [ "$mode" != stage ] || launch_sandbox
   detach "${AS_POSTGRES[@]}" bash "$self" run
   for _ in {1..600}; do
-    [ ! -e "$work/pid" ] || return 0
+    [ ! -e "$status/pid" ] || return 0
     sleep 0.1
   done
   fail_with not-started "$(summary_of "${self%/*}/log")"
@@ -39,76 +40,82 @@ do_start() {
 
 do_reset() {
   ! is_running || fail_with busy
-  find "$work" -mindepth 1 -maxdepth 1 ! -name scratch -exec rm -rf {} +
+  find "$work" "$status" -mindepth 1 -maxdepth 1 ! -name scratch -exec rm -rf {} +
 }
 
 # Prints the progress, and succeeds once the job has ended.
 do_poll() {
   is_running || return 0
-  printf 'progress:%s' "$(cat "$work/progress" 2>/dev/null)"
+  printf 'progress:%s' "$(cat "$status/progress" 2>/dev/null)"
   return 1
 }
 
 do_outcome() {
-  [ ! -e "$work/results" ] || cat "$work/results"
-  [ ! -e "$work/succeeded" ] || { rm "$work/succeeded" && return; }
-  [ -s "$work/failure" ] || fail_with interrupted "$(summary_of "${self%/*}/log")"
-  head -n 1 "$work/failure"
-  rm "$work/failure"
+  [ ! -e "$status/results" ] || cat "$status/results"
+  [ ! -e "$status/succeeded" ] || { rm "$status/succeeded" && return; }
+  [ -s "$status/failure" ] || fail_with interrupted "$(summary_of "${self%/*}/log")"
+  head -n 1 "$status/failure"
+  rm "$status/failure"
   return 1
 }
 
 do_stop() {
   is_running || return 0
-  kill "$(<"$work/pid")"
-  flock --shared --timeout 300 "$work/lock" true || fail_with busy
-  grep -a '^result: \(not-\)\?reopened' "$work/results" || :
+  kill "$(<"$status/pid")"
+  flock --shared --timeout 300 "$status/lock" true || fail_with busy
+  grep -a '^result: \(not-\)\?reopened' "$status/results" || :
+}
+
+# pause SECONDS: within the job. Unlike sleep, it starts no process, which a small node would notice.
+pause() {
+  read -r -t "$1" _ <>"$status/silence" || :
 }
 
 # abort CODE [VALUE...]: ends a part of the job. The first failure is the cause of any others.
 abort() {
-  result failed "$@" >>"$work/failure"
+  result failed "$@" >>"$status/failure"
   exit 1
 }
 
 # step CODE SUBJECT COMMAND...: aborts with the command's errors if it fails.
 step() {
-  local errors=$work/errors.$BASHPID
+  local errors=$status/errors.$BASHPID
   "${@:3}" 2>"$errors" || abort "$1" "$2" "$(summary_of "$errors")"
 }
 
 do_run() {
-  local worker
+  local worker is_canceled=false
   read_job
-  exec 9>"$work/lock" && flock --timeout 10 9 || exit
+  exec 9>"$status/lock" && flock --timeout 10 9 && mkfifo "$status/silence" || exit
   prepare_credentials
-  trap 'result failed canceled >>"$work/failure"' HUP INT TERM
-  echo "$id" >"$work/id" && echo $$ >"$work/pid" || exit
+  trap 'result failed canceled >>"$status/failure"' HUP INT TERM
+  echo "$id" >"$status/id" && echo $$ >"$status/pid" || exit
   # The worker gets a process group, so that all of its programs can be stopped at once.
   set -m
-  ("work_$mode" && touch "$work/worked") >"$work/results" </dev/null 9>&- &
+  ("work_$mode" && touch "$status/worked") >"$status/results" </dev/null 9>&- &
   worker=$!
   set +m
-  while kill -0 "$worker" 2>/dev/null && [ ! -s "$work/failure" ]; do
-    "watch_$mode" "$worker" >>"$work/failure"
-    sleep 0.2
+  while kill -0 "$worker" 2>/dev/null && [ ! -s "$status/failure" ]; do
+    "watch_$mode" "$worker" >>"$status/failure"
+    pause 0.25
   done
-  trap '' HUP INT TERM
+  trap 'is_canceled=true' HUP INT TERM
   kill -KILL -- "-$worker" 2>/dev/null
   wait "$worker" 2>/dev/null
-  "end_$mode" >>"$work/results"
+  "end_$mode" >>"$status/results"
 }
 
 # watch_copy WORKER: prints a failure if the load must stop.
 watch_copy() {
   local free heartbeat
-  is_mounted || { result failed no-database && return; }
+  is_mounted || { result failed no-database; return; }
   free=$(free_bytes "$data")
-  ((free >= floor)) || { result failed disk-full "$mount" && return; }
+  ((free >= floor)) || { result failed disk-full "$mount"; return; }
   ((free >= 2 * floor)) || await_archiver "$1"
   ((SECONDS > ${watched_at:-0})) || return 0
-  watched_at=$((SECONDS + 1))
+  watched_at=$((SECONDS + 2))
   note_progress
+  (($(free_bytes "$work") >= SYSTEM_FLOOR_BYTES)) || result failed disk-full "$work"
   for heartbeat in "$work"/*/heartbeat; do
     [ -z "$(find "$heartbeat" ! -newermt "$SOURCE_TIMEOUT_SECONDS seconds ago")" ] ||
       result failed source-silent "$SOURCE_TIMEOUT_SECONDS"
@@ -121,10 +128,10 @@ await_archiver() {
   ((${#waiting[@]} > ARCHIVE_BACKLOG_SEGMENTS)) || return 0
   pkill -STOP -g "$1" -x pg_restore || return 0
   fewest=${#waiting[@]} end=$((SECONDS + ARCHIVE_TIMEOUT_SECONDS))
-  while ((${#waiting[@]} > 1 && $(free_bytes "$data") >= floor)) && [ ! -s "$work/failure" ]; do
+  while ((${#waiting[@]} > 1 && $(free_bytes "$data") >= floor)) && [ ! -s "$status/failure" ]; do
     ((${#waiting[@]} >= fewest)) || fewest=${#waiting[@]} end=$((SECONDS + ARCHIVE_TIMEOUT_SECONDS))
-    ((SECONDS < end)) || { result failed archive-stalled && return; }
-    sleep 0.2
+    ((SECONDS < end)) || { result failed archive-stalled; return; }
+    pause 0.25
     waiting=("$data"/pg_wal/archive_status/*.ready)
   done
   pkill -CONT -g "$1" -x pg_restore
@@ -132,8 +139,8 @@ await_archiver() {
 
 note_progress() {
   local directories bytes
-  [ -s "$work/directories" ] || return 0
-  mapfile -t directories <"$work/directories"
+  [ -s "$status/directories" ] || return 0
+  mapfile -t directories <"$status/directories"
   bytes=$(du -scb "${directories[@]}" 2>/dev/null | tail -n 1 | cut -f 1)
-  echo $((bytes < expected_bytes ? 99 * bytes / expected_bytes : 99)) >"$work/progress"
+  echo $((bytes < expected_bytes ? 99 * bytes / expected_bytes : 99)) >"$status/progress"
 }

@@ -51,7 +51,7 @@ load() {
   in_copy "$1" "\\i '$directory/after-load.sql'"
 }
 
-# Creates the roles without any rights, and the empty databases. The settings are tried now, so that one that
+# Creates the roles without a login, and the empty databases. The settings are tried now, so that one that
 # PostgreSQL rejects costs no downtime.
 create_databases() {
   step create '' end_own_sessions
@@ -59,7 +59,7 @@ create_databases() {
   step create '' cluster_sql "$create_sql" -v "unfinished=$UNFINISHED_ROLE"
   step create '' cluster_sql "BEGIN; $settings_sql ROLLBACK;" -v VERBOSITY=terse
   step create '' cluster_sql "SELECT :'data' || '/base/' || oid FROM pg_database
-    WHERE datname ~ '^futago_import_[0-9]+\$'" -v "data=$data" >"$work/directories"
+    WHERE datname ~ '^futago_import_[0-9]+\$'" -v "data=$data" >"$status/directories"
 }
 
 # Loads and compares all databases.
@@ -84,17 +84,17 @@ copy_databases() {
     compare_sort_order "$index"
   done
   ! $stops_writers || close_source
-  touch "$work/loaded"
+  touch "$status/loaded"
   for index in "${!names[@]}"; do
     compare "$index"
-  done >"$work/proof"
+  done >"$status/proof"
   elapsed=$((SECONDS - started + 1))
 }
 
 work_rehearse() {
   create_databases
   copy_databases
-  cat "$work/proof"
+  cat "$status/proof"
   result rehearsed "$elapsed"
 }
 
@@ -104,5 +104,5 @@ watch_rehearse() {
 
 end_rehearse() {
   end_own_sessions && drop_unfinished || result not-dropped
-  [ ! -e "$work/worked" ] || touch "$work/succeeded"
+  [ ! -e "$status/worked" ] || touch "$status/succeeded"
 }

@@ -1,14 +1,14 @@
 # shellcheck shell=bash
-# The move: after the comparison, one transaction gives the roles their rights and the databases their names.
+# The move: after the comparison, one transaction gives the roles their logins and the databases their names.
 
-readonly LOGIN_ROLE=futago_verify
+readonly LOGIN_ROLE=futago_verify REOPEN_TIMEOUT_SECONDS=240
 
 work_move() {
   open_record || abort disk-full "$mount"
   create_databases
   copy_databases
-  result moved "$elapsed" >>"$work/proof"
-  store proof <"$work/proof" || abort disk-full "$mount"
+  result moved "$elapsed" >>"$status/proof"
+  store proof <"$status/proof" || abort disk-full "$mount"
   commit
 }
 
@@ -33,9 +33,9 @@ commit() {
   step commit '' cluster_sql "SELECT format('ALTER ROLE %I PASSWORD %L;', rolname, rolpassword) FROM pg_authid
     WHERE rolname = :'name'" -v "name=$default_owner" | store previous-password.sql || abort disk-full "$mount"
   printf %s "$identities" | store identities || abort disk-full "$mount"
-  touch "$work/committing"
+  touch "$status/committing"
   # A database cannot be renamed while it has sessions.
-  while sleep 0.3; do
+  while pause 0.5; do
     for index in "${!names[@]}"; do
       cluster_sql "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname IN (:'name', '${copies[index]}')
         AND EXISTS (SELECT FROM pg_database WHERE datname = '${copies[index]}')" -v "name=${targets[index]}" &>/dev/null
@@ -45,25 +45,42 @@ commit() {
     -v VERBOSITY=terse
 }
 
-# Once the commit might have happened, only the cluster can tell whether the source may accept writes again.
+# Once the commit might have happened, only the cluster can tell whether the source may accept writes again. A session
+# that cannot be ended might still be committing.
 end_move() {
   local committed=1
-  end_own_sessions
-  if [ -e "$work/committing" ]; then
+  if [ ! -e "$status/committing" ]; then
+    end_own_sessions
+  elif is_mounted && end_own_sessions; then
+    is_committed "$records/current"
+    committed=$?
+  else
     committed=2
-    ! is_mounted || { is_committed "$records/current"; committed=$?; }
   fi
   case $committed in
     0)
+      forget_reopening
       accept_md5_passwords
-      rm -f "$work/failure"
-      touch "$work/succeeded"
+      rm -f "$status/failure"
+      touch "$status/succeeded"
       ;;
     1)
-      [ ! -e "$work/source-changed" ] || reopen_source "$maintenance_database" "$reopen_sql"
+      [ ! -e "$status/source-changed" ] || keep_reopening_source
       is_mounted && drop_unfinished && [ ! -e "$records/current/reopen.sql" ] && rm -rf "$records/current"
       ;;
   esac
+}
+
+# The source might be restarting. A tunnel through Futago does not come back.
+keep_reopening_source() {
+  local end=$((SECONDS + REOPEN_TIMEOUT_SECONDS))
+  until reopen_source "$maintenance_database" "$reopen_sql"; do
+    if $is_canceled || ((SECONDS >= end)) || [[ ${source_environment[*]} == *PGHOSTADDR=* ]]; then
+      report_not_reopened
+      return
+    fi
+    pause 3
+  done
 }
 
 # The method md5 uses SCRAM for the roles that have a SCRAM password. "futago apply" keeps this choice.
@@ -88,7 +105,7 @@ drop_replaced() {
 # Repeats what follows the commit, because the node might have failed in between, and prints the proof.
 do_conclude() {
   is_committed "$records/current" || fail_with no-database
-  accept_md5_passwords && drop_replaced && cat "$records/current/proof"
+  forget_reopening && accept_md5_passwords && drop_replaced && cat "$records/current/proof"
 }
 
 drop_login_role() {

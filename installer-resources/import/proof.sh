@@ -14,11 +14,12 @@ read_facts() {
 # hash_source INDEX [SNAPSHOT]
 hash_source() {
   step compare "${names[$1]}" on_source "${names[$1]}" read_facts "$1" >"$work/$1/source.rows" \
-    <<<"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; ${2:+"SET TRANSACTION SNAPSHOT '$2';"} $ROWS_SQL"
+    <<<"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; ${2:+"SET TRANSACTION SNAPSHOT '$2';"}
+      $ALL_SCHEMAS_SQL $ROWS_SQL"
 }
 
 hash_copy() {
-  step compare "${names[$1]}" on_cluster "${copies[$1]}" read_facts "$1" >"$work/$1/copy.rows" <<<"$ROWS_SQL"
+  step compare "${names[$1]}" on_cluster "${copies[$1]}" read_facts "$1" >"$work/$1/copy.rows" <<<"$ALL_SCHEMAS_SQL $ROWS_SQL"
 }
 
 # A sequence can advance during the dump, whatever the locks and snapshots.
@@ -35,13 +36,15 @@ copy_sequences() {
 # compare INDEX: prints the proof.
 compare() {
   local directory=$work/$1 name=${targets[$1]} side table rows hash count
-  await_file "$directory/cataloged"
+  # Reading the large objects again takes no longer than the load did.
+  await_file "$directory/cataloged" $((2 * SECONDS + SOURCE_TIMEOUT_SECONDS))
   step compare "$name" copy_sequences "$1"
   step compare "$name" on_cluster "${copies[$1]}" read_facts "$1" >"$directory/copy.catalog" <<<"$CATALOG_SQL"
   for side in source copy; do
-    sort "$directory/$side.rows" "$directory/$side.catalog" >"$directory/$side" || exit
+    sort "$directory/$side.rows" "$directory/$side.catalog" >"$directory/$side.all" &&
+      grep -av $'^extension-table\t' "$directory/$side.all" >"$directory/$side" &&
+      [ "$(grep -acx end "$directory/$side")" = 2 ] || abort compare "$name" "the description of the $side is incomplete"
   done
-  grep -aq $'^database\t' "$directory/source" || abort compare "$name" 'the source has described nothing'
   cmp -s "$directory/source" "$directory/copy" || abort differs "$name" \
     "$(comm -23 "$directory/source" "$directory/copy" | head -n "$SHOWN_DIFFERENCES" | paste -s -d ';')" \
     "$(comm -13 "$directory/source" "$directory/copy" | head -n "$SHOWN_DIFFERENCES" | paste -s -d ';')"
@@ -54,15 +57,17 @@ compare() {
     "$directory/copy")
   result equal "$name" "${count[@]}"
   cat "$directory/sort-order"
+  table=$(comm -23 "$directory/source.all" "$directory/copy.all" | cut -f 2 | paste -s -d ' ')
+  [ -z "$table" ] || result extension-rows "$name" "$table"
 }
 
 # Sorts a sample of the copy's text on both servers. Another order is no loss of data, but applications can see it.
 compare_sort_order() {
   local sample sorting on_source in_copy first second
-  sample=$(step compare "${names[$1]}" on_cluster "${copies[$1]}" read_facts "$1" <<<"$SAMPLE_SQL") || exit
+  sample=$(step compare "${names[$1]}" on_cluster "${copies[$1]}" read_facts "$1" <<<"$ALL_SCHEMAS_SQL $SAMPLE_SQL") || exit
   sample=$(sort -u <<<"$sample" | grep . | paste -s -d ,)
   sorting="SELECT hex FROM unnest('{$sample}'::text[]) hex
-    ORDER BY convert_from(decode(hex, 'hex'), getdatabaseencoding()), hex COLLATE \"C\""
+    ORDER BY convert_from(decode(hex, 'hex'), getdatabaseencoding()) COLLATE \"default\", hex COLLATE \"C\""
   on_source=$(step compare "${names[$1]}" on_source "${names[$1]}" sql "$sorting") || exit
   in_copy=$(step compare "${names[$1]}" on_cluster "${copies[$1]}" sql "$sorting") || exit
   if [ "$on_source" = "$in_copy" ]; then

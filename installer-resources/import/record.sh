@@ -60,15 +60,22 @@ drop_unfinished() {
 
 # reopen_source DATABASE STATEMENTS: also ends the sessions of a node that has failed, which still hold their locks.
 reopen_source() {
+  local sql_timeout=60
   as_client "$1" sql "SET default_transaction_read_only = off; SET standard_conforming_strings = on;
     SET search_path = pg_catalog; $2
     SELECT pg_terminate_backend(pid) FROM pg_stat_activity
-      WHERE application_name = '$SESSION_NAME' AND usename = session_user AND pid <> pg_backend_pid()" >/dev/null 2>"$credentials/errors" || {
-    result not-reopened "$(summary_of "$credentials/errors")"
-    return 1
-  }
+      WHERE application_name = '$SESSION_NAME' AND usename = session_user AND pid <> pg_backend_pid()" \
+    >/dev/null 2>"$credentials/errors" || return
   result reopened
-  ! is_mounted || rm -f "$records/current/reopen.sql"
+  forget_reopening
+}
+
+forget_reopening() {
+  ! is_mounted || [ ! -e "$records/current/reopen.sql" ] || { rm "$records/current/reopen.sql" && sync "$records/current"; }
+}
+
+report_not_reopened() {
+  result not-reopened "$(summary_of "$credentials/errors")"
 }
 
 # Undoes a move that is not committed, according to its record.
@@ -77,12 +84,13 @@ undo_recorded_move() {
   end_own_sessions || fail_with no-database
   is_committed "$current"
   case $? in
-    0) result committed && return ;;
+    0) result committed && forget_reopening && drop_unfinished; return ;;
     2) fail_with no-database ;;
   esac
   if [ -s "$current/reopen.sql" ]; then
     [ "$source_label" = "$(<"$current/source")" ] || fail_with other-source "$(<"$current/source")"
-    reopen_source "$(<"$current/reopen.database")" "$(<"$current/reopen.sql")" || fail_with source-closed
+    reopen_source "$(<"$current/reopen.database")" "$(<"$current/reopen.sql")" ||
+      { report_not_reopened && fail_with source-closed; }
   fi
   drop_unfinished && rm -rf "$current"
 }
@@ -114,14 +122,14 @@ do_clean_up_after_failover() {
 
 # Prints what earlier imports have left, and the size of the data disk.
 do_state() {
-  local directory state
+  local directory state count
   result space "$(free_bytes "$data")" "$(($(stat -f -c '%b*%S' "$data")))"
   if is_running; then
-    result running "$(<"$work/id")"
-  elif [ -e "$work/succeeded" ]; then
-    result succeeded "$(<"$work/id")"
-  elif [ -s "$work/failure" ]; then
-    head -n 1 "$work/failure"
+    result running "$(<"$status/id")"
+  elif [ -e "$status/succeeded" ]; then
+    result succeeded "$(<"$status/id")"
+  elif [ -s "$status/failure" ]; then
+    head -n 1 "$status/failure"
   fi
   ! is_scratch_running || [ ! -e "$scratch/loaded" ] || result staged "$(<"$scratch/loaded")"
   for directory in "$records"/*; do
@@ -136,5 +144,8 @@ do_state() {
     esac
     result record "$state" "$(<"$directory/id")" "$(<"$directory/source")" "$(paste -s -d , "$directory/targets")"
   done
+  # A rehearsal has no record.
+  count=$(cluster_sql "SELECT count(*) FROM pg_database WHERE datname ~ '^futago_import_[0-9]+\$'") || exit 2
+  [ "$count" = 0 ] || result record unfinished - - ''
   echo end
 }

@@ -1,14 +1,23 @@
 -- Prints each table with its row count and the sum of the first 64 bits of its rows' MD5 hashes, which needs no key and
--- no sorting. Runs on PostgreSQL 9.2 and later.
+-- no sorting. Runs on PostgreSQL 9.2 and later, after all-schemas.sql.
 -- The text of floating-point numbers changed in 12. For an older source, they are compared by their bits.
 SELECT :source_version < 120000 AS by_bits, CASE WHEN :source_version < 120000 THEN 0 ELSE 3 END AS digits \gset
 SET extra_float_digits = :digits;
 
-WITH RECURSIVE tables AS (
-  SELECT c.oid, translate(nspname || '.' || relname, E'\t\n\r', '???') AS name, dumped.condition
+-- A row can land in another hash partition, for example if its key is an enum. Such a table is compared as a whole.
+SELECT CASE WHEN :SERVER_VERSION_NUM >= 110000 THEN 'SELECT partrelid FROM pg_partitioned_table WHERE partstrat = ''h'''
+  ELSE 'SELECT 0::oid' END AS hashed \gset
+
+WITH RECURSIVE partitions (oid) AS (
+  SELECT inhrelid FROM pg_inherits WHERE inhparent IN (:hashed)
+  UNION SELECT inhrelid FROM pg_inherits JOIN partitions ON inhparent = partitions.oid),
+tables AS (
+  SELECT c.oid, translate(nspname || '.' || relname, E'\t\n\r', '???') AS name, dumped.condition,
+    CASE relkind WHEN 'r' THEN 'ONLY' END AS scope
   FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
     LEFT JOIN (SELECT unnest(extconfig) AS oid, unnest(extcondition) AS condition FROM pg_extension) dumped ON dumped.oid = c.oid
-  WHERE relkind = 'r' AND nspname !~ '^pg_' AND nspname <> 'information_schema'
+  WHERE (relkind = 'r' OR c.oid IN (:hashed)) AND c.oid NOT IN (SELECT oid FROM partitions)
+    AND nspname !~ '^pg_' AND nspname <> 'information_schema'
     AND (dumped.oid IS NOT NULL
       OR NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype = 'e'))),
 -- The columns. For an older source, domains and composite types are resolved down to their fields.
@@ -33,9 +42,18 @@ fields AS (
     WHEN typcategory = 'G' AND type < 16384 THEN format('%s(%s)', typsend, expression)
     ELSE expression END AS value
   FROM parts JOIN pg_type t ON t.oid = type WHERE NOT (:'by_bits' AND typtype = 'd'))
-SELECT format('SELECT ''table'', %L, count(*),
-    left(md5(coalesce(sum((''x'' || left(md5(ROW(%s)::text), 16))::bit(64)::bigint), 0)::text), 16)
-    FROM (SELECT * FROM ONLY %s %s) t', name, list, tables.oid::regclass, condition)
+SELECT statement FROM (SELECT '' AS name, :'use_all_schemas'::text AS statement UNION ALL
+SELECT name, format('SELECT ''table'', %L, count(*),
+    left(md5(coalesce(sum((''x''::text || left(md5(ROW(%s)::text), 16))::bit(64)::bigint), 0)::text), 16)
+    FROM (SELECT * FROM %s %s %s) t', name, list, scope, tables.oid::regclass, condition)
 FROM tables LEFT JOIN (
   SELECT relation, string_agg(value, ', ' ORDER BY expression) AS list FROM fields GROUP BY relation) lists ON relation = tables.oid
-ORDER BY name \gexec
+) statements ORDER BY name \gexec
+RESET search_path;
+
+-- pg_dump leaves out the other tables of extensions, which get their rows from the extension's own script.
+SELECT format('SELECT ''extension-table'', %L, count(*) FROM ONLY %s', translate(nspname || '.' || relname, E'\t\n\r', '???'), c.oid::regclass)
+FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace JOIN pg_depend ON classid = c.tableoid AND objid = c.oid
+WHERE relkind = 'r' AND deptype = 'e' AND c.oid NOT IN (SELECT unnest(extconfig) FROM pg_extension)
+  AND has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(c.oid, 'SELECT') \gexec
+SELECT 'end';

@@ -47,7 +47,7 @@ do_sandboxed() {
   read_job
   exec 9>"$scratch/alive" && flock 9 && cd "$scratch" || exit
   { load_file >"$scratch/outcome" 2>&1 && echo "$id" >"$scratch/loaded" || touch "$scratch/failed"; } 9>&- &
-  while [ -e "$scratch/wanted" ]; do sleep 0.2 9>&-; done
+  while [ -e "$scratch/wanted" ]; do sleep 1 9>&-; done
 }
 
 work_stage() {
@@ -55,7 +55,7 @@ work_stage() {
   until [ -s "$scratch/loaded" ]; do
     [ ! -e "$scratch/failed" ] || abort file '' "$(summary_of "$scratch/outcome")"
     is_scratch_running || ((SECONDS < end)) || abort sandbox '' "$(summary_of "${self%/*}/log")"
-    sleep 0.2
+    pause 1
   done
 }
 
@@ -64,8 +64,8 @@ watch_stage() {
 }
 
 end_stage() {
-  if [ -e "$work/worked" ]; then
-    touch "$work/succeeded"
+  if [ -e "$status/worked" ]; then
+    touch "$status/succeeded"
   else
     stop_scratch_server
     rm -rf "$scratch"
@@ -126,6 +126,8 @@ run_file() {
 load_file() {
   local known
   export PGHOST=$scratch PGUSER=$LOADER PGOPTIONS='-c default_transaction_read_only=off -c statement_timeout=0 -c lc_messages=C'
+  # Old versions of pg_dump create the event triggers before other objects.
+  ! $is_pg_dump || PGOPTIONS+=' -c session_replication_role=replica'
   generate_locales && initdb -N -A trust -U postgres -E "$encoding" "--locale=$locale" --lc-messages=C empty >/dev/null || return
   : >roles
   run_file schema

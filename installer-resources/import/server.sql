@@ -14,7 +14,9 @@ SELECT row_to_json(r) FROM (
           is_grantable AS grantable
         FROM aclexplode(datacl)) g)) END AS grants,
     ARRAY(SELECT DISTINCT pg_get_userbyid(refobjid)::text FROM pg_shdepend
-      WHERE refclassid = 'pg_authid'::regclass AND (dbid = d.oid OR classid = 'pg_database'::regclass AND objid = d.oid)) AS roles,
+      WHERE refclassid = 'pg_authid'::regclass AND (dbid = d.oid OR classid = 'pg_database'::regclass AND objid = d.oid)
+      -- pg_shdepend does not record the first superuser.
+      UNION SELECT pg_get_userbyid(10)::text) AS roles,
     (SELECT count(*) FROM pg_prepared_xacts WHERE database = datname) AS prepared
   FROM pg_database d WHERE datname NOT IN ('template0', 'template1') ORDER BY datname) r;
 

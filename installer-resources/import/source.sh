@@ -12,7 +12,7 @@ readonly END_SESSIONS="SELECT pg_stat_clear_snapshot();
 # Records how to undo it, and then turns clients away.
 stop_writers() {
   store reopen.database <<<"$maintenance_database" && store reopen.sql <<<"$reopen_sql" || abort disk-full "$mount"
-  touch "$work/source-changed"
+  touch "$status/source-changed"
   step stop '' on_source "$maintenance_database" sql "$stop_sql"
 }
 
@@ -23,7 +23,7 @@ print_heartbeats_until() {
     if ((beats++ % 5 == 0)); then
       if $stops_writers; then echo "$END_SESSIONS;"; else echo 'SELECT 1;'; fi
     fi
-    sleep 0.2
+    pause 0.2
   done
 }
 
@@ -34,10 +34,10 @@ print_holder_script() {
     printf '%s\n' "$END_SESSIONS; SET statement_timeout = '60s';" "$LOCK_SQL" 'SET statement_timeout = 0;'
   fi
   printf '%s\n' "SELECT pg_export_snapshot() \\g '$1/snapshot'" "\\! touch '$1/held'"
-  print_heartbeats_until "$work/loaded"
+  print_heartbeats_until "$status/loaded"
   printf '%s\n' "\\! rm '$1/heartbeat'" "\\o '$1/source.catalog'" "$CATALOG_SQL" '\o' "\\! touch '$1/cataloged'"
   # The locks outlast the commit. The job ends this session.
-  print_heartbeats_until "$work/never"
+  print_heartbeats_until "$status/never"
 }
 
 # hold INDEX: returns when the snapshot exists.
@@ -49,12 +49,15 @@ hold() {
       step source-session "${names[$1]}" on_source "${names[$1]}" read_facts "$1" >"$directory/heartbeat"
     abort source-session "${names[$1]}" ''
   } &
-  await_file "$directory/held"
+  await_file "$directory/held" $((SECONDS + SOURCE_TIMEOUT_SECONDS))
 }
 
-# The job ends this wait if the process that should create the file fails.
+# await_file FILE DEADLINE: the job ends this wait if the process that should create the file fails.
 await_file() {
-  until [ -e "$1" ]; do sleep 0.1; done
+  until [ -e "$1" ]; do
+    ((SECONDS < $2)) || abort source-silent "$SOURCE_TIMEOUT_SECONDS"
+    pause 0.1
+  done
 }
 
 # Afterwards, nobody can write to the source, and no transaction is open that could still commit.
@@ -66,7 +69,7 @@ close_source() {
       left=$(step close "$name" on_source "$maintenance_database" sql \
         "SELECT count(pg_terminate_backend(pid)) $OWNER_SESSIONS AND datname = :'name'" -v "name=$name") || exit
       [ "$left" != 0 ] || continue 2
-      sleep 0.2
+      pause 0.2
     done
     abort close "$name" "$left sessions did not end"
   done

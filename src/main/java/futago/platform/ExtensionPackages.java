@@ -10,7 +10,7 @@ public record ExtensionPackages(Platform platform, String version) {
   private static final String IN_SERVER = "server";
   private static final String NONE = "-";
   private static final List<List<String>> TABLE =
-      Template.render("common/extensions.txt", Map.of())
+      Template.render("import/extensions.txt", Map.of())
           .lines()
           .filter(line -> !line.startsWith("#"))
           .map(line -> List.of(line.split(" ")))

@@ -136,6 +136,25 @@ final class ImportHost implements AutoCloseable {
     return result.answer().strip();
   }
 
+  /// Starts a superuser's client on the old server's database `shop`, which reconnects for each
+  /// write.
+  ///
+  /// @param statements they must print the number of the row
+  void startWriter(String statements) throws Exception {
+    String loop =
+        "while :; do n=$(%s -h %s -U postgres -d shop -c %s) && echo $n; done"
+            .formatted(PSQL, SOURCE_ADDRESS, Shell.quote(statements));
+    sh(
+        "setsid sh -c %s >/run/writer.rows 2>/run/writer.errors </dev/null &"
+            .formatted(Shell.quote(loop)));
+    LabCluster.await("the client writes", Duration.ofMinutes(1), () -> !acknowledged().isEmpty());
+  }
+
+  /// Returns the rows that the old server has acknowledged to that client.
+  List<String> acknowledged() throws Exception {
+    return sh("cat /run/writer.rows").lines().toList();
+  }
+
   /// Describes the cluster's databases and roles, to show that nothing has changed.
   String fingerprint() throws Exception {
     return onCluster(

@@ -3,6 +3,7 @@ package futago.endtoend;
 import static futago.endtoend.LabCluster.await;
 import static futago.endtoend.RunningApplication.RECOVERY_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import futago.practice.lab.SpareMachines;
 import java.time.Duration;
@@ -53,6 +54,28 @@ class LifecycleLabTest {
     standby = CLUSTER.peerOf(active);
     serverStart = client.serverStartTime();
     start = Instant.now();
+  }
+
+  /// The client has the password of the old server, and the cluster was built with another.
+  @Test
+  @Order(0)
+  void importedDatabase() throws Exception {
+    assumeTrue(CLUSTER.imported().isPresent(), "the import is part of the build");
+    RecommendedCluster.Imported imported = CLUSTER.imported().get();
+    assertThat(imported.arrived()).containsAll(imported.acknowledged()).isNotEmpty();
+    assertThat(imported.output())
+        .contains(
+            "app equals its source",
+            "crm equals its source",
+            "A client has logged in",
+            "[backup.now]");
+
+    CLUSTER.lab().powerOff(active);
+
+    application.longestPauseSince(start);
+    assertThat(client.servingHost()).isEqualTo(standby);
+    assertThat(client.rowHashes()).isEqualTo(imported.sourceHashes());
+    application.assertHealthyAndComplete();
   }
 
   /// The login shell, the host names and the revoked catalog stay as they are for all later steps.

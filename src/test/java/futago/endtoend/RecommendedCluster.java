@@ -6,9 +6,11 @@ import futago.command.Shell;
 import futago.practice.lab.Lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -17,7 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The cluster that the README recommends, in the lab: fencing, a witness, a replication network,
-/// backups and alerts. It holds Pagila, and a second database with extensions. Options:
+/// backups and alerts. Pagila and a second database with extensions are imported into it from an
+/// older PostgreSQL, to which a client is writing. Options:
 /// - `-Dfutago.lab.snapshot=NAME` starts from that snapshot, or saves it after the build;
 /// - `-Dfutago.lab.builtBy=COMMAND` builds the cluster with an older `futago`, and upgrades it;
 /// - `-Dfutago.lab.reuse=NAME` leaves that lab up, and builds the cluster only if it is down.
@@ -42,6 +45,16 @@ final class RecommendedCluster implements BeforeAllCallback, AfterAllCallback {
   private LabMachines machines;
   private ObjectNode spec;
   private Optional<RunningApplication> application = Optional.empty();
+
+  private Optional<Imported> imported = Optional.empty();
+
+  /// What the import has done.
+  ///
+  /// @param sourceHashes see [ApplicationClient#rowHashes]
+  /// @param acknowledged the rows that the source has acknowledged to its client
+  /// @param arrived the rows of that client in the cluster
+  record Imported(
+      String output, List<String> sourceHashes, Set<Long> acknowledged, Set<Long> arrived) {}
 
   private static Optional<String> property(String name) {
     return Optional.ofNullable(System.getProperty(name));
@@ -77,12 +90,12 @@ final class RecommendedCluster implements BeforeAllCallback, AfterAllCallback {
   private void build() throws Exception {
     LabMachines.inParallel(nodes(), node -> prepare(node, DISK_MIB));
     String[] apply = LabCluster.words("apply", specFile());
+    var secrets = new HashMap<>(SECRETS);
+    secrets.put("FUTAGO_POSTGRES_PASSWORD", "replaced by the import");
     LabCluster.Result built =
-        BUILT_BY.isPresent()
-            ? cluster.run(Path.of(BUILT_BY.get()), SECRETS, apply)
-            : cluster.futagoWith(SECRETS, apply);
+        cluster.run(BUILT_BY.map(Path::of).orElse(LabCluster.COMMAND), secrets, apply);
     assertThat(built.status()).as(built.output()).isZero();
-    loadDatabases();
+    importDatabases();
     if (SNAPSHOT.isPresent()) {
       lab().saveSnapshot(SNAPSHOT.get());
     }
@@ -109,20 +122,32 @@ final class RecommendedCluster implements BeforeAllCallback, AfterAllCallback {
     return Integer.parseInt(machines.run(node, "cat /etc/data-sectors")) / SECTORS_PER_MIB;
   }
 
-  private void loadDatabases() throws Exception {
-    String active = new LabInspector(cluster).active();
+  private void importDatabases() throws Exception {
+    try (var source = new LabSourceServer(cluster)) {
+      fill(source);
+      List<String> hashes = source.client().rowHashes();
+      try (ClientRun writer = source.startWriter()) {
+        String output = succeeds("import", "--from", source.uri(), "--confirm", "pgha");
+        imported =
+            Optional.of(
+                new Imported(output, hashes, writer.acknowledged(), client().writtenRows()));
+      }
+    }
+  }
+
+  private static void fill(LabSourceServer source) throws Exception {
     boolean hasPagila = Files.isDirectory(PAGILA);
     if (hasPagila) {
-      load(active, PAGILA.resolve("pagila-schema.sql"));
-      load(active, PAGILA.resolve("pagila-data.sql"));
+      source.load(PAGILA.resolve("pagila-schema.sql"));
+      source.load(PAGILA.resolve("pagila-data.sql"));
     } else {
       LabCluster.log(PAGILA + " is absent: generated tables take its place");
-      load(active, LabMachines.RESOURCES.resolve("without-pagila.sql"));
+      source.load(LabMachines.RESOURCES.resolve("without-pagila.sql"));
     }
-    load(active, LabMachines.RESOURCES.resolve("application.sql"));
+    source.load(LabMachines.RESOURCES.resolve("application.sql"));
     if (hasPagila) {
       assertThat(
-              client().rowHashes().stream()
+              source.client().rowHashes().stream()
                   .filter(line -> line.startsWith("app."))
                   .mapToInt(line -> Integer.parseInt(line.split("\\|", -1)[1]))
                   .sum())
@@ -130,8 +155,9 @@ final class RecommendedCluster implements BeforeAllCallback, AfterAllCallback {
     }
   }
 
-  private void load(String node, Path file) throws Exception {
-    machines.run(node, "cd /; runuser -u postgres -- psql -Xq -v ON_ERROR_STOP=1 -d app", file);
+  /// Empty if the cluster comes from a snapshot or from an earlier run.
+  Optional<Imported> imported() {
+    return imported;
   }
 
   /// Runs a statement as the owner would, as the superuser on the active node.

@@ -1,6 +1,7 @@
 package futago.operation.importing;
 
 import futago.cluster.health.StorageMessages;
+import futago.command.Secret;
 import futago.operation.importing.ImportRequest.Choice;
 import futago.operation.importing.catalog.DatabaseContents;
 import futago.operation.importing.catalog.SourceServer;
@@ -25,7 +26,7 @@ record DatabaseChecks(
     if (!database.settings().isEmpty()) {
       String settings =
           database.settings().entrySet().stream()
-              .map(setting -> setting.getKey() + " = " + setting.getValue())
+              .map(setting -> describe(setting.getKey(), setting.getValue()))
               .collect(Collectors.joining("; "));
       findings.note("import.note.settings", name, settings);
     }
@@ -48,6 +49,11 @@ record DatabaseChecks(
     if (request.stopsWriters()) {
       checkStopping(name);
     }
+  }
+
+  /// An application's own setting can be a secret, such as `pgrst.jwt_secret`.
+  private static String describe(String setting, String value) {
+    return setting + " = " + (setting.contains(".") ? Secret.MASK : value);
   }
 
   private void checkObjects(String name) {

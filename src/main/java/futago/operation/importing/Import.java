@@ -38,6 +38,7 @@ public final class Import implements Operation, AutoCloseable {
   private Optional<DumpContents> dump = Optional.empty();
   private Optional<Destination> scratchHost = Optional.empty();
   private boolean hasStaged;
+  private boolean hasUndone;
   private ImportFindings findings;
 
   public Import(ImportRequest request) {
@@ -145,11 +146,19 @@ public final class Import implements Operation, AutoCloseable {
       return Proposal.refused("import.busy", destination.active().name());
     }
     if (state.running().isEmpty() && state.interrupted().isPresent()) {
-      return request.mode() == Mode.CHECK
-          ? Proposal.refused("import.interrupted", state.interrupted().get().source())
-          : undo(destination, ready -> ready.withoutConsent().followedBy(() -> Optional.of(this)));
+      Move interrupted = state.interrupted().get();
+      if (request.mode() != Mode.CHECK && !hasUndone) {
+        return undo(destination, ready -> ready.withoutConsent().followedBy(this::afterUndoing));
+      }
+      if (interrupted.progress() == Progress.SOURCE_STOPPED) {
+        return Proposal.refused("import.interrupted", interrupted.source());
+      }
     }
-    Optional<Move> move = state.moves().stream().filter(each -> each.id().equals(id())).findFirst();
+    Optional<Move> move =
+        state.moves().stream()
+            .filter(each -> each.id().equals(id()))
+            .filter(each -> state.running().isPresent() || each.progress() != Progress.UNFINISHED)
+            .findFirst();
     if (move.isPresent() && move.get().progress() == Progress.FINISHED) {
       return new Proposal.NothingToDo(
           Message.of(
@@ -165,16 +174,23 @@ public final class Import implements Operation, AutoCloseable {
   }
 
   /// Returns what is left of a job or a move of the same request, if there is one.
-  private Optional<Proposal> resumption(Destination destination, Optional<Move> move) {
+  private Optional<Proposal> resumption(Destination destination, Optional<Move> move)
+      throws InterruptedException {
     ImportState state = destination.state();
     boolean isRunning = state.running().equals(Optional.of(id()));
     if (move.isPresent()) {
-      return Optional.of(proposals(destination).resume(move.get().databases(), !isRunning));
+      Optional<SourceAccess> access =
+          isRunning && request.stopsWriters() ? accessIfReachable(destination) : Optional.empty();
+      return Optional.of(
+          proposals(destination)
+              .resume(
+                  move.get().databases(), !isRunning, access, fromStandby(access, destination)));
     }
     if (request.mode() == Mode.REHEARSE
         && (isRunning || state.succeeded().equals(Optional.of(id())))) {
       scratchHost = Optional.of(destination).filter(_ -> request.isFile());
-      return Optional.of(proposals(destination).resume(List.of(), false));
+      return Optional.of(
+          proposals(destination).resume(List.of(), false, Optional.empty(), Optional.empty()));
     }
     // The job has no record during its first moments, and while it undoes a failure.
     return Optional.<Proposal>of(
@@ -213,6 +229,11 @@ public final class Import implements Operation, AutoCloseable {
     }
   }
 
+  private Optional<Operation> afterUndoing() {
+    hasUndone = true;
+    return Optional.of(this);
+  }
+
   private Optional<Operation> afterStaging() {
     hasStaged = true;
     return Optional.of(this);
@@ -233,13 +254,7 @@ public final class Import implements Operation, AutoCloseable {
       return verdict();
     }
     Optional<SourceAccess> fromStandby =
-        transfer.get().stopsWriters()
-            ? Optional.of(
-                connector
-                    .orElseThrow()
-                    .accessAfterFailover(
-                        access, destination.standby(), destination.cluster(), program))
-            : Optional.empty();
+        fromStandby(Optional.of(access).filter(_ -> transfer.get().stopsWriters()), destination);
     return proposals(destination).transfer(transfer.get(), findings, access, fromStandby);
   }
 
@@ -290,6 +305,29 @@ public final class Import implements Operation, AutoCloseable {
     return connector
         .orElseThrow()
         .connectFrom(destination.active(), destination.cluster(), destination.program());
+  }
+
+  private Optional<SourceAccess> accessIfReachable(Destination destination)
+      throws InterruptedException {
+    try {
+      return connect(destination).access();
+    } catch (SourceConnector.UnreachableException _) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<SourceAccess> fromStandby(Optional<SourceAccess> access, Destination destination)
+      throws InterruptedException {
+    return access.isEmpty()
+        ? access
+        : Optional.of(
+            connector
+                .orElseThrow()
+                .accessAfterFailover(
+                    access.get(),
+                    destination.standby(),
+                    destination.cluster(),
+                    destination.program()));
   }
 
   private ImportProposals proposals(Destination destination) {

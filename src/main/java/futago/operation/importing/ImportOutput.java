@@ -28,7 +28,7 @@ final class ImportOutput implements OutputReader {
   static final Set<String> NOTICES =
       Set.of(
           ("table equal same-order other-order moved rehearsed reopened not-reopened not-dropped"
-                  + " committed still-running replaced-kept logged-in")
+                  + " committed still-running replaced-kept logged-in extension-rows")
               .split(" "));
 
   /// Starts a step that runs the program.

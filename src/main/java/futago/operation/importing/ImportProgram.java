@@ -30,6 +30,7 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
           "lock.sql",
           "logged.sql",
           "functions.sql",
+          "all-schemas.sql",
           "rows.sql",
           "catalog.sql",
           "sample.sql",
@@ -41,7 +42,7 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
       List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "bash");
   private static final String INSTALL =
       """
-      install -d -m 755 "${1%/*}" && install -d -m 700 -o postgres -g postgres "$2" || exit
+      install -d -m 755 "${1%/*}" && install -d -m 700 -o postgres -g postgres "$2" "${1%/*}/status" || exit
       cat >"$1.new" && [ "$(wc -c <"$1.new")" = "$3" ] && chmod 644 "$1.new" && mv "$1.new" "$1"
       """;
 

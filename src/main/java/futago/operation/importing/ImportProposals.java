@@ -67,13 +67,22 @@ record ImportProposals(ImportRequest request, String id, Destination destination
   /// Follows a job that an earlier run has started, or finishes a move that is committed.
   ///
   /// @param databases their names in the cluster
-  Proposal.Ready resume(List<String> databases, boolean isCommitted) {
+  /// @param access how to reopen the source after a failure
+  Proposal.Ready resume(
+      List<String> databases,
+      boolean isCommitted,
+      Optional<SourceAccess> access,
+      Optional<SourceAccess> fromStandby) {
     var all =
         new ArrayList<>(
             isCommitted
                 ? steps().conclusion(databases)
                 : jobAndConclusion(Optional.empty(), databases));
-    all.addAll(steps().afterFailure(new JobVariables(), Optional.empty()));
+    all.addAll(
+        steps()
+            .afterFailure(
+                access.map(SourceAccess::variables).orElseGet(JobVariables::new),
+                fromStandby.map(SourceAccess::variables)));
     return ready(all, Message.of("import.announce.resume", request.source().label()))
         .withoutConsent()
         .advising(List.of(Message.of("import.advice.again")))

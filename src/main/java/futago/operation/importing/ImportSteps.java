@@ -23,6 +23,7 @@ import java.util.Optional;
 /// The steps of an import. The job runs on its own, so these only start it and wait for it.
 record ImportSteps(Destination destination) {
   private static final Duration JOB_TIMEOUT = Duration.ofDays(30);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
   private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(15);
   private static final Duration RESYNC_TIMEOUT = Duration.ofMinutes(30);
   private static final String LOGIN_ROLE = "futago_verify";
@@ -59,7 +60,8 @@ record ImportSteps(Destination destination) {
     var actions = new ArrayList<Action>();
     job.map(ImportProgram::start).ifPresent(actions::add);
     actions.add(
-        WaitFor.until(Message.of("import.wait.job"), ImportProgram.call("poll"), JOB_TIMEOUT));
+        new WaitFor(
+            Message.of("import.wait.job"), ImportProgram.call("poll"), JOB_TIMEOUT, POLL_INTERVAL));
     actions.add(ImportProgram.call("outcome"));
     return ImportOutput.step(id).runs(actions);
   }

@@ -35,7 +35,6 @@ record RoleCopies(
               "rolinherit INHERIT",
               "rolcreaterole CREATEROLE",
               "rolcreatedb CREATEDB",
-              "rolcanlogin LOGIN",
               "rolreplication REPLICATION",
               "rolbypassrls BYPASSRLS")
           .map(pair -> List.of(pair.split(" ")))
@@ -86,13 +85,39 @@ record RoleCopies(
         .toList();
   }
 
-  /// Until the commit, the roles have no rights, and a comment by which a cleanup finds them.
+  /// Until the commit, the new roles cannot log in, and have a comment by which a cleanup finds
+  /// them. They get their other rights now, because the load evaluates views as their owners.
   Stream<String> creation() {
-    return missing.stream()
-        .map(
-            name ->
+    var statements = new ArrayList<String>();
+    missing.forEach(
+        name ->
+            statements.add(
                 "BEGIN; CREATE ROLE %1$s; COMMENT ON ROLE %1$s IS :'unfinished'; COMMIT"
-                    .formatted(Sql.name(name)));
+                    .formatted(Sql.name(name))));
+    imported.stream()
+        .filter(role -> missing.contains(role.name()))
+        .forEach(
+            role ->
+                statements.add(
+                    "ALTER ROLE %s %s".formatted(Sql.name(role.name()), attributes(role, false))));
+    server.memberships().stream()
+        .filter(
+            membership ->
+                isCopied(membership)
+                    && (missing.contains(membership.member())
+                        || isHarmlessGroup(membership.role())))
+        .map(RoleCopies::grant)
+        .forEach(statements::add);
+    return statements.stream();
+  }
+
+  /// Whether a role of the cluster can join it early, without gaining rights outside of the copies.
+  private boolean isHarmlessGroup(String role) {
+    return missing.contains(role)
+        && !server.isSuperuser(role)
+        && server.memberships().stream()
+            .filter(each -> each.member().equals(role))
+            .allMatch(each -> isHarmlessGroup(each.role()));
   }
 
   Stream<String> configuration(List<DatabaseCopy> databases, Settings settings) {
@@ -100,7 +125,7 @@ record RoleCopies(
     missing.forEach(name -> statements.add("COMMENT ON ROLE %s IS NULL".formatted(Sql.name(name))));
     for (Role role : imported) {
       String name = Sql.name(role.name());
-      statements.add("ALTER ROLE %s %s".formatted(name, attributes(role)));
+      statements.add("ALTER ROLE %s %s".formatted(name, attributes(role, role.has("rolcanlogin"))));
       role.comment()
           .ifPresent(
               text ->
@@ -133,14 +158,15 @@ record RoleCopies(
     return statements.stream();
   }
 
-  private static String attributes(Role role) {
+  private static String attributes(Role role, boolean canLogIn) {
     String flags =
         ATTRIBUTES.stream()
             .map(pair -> (role.has(pair.getFirst()) ? "" : "NO") + pair.getLast())
             .collect(Collectors.joining(" "));
-    return "%s CONNECTION LIMIT %d%s"
+    return "%s %s CONNECTION LIMIT %d%s"
         .formatted(
             flags,
+            canLogIn ? "LOGIN" : "NOLOGIN",
             role.catalog().path("rolconnlimit").asInt(),
             role.expires().map(time -> " VALID UNTIL " + Sql.literal(time)).orElse(""));
   }

@@ -96,8 +96,6 @@ record SourceControl(SourceServer server, List<DatabaseCopy> databases, String d
                 "row_security=off",
                 90_600,
                 "idle_in_transaction_session_timeout=0",
-                120_000,
-                "tcp_user_timeout=90000",
                 140_000,
                 "idle_session_timeout=0",
                 170_000,

@@ -15,6 +15,17 @@ import java.util.stream.Stream;
 
 /// How a dump file gets into the scratch server on the active node.
 record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
+  /// The copy computes the materialized views anyway. Old dumps even do so before their grants.
+  private static final String SKIP_REFRESH =
+      "/^-- Name: .*; Type: MATERIALIZED VIEW DATA; /,/^REFRESH /s/^REFRESH MATERIALIZED VIEW"
+          + " \\(.*\\);$/UPDATE pg_catalog.pg_class SET relispopulated = true WHERE oid ="
+          + " $futago$\\1$futago$::regclass;/";
+
+  /// `pg_dump` clears the search path, but the functions in indexes and constraints might need one.
+  private static final String USE_ALL_SCHEMAS =
+      "SELECT set_config('search_path', string_agg(quote_ident(nspname), ',' ORDER BY nspname <>"
+          + " 'public', oid), false) FROM pg_namespace WHERE nspname !~ '^pg_' HAVING"
+          + " current_setting('search_path') = '';";
 
   /// Reports what can be said without loading the file.
   void check(ImportFindings findings) {
@@ -84,6 +95,7 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
             "creates_postgres",
             dump.header().databases().stream()
                 .anyMatch(database -> database.name().equals("postgres")))
+        .set("is_pg_dump", dump.text().hasClosingComment())
         .set("drops_oids", request.has(ImportRequest.Choice.DROP_OIDS))
         .set("default_owner", spec.postgresql().access().owner().orElse(""));
   }
@@ -147,6 +159,10 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
     if (dump.text().recodedFrom().isPresent()) {
       script.add("s/^SET client_encoding = '[A-Za-z0-9_]*';$/SET client_encoding = 'UTF8';/");
     }
+    script.add("/^-- Name: .*; Type: FUNCTION; /i " + USE_ALL_SCHEMAS);
+    script.add(SKIP_REFRESH);
+    // The grantor of a membership was the first superuser there, but is not here.
+    script.add("s/^\\(GRANT .*\\) GRANTED BY .*;$/\\1;/");
     script.addAll(
         List.of(
             "/^CREATE DATABASE .* WITH TEMPLATE = template0/!b",

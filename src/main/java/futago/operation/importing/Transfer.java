@@ -77,7 +77,7 @@ record Transfer(
                 Sql.script(
                     Stream.concat(
                         roles.creation(), databases.stream().flatMap(DatabaseCopy::creation))))
-            .set("settings_sql", configuration);
+            .secret("settings_sql", Secret.of(configuration));
     if (isMove) {
       boolean writable = request.has(ImportRequest.Choice.WRITABLE);
       job.secret("password_sql", roles.passwords(passwords))
