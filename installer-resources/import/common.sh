@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2030,SC2031 # Each connection has a subshell for its variables.
 # How the program reports to Futago, and how it connects to the cluster and to the source.
 
 readonly SESSION_NAME=futago-import
@@ -24,7 +25,7 @@ summary_of() {
 
 # The variables that Futago assigns. The arrays below source_files have one element for each database.
 read_job() {
-  id='' mode='' stops_writers=false source_label='' source_password='' source_options='' source_version=0
+  id='' mode='' stops_writers=false abandons_source=false source_label='' source_password='' source_options='' source_version=0
   source_environment=() source_files=() maintenance_database='' floor=0 expected_bytes=1
   names=() targets=() copies=() encodings=() load_options=() search_paths=() setup_sql=() keeps_unlogged=false
   create_sql='' settings_sql='' password_sql='' rename_sql='' stop_sql='' close_sql='' reopen_sql=''

@@ -6,6 +6,8 @@ shopt -s nullglob
 umask 077
 export LC_ALL=C HOME=/nonexistent PATH={{programs}}:/usr/sbin:/usr/bin:/sbin:/bin
 
+# Older versions of Bash write here-strings, which can contain passwords, to temporary files.
+TMPDIR=/dev/shm
 self={{self}}
 work={{work}}
 # In memory, so that a full system disk cannot keep a job from noting its failure.
@@ -20,6 +22,4 @@ scratch=$work/scratch
 
 {{parts}}
 
-cd / || exit
-"do_$1" "${@:2}"
-exit
+cd / && "do_$1" "${@:2}"

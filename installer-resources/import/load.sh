@@ -62,6 +62,13 @@ create_databases() {
     WHERE datname ~ '^futago_import_[0-9]+\$'" -v "data=$data" >"$status/directories"
 }
 
+# describe_copy INDEX PID: also waits for the process that hashes the source.
+describe_copy() {
+  hash_copy "$1"
+  wait "$2" || exit
+  compare_sort_order "$1"
+}
+
 # Loads and compares all databases.
 copy_databases() {
   local index started=$SECONDS hashing
@@ -69,20 +76,23 @@ copy_databases() {
   for index in "${!names[@]}"; do
     hold "$index"
   done
-  for index in "${!names[@]}"; do
-    if [ "$mode" = move ] && ! $stops_writers; then
-      # Only a new snapshot shows a write that the dump has missed.
+  if [ "$mode" = move ] && ! $stops_writers; then
+    # Only a new snapshot, after the last load, shows a write that a dump has missed.
+    for index in "${!names[@]}"; do
       load "$index"
+    done
+    for index in "${!names[@]}"; do
       hash_source "$index" '' &
-    else
+      describe_copy "$index" $!
+    done
+  else
+    for index in "${!names[@]}"; do
       hash_source "$index" "$(<"$work/$index/snapshot")" &
+      hashing=$!
       load "$index"
-    fi
-    hashing=$!
-    hash_copy "$index"
-    wait "$hashing" || exit
-    compare_sort_order "$index"
-  done
+      describe_copy "$index" "$hashing"
+    done
+  fi
   ! $stops_writers || close_source
   touch "$status/loaded"
   for index in "${!names[@]}"; do
@@ -103,6 +113,6 @@ watch_rehearse() {
 }
 
 end_rehearse() {
-  end_own_sessions && drop_unfinished || result not-dropped
+  { end_own_sessions && drop_unfinished; } || result not-dropped
   [ ! -e "$status/worked" ] || touch "$status/succeeded"
 }

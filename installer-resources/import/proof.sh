@@ -25,7 +25,7 @@ hash_copy() {
 # A sequence can advance during the dump, whatever the locks and snapshots.
 copy_sequences() {
   {
-    echo "CREATE TEMPORARY TABLE source (kind text, name text, value bigint, called boolean);
+    printf '%s\n' "CREATE TEMPORARY TABLE source (kind text, name text, value bigint, called boolean);
       COPY source FROM STDIN (FORMAT csv, DELIMITER E'\\t', QUOTE E'\\b');"
     grep -a $'^sequence\t' "$work/$1/source.catalog"
     printf '%s\n' '\.' "SELECT setval(c.oid, value, called) FROM source, pg_class c, pg_namespace n
@@ -41,9 +41,11 @@ compare() {
   step compare "$name" copy_sequences "$1"
   step compare "$name" on_cluster "${copies[$1]}" read_facts "$1" >"$directory/copy.catalog" <<<"$CATALOG_SQL"
   for side in source copy; do
-    sort "$directory/$side.rows" "$directory/$side.catalog" >"$directory/$side.all" &&
-      grep -av $'^extension-table\t' "$directory/$side.all" >"$directory/$side" &&
-      [ "$(grep -acx end "$directory/$side")" = 2 ] || abort compare "$name" "the description of the $side is incomplete"
+    {
+      sort "$directory/$side.rows" "$directory/$side.catalog" >"$directory/$side.all" &&
+        grep -av $'^extension-table\t' "$directory/$side.all" >"$directory/$side" &&
+        [ "$(grep -acx end "$directory/$side")" = 2 ]
+    } || abort compare "$name" "the description of the $side is incomplete"
   done
   cmp -s "$directory/source" "$directory/copy" || abort differs "$name" \
     "$(comm -23 "$directory/source" "$directory/copy" | head -n "$SHOWN_DIFFERENCES" | paste -s -d ';')" \

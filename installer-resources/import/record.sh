@@ -87,7 +87,9 @@ undo_recorded_move() {
     0) result committed && forget_reopening && drop_unfinished; return ;;
     2) fail_with no-database ;;
   esac
-  if [ -s "$current/reopen.sql" ]; then
+  if [ -s "$current/reopen.sql" ] && $abandons_source; then
+    result abandoned "$(<"$current/source")" "$(<"$current/reopen.sql")"
+  elif [ -s "$current/reopen.sql" ]; then
     [ "$source_label" = "$(<"$current/source")" ] || fail_with other-source "$(<"$current/source")"
     reopen_source "$(<"$current/reopen.database")" "$(<"$current/reopen.sql")" ||
       { report_not_reopened && fail_with source-closed; }
@@ -95,11 +97,16 @@ undo_recorded_move() {
   drop_unfinished && rm -rf "$current"
 }
 
+# Unlike drbdadm, drbdsetup needs no access to the resource file. The lines about the peer are indented.
+is_peer_primary() {
+  [[ $(drbdsetup status "$resource") == *$'\n '*role:Primary* ]]
+}
+
 # Whether the database runs here, or comes here because the other node is gone.
 await_database() {
   local end=$((SECONDS + 240))
   until is_mounted && pg_isready -q -h /var/run/postgresql -p "$port"; do
-    [[ $(drbdadm role "$resource" 2>/dev/null) != Secondary/Primary ]] && ((SECONDS < end)) || return
+    ! is_peer_primary && ((SECONDS < end)) || return
     sleep 1
   done
 }

@@ -32,7 +32,7 @@ do_receive() {
   while kill -0 "$copying" 2>/dev/null && (($2 > 1 << 24)) && sleep 1; do
     echo "progress:$((100 * $(stat -c %s "$file") / $2))"
   done
-  wait "$copying" && [ "$(stat -c %s "$file")" = "$2" ] || fail_with upload "$1"
+  { wait "$copying" && [ "$(stat -c %s "$file")" = "$2" ]; } || fail_with upload "$1"
 }
 
 launch_sandbox() {
@@ -46,7 +46,7 @@ launch_sandbox() {
 do_sandboxed() {
   read_job
   exec 9>"$scratch/alive" && flock 9 && cd "$scratch" || exit
-  { load_file >"$scratch/outcome" 2>&1 && echo "$id" >"$scratch/loaded" || touch "$scratch/failed"; } 9>&- &
+  { { load_file >"$scratch/outcome" 2>&1 && echo "$id" >"$scratch/loaded"; } || touch "$scratch/failed"; } 9>&- &
   while [ -e "$scratch/wanted" ]; do sleep 1 9>&-; done
 }
 

@@ -11,7 +11,8 @@ readonly END_SESSIONS="SELECT pg_stat_clear_snapshot();
 
 # Records how to undo it, and then turns clients away.
 stop_writers() {
-  store reopen.database <<<"$maintenance_database" && store reopen.sql <<<"$reopen_sql" || abort disk-full "$mount"
+  store reopen.database <<<"$maintenance_database" || abort disk-full "$mount"
+  store reopen.sql <<<"$reopen_sql" || abort disk-full "$mount"
   touch "$status/source-changed"
   step stop '' on_source "$maintenance_database" sql "$stop_sql"
 }

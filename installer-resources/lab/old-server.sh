@@ -12,7 +12,7 @@ pg_conftool set listen_addresses '*'
 pg_conftool set timezone Asia/Tokyo
 rules=$(echo /etc/postgresql/*/main/pg_hba.conf)
 grep -qF "$1" "$rules" || echo "host all all $1 md5" >>"$rules"
-systemctl restart 'postgresql@*-main'
+systemctl restart 'postgresql@*-main.service'
 
 runuser -u postgres -- psql -Xq -v ON_ERROR_STOP=1 -v "password=$2" <<'END'
 ALTER ROLE postgres PASSWORD :'password';

@@ -1,5 +1,6 @@
 package futago.platform;
 
+import futago.command.Run;
 import futago.command.Template;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,16 @@ import java.util.Optional;
 public record ExtensionPackages(Platform platform, String version) {
   private static final String IN_SERVER = "server";
   private static final String NONE = "-";
+  private static final String APT_KEEPS_SERVER =
+      """
+      plan=$(LC_ALL=C apt-get --simulate --no-install-recommends install "$@") || exit 2
+      ! echo "$plan" | grep -E '^Inst postgresql-[0-9.]+ \\['
+      """;
+  private static final String DNF_KEEPS_SERVER =
+      """
+      ! LC_ALL=C dnf --assumeno install "$@" | grep -E '^ postgresql[0-9]*-server '
+      """;
+
   private static final List<List<String>> TABLE =
       Template.render("import/extensions.txt", Map.of())
           .lines()
@@ -26,6 +37,13 @@ public record ExtensionPackages(Platform platform, String version) {
     return entry(extension)
         .filter(name -> !name.equals(IN_SERVER))
         .map(name -> name.formatted(version));
+  }
+
+  /// Returns a command that exits with 1 if installing these packages would update the server. Some
+  /// of them depend on its exact version.
+  public Run requireSameServer(List<String> packages) {
+    return Run.script(isDebian() ? APT_KEEPS_SERVER : DNF_KEEPS_SERVER, packages)
+        .within(PackageManager.TIMEOUT);
   }
 
   /// Returns the directory of the control files.

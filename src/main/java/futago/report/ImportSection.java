@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// The report section with the proof of each import: what was compared, and found equal.
 final class ImportSection {
-  static final StepId PROOF = StepId.of("import.proof");
+  static final StepId PROOF = StepId.of("importing.proof");
 
   private static final String TABLE = "import.result.table";
 

@@ -5,6 +5,8 @@ import futago.command.OnlyIf;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.engine.OutputReader;
+import futago.engine.StepFailure;
 import futago.platform.ExtensionPackages;
 import futago.platform.Platform;
 import futago.spec.SystemLocale;
@@ -12,6 +14,7 @@ import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -78,7 +81,13 @@ public record DatabaseSoftware(Platform platform, String version) {
             .flatMap(name -> packages().packageOf(name).stream())
             .distinct()
             .toList();
-    var actions = new ArrayList<Action>(needed.isEmpty() ? List.of() : installation(needed));
+    Run sameServer = packages().requireSameServer(needed);
+    var actions = new ArrayList<Action>();
+    if (!needed.isEmpty()) {
+      actions.addAll(platform.packages().refresh());
+      actions.add(sameServer);
+      actions.addAll(platform.packages().install(needed));
+    }
     actions.add(
         Run.asRoot(
             Stream.concat(
@@ -99,7 +108,19 @@ public record DatabaseSoftware(Platform platform, String version) {
                     .flatMap(names -> context.refused("stage.conflict.extension", names)))
         .missingIfOutput(missing, "stage.missing.extensions")
         .orDone()
+        .readBy(new OutdatedServer(sameServer))
         .runs(actions);
+  }
+
+  /// Explains the failure of the command that keeps the running server from being updated.
+  private record OutdatedServer(Run check) implements OutputReader {
+    @Override
+    public StepFailure explain(StepFailure failure, Action action) {
+      return action.equals(check) && failure.status().equals(Optional.of(1))
+          ? failure.explainedAs(
+              Message.of("stage.outdated-server"), Message.of("stage.outdated-server.cure"))
+          : failure;
+    }
   }
 
   public ExtensionPackages packages() {

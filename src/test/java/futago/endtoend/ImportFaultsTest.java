@@ -162,8 +162,7 @@ class ImportFaultsTest {
   }
 
   /// The job dies without a trace, and Futago cannot clean up either.
-  @Test
-  void theRecordOnTheDataDiskLetsALaterRunReopenTheSource() throws Exception {
+  private void killTheJobAndFutago() throws Exception {
     duringTheLoad(
         () -> {
           host.sh("pkill -KILL -s " + JOB);
@@ -174,6 +173,39 @@ class ImportFaultsTest {
         });
     assertThat(host.importFrom(URI).status()).isOne();
     host.intercept(_ -> {});
+  }
+
+  @Test
+  void aSourceThatNeverComesBackDoesNotBlockOtherImports() throws Exception {
+    String before = host.fingerprint();
+    killTheJobAndFutago();
+    host.sh(
+        "runuser -u postgres -- %s/pg_ctl -s -D /srv/old/data stop -m immediate"
+            .formatted(OldPostgresql.programs("11")));
+
+    assertThat(host.refuses(URI, "--cancel")).contains("--cancel with --writers-stopped");
+    assertThat(host.imports(URI, "--cancel", "--writers-stopped")).contains("CONNECTION LIMIT 30");
+
+    assertThat(host.fingerprint()).isEqualTo(before);
+    assertThat(host.imports(URI, "--cancel")).doesNotContain("turns its clients away");
+  }
+
+  @Test
+  void aWriteToADatabaseThatIsLoadedAlreadyIsFound() throws Exception {
+    host.onSource("postgres", "CREATE DATABASE accounts");
+    host.onSource("accounts", "CREATE TABLE entries AS SELECT 1 AS n");
+    duringTheLoad(
+        () -> {
+          host.onSource("accounts", "INSERT INTO entries VALUES (2)");
+          openTheGate();
+        });
+
+    assertThat(host.refuses(URI, "--writers-stopped")).contains("table public.entries 2");
+  }
+
+  @Test
+  void theRecordOnTheDataDiskLetsALaterRunReopenTheSource() throws Exception {
+    killTheJobAndFutago();
 
     assertThat(sourceAcceptsWrites()).isFalse();
     assertThat(host.importFrom(URI, "--check").err()).contains("was interrupted");

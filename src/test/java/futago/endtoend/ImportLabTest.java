@@ -274,7 +274,7 @@ class ImportLabTest {
           () -> machines.run(active, sessions).contains("object"));
     } else if (moment == Moment.AFTER_THE_COMMIT) {
       machines.run(active, "rm /run/gate");
-      assertThat(run.await(FutagoRun.hasReached("import.login"))).as(run.output()).isTrue();
+      assertThat(run.await(FutagoRun.hasReached("importing.login"))).as(run.output()).isTrue();
     }
   }
 }

@@ -158,6 +158,9 @@ class ImportTest {
     assertThat(Files.readString(report))
         .contains("Imported databases", output.replaceAll("(?s).*hash: (\\w+).*", "$1"));
 
+    host.onSource("postgres", "ALTER DATABASE shop ALLOW_CONNECTIONS true");
+    assertThat(host.refuses(URI)).contains("the source has been reopened");
+
     host.onSource("postgres", output.replaceAll("(?s).*run this there: ([^\n]*).*", "$1"));
     assertThat(host.onSource("shop", "SET ROLE clerk; CREATE TABLE way_back (); SELECT 'open'"))
         .isEqualTo("open");

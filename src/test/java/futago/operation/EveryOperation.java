@@ -16,7 +16,9 @@ public record EveryOperation(
       "corrupt-copy corrupt-0a1b2c3d last last app.t: invalid page";
 
   public static List<EveryOperation> all() {
-    return Stream.of(builds(), actions(), upkeep(), backups()).flatMap(List::stream).toList();
+    return Stream.of(builds(), imports(), actions(), upkeep(), backups())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static List<EveryOperation> builds() {
@@ -28,6 +30,21 @@ public record EveryOperation(
             ScriptedHosts::blank,
             "remove --erase-data --confirm pgha",
             "remove-erase"));
+  }
+
+  private static List<EveryOperation> imports() {
+    String uri = "postgresql://old-server";
+    return List.of(
+        of(
+            "import",
+            ScriptedHosts::besideOldServer,
+            "import --confirm pgha --from " + uri,
+            "import-source=" + uri + " import-move"),
+        of(
+            "import-rehearse",
+            ScriptedHosts::besideOldServer,
+            "import --rehearse --from " + uri,
+            "import-source=" + uri + " import-rehearse"));
   }
 
   private static List<EveryOperation> actions() {

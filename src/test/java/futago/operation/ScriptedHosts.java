@@ -5,6 +5,7 @@ import futago.cluster.reading.BackupExample;
 import futago.cluster.reading.CapturedCluster;
 import futago.cluster.reading.CapturedNode;
 import futago.cluster.reading.Example;
+import futago.command.Template;
 import futago.operation.build.BackupAccess;
 import futago.operation.build.PostgresPassword;
 import futago.platform.ResourceNames;
@@ -72,6 +73,22 @@ public final class ScriptedHosts {
             node.answers("backups", 0, "absent")
                 .answers("share-owner", 0, "free 105 111")
                 .answers("backup-database", 0, ""));
+  }
+
+  /// Returns a healthy cluster whose nodes can reach an old server on Windows.
+  public static ScriptedHosts besideOldServer() {
+    return in("healthy")
+        .prints("futago-import", Template.render("operation/old-server.jsonl", Map.of()))
+        .prints(" state", "result: space\t8589934592\t10737418240\nend")
+        .prints("/run/futago-import/program", "")
+        .prints(
+            "program conclude",
+            "result: table\tshop\tpublic.orders\t20000\tda9023af1f497b6d\n"
+                + "result: equal\tshop\t23\t20500\t2\t0\t41\t96\n"
+                + "result: moved\t48")
+        .both(
+            node ->
+                node.answers("unavailable", 0, "end").answers("missing-locales", 0, "ja_JP.UTF-8"));
   }
 
   private ScriptedHosts withBackupSection() throws InvalidSpecException {

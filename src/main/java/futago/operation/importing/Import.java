@@ -160,9 +160,10 @@ public final class Import implements Operation, AutoCloseable {
             .filter(each -> state.running().isPresent() || each.progress() != Progress.UNFINISHED)
             .findFirst();
     if (move.isPresent() && move.get().progress() == Progress.FINISHED) {
-      return new Proposal.NothingToDo(
-          Message.of(
-              "import.already", String.join(", ", move.get().databases()), move.get().source()));
+      String databases = String.join(", ", move.get().databases());
+      return isReopened(move.get(), destination)
+          ? Proposal.refused("import.reopened", databases, move.get().source())
+          : new Proposal.NothingToDo(Message.of("import.already", databases, move.get().source()));
     }
     if (!destination.hasBothNodes()) {
       return new Proposal.Refused(
@@ -283,6 +284,11 @@ public final class Import implements Operation, AutoCloseable {
     ImportState state = destination.state();
     Optional<Move> stopped =
         state.interrupted().filter(move -> move.progress() == Progress.SOURCE_STOPPED);
+    if (stopped.isPresent()
+        && request.mode() == Mode.CANCEL
+        && request.has(ImportRequest.Choice.WRITERS_STOPPED)) {
+      return refinement.apply(proposals(destination).abandon(stopped.get().source()));
+    }
     boolean isSameSource =
         connector.isPresent()
             && stopped.filter(move -> move.source().equals(request.source().label())).isPresent();
@@ -291,13 +297,40 @@ public final class Import implements Operation, AutoCloseable {
     }
     Optional<SourceAccess> access =
         isSameSource && state.running().isEmpty()
-            ? connect(destination).access()
+            ? Optional.of(accessToReopen(destination))
             : Optional.empty();
     Proposal.Ready ready = refinement.apply(proposals(destination).undo(access));
     return state
         .failure()
         .map(why -> ready.warning(Message.of("import.warning.last-attempt", why.what())))
         .orElse(ready);
+  }
+
+  private SourceAccess accessToReopen(Destination destination)
+      throws SourceConnector.UnreachableException, InterruptedException {
+    try {
+      return connect(destination).access().orElseThrow();
+    } catch (SourceConnector.UnreachableException e) {
+      throw new SourceConnector.UnreachableException(
+          Message.of("import.obstacle.cannot-reopen", e.problem));
+    }
+  }
+
+  /// Whether the user has taken the way back, so that the source can have newer rows than its copy.
+  private boolean isReopened(Move move, Destination destination)
+      throws RemoteException, InterruptedException {
+    if (!request.stopsWriters()) {
+      return false;
+    }
+    List<String> names =
+        request.newName().isPresent() ? request.namedDatabases() : move.databases();
+    try {
+      return connect(destination).reader().server().databases().stream()
+          .anyMatch(database -> names.contains(database.name()) && database.allowsConnections());
+    } catch (SourceConnector.UnreachableException | QueryException _) {
+      // The old server can be switched off by now. The message says that later writes are missing.
+      return false;
+    }
   }
 
   private SourceConnector.Connection connect(Destination destination)

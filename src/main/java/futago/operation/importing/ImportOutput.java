@@ -10,7 +10,6 @@ import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Translates the results of the node's program.
 final class ImportOutput implements OutputReader {
@@ -28,7 +27,7 @@ final class ImportOutput implements OutputReader {
   static final Set<String> NOTICES =
       Set.of(
           ("table equal same-order other-order moved rehearsed reopened not-reopened not-dropped"
-                  + " committed still-running replaced-kept logged-in extension-rows")
+                  + " abandoned committed still-running replaced-kept logged-in extension-rows")
               .split(" "));
 
   /// Starts a step that runs the program.
@@ -48,17 +47,18 @@ final class ImportOutput implements OutputReader {
   /// Explains a result `failed CODE SUBJECT DETAILS`.
   static Finding failure(List<String> result) {
     String code = FAILURES.contains(result.get(1)) ? result.get(1) : "interrupted";
-    Object[] values =
-        Stream.concat(result.stream().skip(2).map(String::strip), Stream.generate(() -> ""))
-            .limit(3)
-            .toArray();
-    String details = values[1].toString();
+    String subject = value(result, 2).strip();
+    String details = value(result, 3).strip();
     if (code.equals("file")
         && details.matches(
             ".*(end of file|could not open (input|TOC) file|incomplete tar header).*")) {
-      return Finding.of("import.file-ends-early", values);
+      return Finding.of("import.file-ends-early", subject, details);
     }
-    return Finding.of("import.failed." + code, values);
+    return Finding.of("import.failed." + code, subject, details, value(result, 4).strip());
+  }
+
+  private static String value(List<String> result, int index) {
+    return index < result.size() ? result.get(index) : "";
   }
 
   @Override
@@ -75,16 +75,34 @@ final class ImportOutput implements OutputReader {
   }
 
   private static Message notice(List<String> result) {
-    String key = "import.result." + result.getFirst();
-    if (result.getFirst().matches("moved|rehearsed")) {
-      long seconds = Long.parseLong(result.get(1));
-      return Message.of(
-          key,
-          seconds < 120
-              ? Message.of("growth.seconds", seconds)
-              : Message.of("growth.minutes", Math.ceilDiv(seconds, 60)));
-    }
-    return new Message(key, List.copyOf(result.subList(1, result.size())));
+    return switch (result.getFirst()) {
+      case "moved" -> Message.of("import.result.moved", duration(result.get(1)));
+      case "rehearsed" -> Message.of("import.result.rehearsed", duration(result.get(1)));
+      case "equal" ->
+          Message.of(
+              "import.result.equal",
+              value(result, 1),
+              value(result, 2),
+              value(result, 3),
+              value(result, 4),
+              value(result, 5),
+              value(result, 6),
+              value(result, 7));
+      default ->
+          Message.of(
+              "import.result." + result.getFirst(),
+              value(result, 1),
+              value(result, 2),
+              value(result, 3),
+              value(result, 4));
+    };
+  }
+
+  private static Message duration(String text) {
+    long seconds = Long.parseLong(text);
+    return seconds < 120
+        ? Message.of("growth.seconds", seconds)
+        : Message.of("growth.minutes", Math.ceilDiv(seconds, 60));
   }
 
   @Override

@@ -38,8 +38,10 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
           "owners.sql",
           "errors.awk");
 
+  /// Without `--norc`, a Bash started through SSH tries to read root's `.bashrc`.
   private static final List<String> AS_POSTGRES =
-      List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "bash");
+      List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "bash", "--norc");
+
   private static final String INSTALL =
       """
       install -d -m 755 "${1%/*}" && install -d -m 700 -o postgres -g postgres "$2" "${1%/*}/status" || exit

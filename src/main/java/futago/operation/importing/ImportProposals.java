@@ -27,7 +27,8 @@ record ImportProposals(ImportRequest request, String id, Destination destination
     if (!isRunning) {
       all.add(steps().upload(staging));
     }
-    all.add(steps().job("import.stage", isRunning ? Optional.empty() : Optional.of(staging.job())));
+    all.add(
+        steps().job("importing.stage", isRunning ? Optional.empty() : Optional.of(staging.job())));
     all.addAll(steps().afterFailure(new JobVariables(), Optional.empty()));
     return ready(
             all,
@@ -103,12 +104,20 @@ record ImportProposals(ImportRequest request, String id, Destination destination
             .masking(source.flatMap(SourceAccess::password).stream().collect(Collectors.toSet())));
   }
 
+  /// Undoes an interrupted move whose source is gone, and prints the SQL that would reopen it.
+  Proposal.Ready abandon(String source) {
+    return ready(
+        List.of(steps().stop(), steps().cleanUp(new JobVariables().set("abandons_source", true))),
+        Message.of("import.announce.abandon", source));
+  }
+
   private List<Step> jobAndConclusion(Optional<JobVariables> job, List<String> databases) {
     return isMove()
         ? Stream.concat(
-                Stream.of(steps().job("import.move", job)), steps().conclusion(databases).stream())
+                Stream.of(steps().job("importing.move", job)),
+                steps().conclusion(databases).stream())
             .toList()
-        : List.of(steps().job("import.rehearse", job));
+        : List.of(steps().job("importing.rehearse", job));
   }
 
   private List<Message> announcement(Transfer transfer) {

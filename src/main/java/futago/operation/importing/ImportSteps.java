@@ -33,7 +33,9 @@ record ImportSteps(Destination destination) {
   Plan plan(List<Step> steps) {
     var all = new ArrayList<Step>(steps);
     all.addFirst(
-        ImportOutput.step("import.program").on(Target.BOTH).runs(destination.program().install()));
+        ImportOutput.step("importing.program")
+            .on(Target.BOTH)
+            .runs(destination.program().install()));
     List<NodeSpec> nodes =
         destination.hasBothNodes() ? destination.spec().nodes() : List.of(destination.active());
     return new Plan(
@@ -41,7 +43,7 @@ record ImportSteps(Destination destination) {
   }
 
   Step upload(Staging staging) {
-    return ImportOutput.step("import.upload").runs(staging.upload());
+    return ImportOutput.step("importing.upload").runs(staging.upload());
   }
 
   /// Installs what the databases need, on both nodes.
@@ -86,10 +88,10 @@ record ImportSteps(Destination destination) {
     var steps =
         new ArrayList<Step>(
             List.of(
-                ImportOutput.step("import.proof").runs(ImportProgram.call("conclude")),
-                ImportOutput.step("import.login-role")
+                ImportOutput.step("importing.proof").runs(ImportProgram.call("conclude")),
+                ImportOutput.step("importing.login-role")
                     .runs(ImportProgram.call("create_login").withInput(role.content())),
-                ImportOutput.step("import.login")
+                ImportOutput.step("importing.login")
                     .on(Target.SBY)
                     .runs(ImportProgram.call("log_in").withInput(login.content())),
                 standby()));
@@ -97,7 +99,7 @@ record ImportSteps(Destination destination) {
       steps.addAll(BackupStages.backUp(true).steps());
     }
     steps.add(
-        ImportOutput.step("import.finish").on(Target.BOTH).runs(ImportProgram.call("finish")));
+        ImportOutput.step("importing.finish").on(Target.BOTH).runs(ImportProgram.call("finish")));
     return steps;
   }
 
@@ -112,7 +114,7 @@ record ImportSteps(Destination destination) {
             .platform()
             .postgresqlPrograms(destination.spec().postgresql().version());
     String standby = destination.standby().name();
-    return ImportOutput.step("import.standby")
+    return ImportOutput.step("importing.standby")
         .guardedBy(
             new ReadinessCheck(
                 destination.cluster(), programs, destination.active().name(), standby))
@@ -129,13 +131,13 @@ record ImportSteps(Destination destination) {
 
   /// Returns the step that stops the job, which then undoes its changes.
   StepBuilder stop() {
-    return ImportOutput.step("import.stop")
+    return ImportOutput.step("importing.stop")
         .runs(ImportProgram.call("stop").within(CLEANUP_TIMEOUT));
   }
 
   /// Returns the step that undoes an interrupted import.
   StepBuilder cleanUp(JobVariables source) {
-    return ImportOutput.step("import.clean-up")
+    return ImportOutput.step("importing.clean-up")
         .runs(ImportProgram.call("clean_up").withInput(source.content()).within(CLEANUP_TIMEOUT));
   }
 
@@ -149,7 +151,7 @@ record ImportSteps(Destination destination) {
     fromStandby.ifPresent(
         source ->
             steps.add(
-                ImportOutput.step("import.clean-up-standby")
+                ImportOutput.step("importing.clean-up-standby")
                     .on(Target.SBY)
                     .onlyAfterFailure()
                     .runs(

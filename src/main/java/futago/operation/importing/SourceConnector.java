@@ -83,7 +83,15 @@ final class SourceConnector implements AutoCloseable {
         new Way(
             Message.of("import.way.tunnel", node.name()),
             () -> session(node, cluster, program, tunneled(node, cluster, program))));
-    return connect(ways, cluster.secrets());
+    try {
+      return connect(ways, cluster.secrets());
+    } catch (UnreachableException e) {
+      boolean isOnStandby = !isOn(node) && cluster.spec().nodes().stream().anyMatch(this::isOn);
+      throw isOnStandby
+          ? new UnreachableException(
+              Message.of("import.obstacle.on-standby", e.problem, uri.host()))
+          : e;
+    }
   }
 
   /// Connects without the programs of a built cluster: from this computer, or through a node.

@@ -25,6 +25,9 @@ final class ReverseForward implements Forward {
               lastError = Optional.empty();
             } catch (IOException e) {
               lastError = Optional.of(e);
+              // SSHJ rejects a channel without the language tag, and OpenSSH then drops the whole
+              // connection. A channel that has been confirmed is closed instead.
+              channel.confirm();
               throw e;
             }
           }

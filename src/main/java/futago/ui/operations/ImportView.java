@@ -53,7 +53,16 @@ public final class ImportView extends VBox {
     this.files = files;
     this.language = language;
     source.setPromptText("postgresql://postgres@old-server:5432");
-    source.textProperty().addListener((_, _, _) -> Platform.runLater(this::hidePastedPassword));
+    source
+        .textProperty()
+        .addListener(
+            (_, before, after) -> {
+              // A password that is being typed is not complete until the focus leaves the field.
+              if (!after.startsWith(before) || after.length() > before.length() + 1) {
+                Platform.runLater(this::hidePassword);
+              }
+            });
+    source.focusedProperty().addListener((_, _, _) -> hidePassword());
     databases.promptTextProperty().bind(language.bind("import.form.databases.prompt"));
     newName.promptTextProperty().bind(language.bind("import.form.unchanged"));
     locale.promptTextProperty().bind(language.bind("import.form.unchanged"));
@@ -145,7 +154,7 @@ public final class ImportView extends VBox {
   }
 
   /// Providers hand out URIs that contain the password, which must not stay on the screen.
-  private void hidePastedPassword() {
+  private void hidePassword() {
     String typed = source.getText();
     ServerUri.passwordIn(typed).ifPresent(found -> fill(ServerUri.withoutPassword(typed), found));
   }

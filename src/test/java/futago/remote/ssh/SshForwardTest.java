@@ -9,6 +9,7 @@ import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -91,6 +92,31 @@ class SshForwardTest {
       Thread.startVirtualThread(this::echo);
       assertThat(said("now?", forward.port())).isEqualTo("now?");
       assertThat(forward.lastError()).isEmpty();
+    }
+  }
+
+  @Test
+  void aPortOnTheNodeLeadsBackHere() throws Exception {
+    try (TestServer server = server().forwarding().start();
+        RemoteNode node = client.knowing(server, HOST_KEY).connect(server);
+        Forward forward = node.reverseForward("127.0.0.1", behind.getLocalPort())) {
+      assertThat(said("from the node", forward.port())).isEqualTo("from the node");
+    }
+  }
+
+  @Test
+  void aDestinationThatRefusesClosesOnlyThatConnection() throws Exception {
+    int closedPort;
+    try (var unused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      closedPort = unused.getLocalPort();
+    }
+    try (TestServer server = server().forwarding().start();
+        RemoteNode node = client.knowing(server, HOST_KEY).connect(server);
+        Forward refusing = node.reverseForward("127.0.0.1", closedPort);
+        Forward working = node.reverseForward("127.0.0.1", behind.getLocalPort())) {
+      assertThat(said("anybody?", refusing.port())).isEmpty();
+      assertThat(refusing.lastError()).containsInstanceOf(ConnectException.class);
+      assertThat(said("still here", working.port())).isEqualTo("still here");
     }
   }
 

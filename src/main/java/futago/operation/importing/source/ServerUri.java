@@ -46,6 +46,11 @@ public record ServerUri(
   private static final List<String> IGNORED =
       List.of("application_name", "connect_timeout", "client_encoding", "target_session_attrs");
 
+  private static final List<String> PARAMETERS =
+      Stream.of(ADDRESS, PASSED_ON, FILES, IGNORED).flatMap(List::stream).toList();
+  private static final Pattern QUERY =
+      Pattern.compile("(?s)\\?(" + String.join("|", PARAMETERS) + ")=.*");
+
   private static final List<String> SSL_MODES =
       List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full");
 
@@ -58,7 +63,7 @@ public record ServerUri(
   }
 
   static ServerUri parse(String typed, Path home) throws PlanningException {
-    Matcher uri = URI.matcher(URI.matcher(typed).matches() ? typed : AsciiNormalizer.text(typed));
+    Matcher uri = matcher(matcher(typed).matches() ? typed : AsciiNormalizer.text(typed));
     if (!uri.matches()) {
       throw PlanningException.invalidInput(Message.of("import.source.form"));
     }
@@ -83,6 +88,17 @@ public record ServerUri(
         Optional.ofNullable(values.get("password")).map(Secret::of),
         parameters,
         files);
+  }
+
+  private static Matcher matcher(String text) {
+    return URI.matcher(withEscapedQuery(text));
+  }
+
+  /// An `@` in a parameter must not be taken for the end of the user's name and password.
+  private static String withEscapedQuery(String text) {
+    return QUERY
+        .matcher(text)
+        .replaceFirst(query -> Matcher.quoteReplacement(query.group().replace("@", "%40")));
   }
 
   private static Map<String, String> valuesOf(Matcher uri) {
@@ -118,14 +134,12 @@ public record ServerUri(
     if (!SSL_MODES.contains(values.getOrDefault("sslmode", "prefer"))) {
       problems.add(Message.of("import.source.sslmode", String.join(", ", SSL_MODES)));
     }
-    List<String> known =
-        Stream.of(ADDRESS, PASSED_ON, FILES, IGNORED).flatMap(List::stream).toList();
     values.keySet().stream()
-        .filter(name -> !known.contains(name))
+        .filter(name -> !PARAMETERS.contains(name))
         .forEach(
             name ->
                 problems.add(
-                    Message.of("import.source.parameter", name, String.join(", ", known))));
+                    Message.of("import.source.parameter", name, String.join(", ", PARAMETERS))));
     files.values().stream()
         .filter(file -> !new Content.LocalFile(file).isReadable())
         .forEach(file -> problems.add(Message.of("import.source.no-certificate", file.toString())));
@@ -147,17 +161,18 @@ public record ServerUri(
     return new ServerUri(host, port, user, database, Optional.of(other), parameters, files);
   }
 
-  /// Returns the password before the host of a URI, if there is one.
+  /// Returns the password in a URI, if there is one.
   public static Optional<Secret> passwordIn(String text) {
-    Matcher uri = URI.matcher(text.strip());
+    Matcher uri = matcher(text.strip());
     return uri.matches()
-        ? Optional.ofNullable(uri.group("password")).map(ServerUri::decode).map(Secret::of)
+        ? Optional.ofNullable(valuesOf(uri).get("password")).map(Secret::of)
         : Optional.empty();
   }
 
   /// Returns a URI, or any other text, without the password in it.
   public static String withoutPassword(String text) {
-    return text.replaceFirst("(?s)(://[^:/?]*):.*@", "$1@")
+    return withEscapedQuery(text)
+        .replaceFirst("(?s)(://[^:/?]*):.*@", "$1@")
         .replaceAll("(?<=[?&])password=[^&]*&?", "");
   }
 }

@@ -1,0 +1,80 @@
+package futago.ui.operations;
+
+import futago.cluster.reading.Example;
+import futago.operation.ClusterContext;
+import futago.operation.ScriptedHosts;
+import futago.operation.importing.ImportRequest;
+import futago.operation.importing.ImportRequest.Mode;
+import futago.ui.Picturing;
+import futago.ui.plan.OperationState;
+import futago.ui.plan.OperationWorker;
+import futago.ui.theme.FileDialogs;
+import futago.ui.theme.Language;
+import futago.ui.theme.Scrolling;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javafx.application.Platform;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import org.junit.jupiter.api.Test;
+
+/// Saves screenshots of the import card, at each step, to `target/screenshots`.
+class ImportScreenshots {
+  @Test
+  void eachStep() throws Exception {
+    Picturing.of(
+        Map.of(
+            "import-form", () -> page(Optional.empty(), false),
+            "import-findings", () -> page(Optional.of(Mode.CHECK), false),
+            "import-confirming", () -> page(Optional.of(Mode.MOVE), false),
+            "import-result", () -> page(Optional.of(Mode.MOVE), true)));
+  }
+
+  private static Picturing.Shown page(Optional<Mode> mode, boolean confirms) {
+    ScriptedHosts hosts = ScriptedHosts.besideOldServer();
+    var cluster =
+        new ClusterContext(
+            hosts.spec(), Example.nodes(() -> hosts.alice, () -> hosts.bob), Clock.systemUTC(), 1);
+    var model =
+        new ImportModel(
+            new OperationWorker(cluster, Optional.empty(), Platform::runLater),
+            Path.of("."),
+            Optional.empty(),
+            Platform::runLater);
+    var language = new Language(Locale.ENGLISH);
+    var view = new ImportView(model, FileDialogs.nativeDialogs(), language);
+    var page =
+        new OperationsView(
+            new OperationsView.Context(hosts.spec(), Optional.empty(), false, () -> {}, _ -> {}),
+            Optional.empty(),
+            Optional.empty(),
+            language);
+    page.addImport(view);
+    ((TextField) view.lookup("#import-source")).setText("postgresql://postgres:secret@old-server");
+    ((ToggleButton) view.lookup("#import-options")).setSelected(mode.isEmpty());
+    model
+        .operation()
+        .state()
+        .addListener(
+            (_, _, state) -> {
+              if (confirms && state.orElse(null) instanceof OperationState.Confirming) {
+                Platform.runLater(model.operation()::confirm);
+              }
+            });
+    var input =
+        new ImportRequest.Typed(
+            "postgresql://old-server",
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Set.of());
+    mode.ifPresent(chosen -> model.start(chosen, input));
+    return new Picturing.Shown(page, language, () -> Scrolling.to(view));
+  }
+}
