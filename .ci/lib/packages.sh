@@ -52,3 +52,18 @@ install_lab_packages() {
   install_packages qemu-system-x86 qemu-utils mmdebstrap debian-archive-keyring openipmi uidmap slirp4netns \
     postgresql-client
 }
+
+# install_old_postgresql VERSION...: installs the servers that the import tests use as sources, from conda-forge.
+install_old_postgresql() {
+  local version directory
+  for version; do
+    directory=/var/cache/futago/postgresql/$version
+    [ ! -e "$directory/conda-meta/history" ] || [ ! -x "$directory/bin/postgres" ] || continue
+    command -v micromamba >/dev/null || {
+      echo "micromamba is missing, which gets PostgreSQL $version from conda-forge. Put it on the PATH." >&2
+      return 1
+    }
+    rm -rf "$directory"
+    (umask 022 && micromamba create -q -y -p "$directory" -c conda-forge "postgresql=$version" >/dev/null)
+  done
+}

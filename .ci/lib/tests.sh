@@ -62,6 +62,7 @@ display_tests() {
 # LAB is the name that the tests give their lab. It is shut down when the part ends, even if it is interrupted.
 lab_tests() {
   install_lab_packages
+  install_old_postgresql 14
   lab_name=$2
   trap 'target/futago/bin/futago lab down --name "$lab_name" >/dev/null 2>&1 || true' EXIT
   run_tests "$1" -Dfutago.lab.suite="${FUTAGO_LAB_SUITE:-bookworm}" "${@:3}"
