@@ -81,6 +81,7 @@ public final class ScriptedHosts {
         .prints("futago-import", Template.render("operation/old-server.jsonl", Map.of()))
         .prints(" state", "result: space\t8589934592\t10737418240\nend")
         .prints("/run/futago-import/program", "")
+        .prints("unset HOME", "end")
         .prints(
             "program conclude",
             "result: table\tshop\tpublic.orders\t20000\tda9023af1f497b6d\n"

@@ -1,18 +1,13 @@
 package futago.ui.operations;
 
-import futago.cluster.reading.Example;
-import futago.operation.ClusterContext;
 import futago.operation.ScriptedHosts;
 import futago.operation.importing.ImportRequest;
 import futago.operation.importing.ImportRequest.Mode;
 import futago.ui.Picturing;
 import futago.ui.plan.OperationState;
-import futago.ui.plan.OperationWorker;
 import futago.ui.theme.FileDialogs;
 import futago.ui.theme.Language;
 import futago.ui.theme.Scrolling;
-import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,31 +24,36 @@ class ImportScreenshots {
   void eachStep() throws Exception {
     Picturing.of(
         Map.of(
-            "import-form", () -> page(Optional.empty(), false),
-            "import-findings", () -> page(Optional.of(Mode.CHECK), false),
-            "import-confirming", () -> page(Optional.of(Mode.MOVE), false),
-            "import-result", () -> page(Optional.of(Mode.MOVE), true)));
+            "import-offer",
+            ImportScreenshots::offer,
+            "import-form",
+            () -> page(Optional.empty(), false),
+            "import-findings",
+            () -> page(Optional.of(Mode.CHECK), false),
+            "import-confirming",
+            () -> page(Optional.of(Mode.MOVE), false),
+            "import-result",
+            () -> page(Optional.of(Mode.MOVE), true)));
+  }
+
+  private static OperationsView.Context context(ScriptedHosts hosts) {
+    return new OperationsView.Context(hosts.spec(), Optional.empty(), false, () -> {}, _ -> {});
+  }
+
+  private static Picturing.Shown offer() {
+    var language = new Language(Locale.ENGLISH);
+    var view =
+        new NextStepsView(
+            context(ScriptedHosts.besideOldServer()), Optional.of(() -> {}), language);
+    return new Picturing.Shown(view, language, () -> {});
   }
 
   private static Picturing.Shown page(Optional<Mode> mode, boolean confirms) {
     ScriptedHosts hosts = ScriptedHosts.besideOldServer();
-    var cluster =
-        new ClusterContext(
-            hosts.spec(), Example.nodes(() -> hosts.alice, () -> hosts.bob), Clock.systemUTC(), 1);
-    var model =
-        new ImportModel(
-            new OperationWorker(cluster, Optional.empty(), Platform::runLater),
-            Path.of("."),
-            Optional.empty(),
-            Platform::runLater);
+    ImportModel model = ImportViewTest.model(hosts);
     var language = new Language(Locale.ENGLISH);
     var view = new ImportView(model, FileDialogs.nativeDialogs(), language);
-    var page =
-        new OperationsView(
-            new OperationsView.Context(hosts.spec(), Optional.empty(), false, () -> {}, _ -> {}),
-            Optional.empty(),
-            Optional.empty(),
-            language);
+    var page = new OperationsView(context(hosts), Optional.empty(), Optional.empty(), language);
     page.addImport(view);
     ((TextField) view.lookup("#import-source")).setText("postgresql://postgres:secret@old-server");
     ((ToggleButton) view.lookup("#import-options")).setSelected(mode.isEmpty());
