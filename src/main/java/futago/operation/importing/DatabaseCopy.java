@@ -6,8 +6,8 @@ import futago.operation.importing.catalog.SourceServer.Database;
 import futago.spec.SystemLocale;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ record DatabaseCopy(
     String temporaryName,
     SystemLocale collate,
     SystemLocale ctype,
-    SortedMap<String, String> settings,
+    NavigableMap<String, String> settings,
     List<String> collations) {
 
   /// The settings that can change what a function or a materialized view computes.

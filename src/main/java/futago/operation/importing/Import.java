@@ -169,9 +169,8 @@ public final class Import implements Operation, AutoCloseable {
       return new Proposal.Refused(
           Finding.of("import.no-standby", destination.standby().name()), true);
     }
-    return resumption(destination, move).orElse(null) instanceof Proposal resumed
-        ? resumed
-        : start(destination, staging);
+    Optional<Proposal> resumed = resumption(destination, move);
+    return resumed.isPresent() ? resumed.get() : start(destination, staging);
   }
 
   /// Returns what is left of a job or a move of the same request, if there is one.

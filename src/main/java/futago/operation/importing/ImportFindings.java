@@ -29,6 +29,8 @@ public final class ImportFindings {
     }
   }
 
+  /// One finding.
+  ///
   /// @param message the finding, including what to do about it
   public record Entry(Severity severity, Message message) {
     Message line() {

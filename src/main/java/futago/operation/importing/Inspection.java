@@ -50,7 +50,8 @@ record Inspection(
 
   /// PostgreSQL cannot load the dump of a newer version.
   static void checkVersion(int version, ClusterSpec spec, ImportFindings findings) {
-    if (version / 10_000 > Double.parseDouble(spec.postgresql().version())) {
+    int major = version / 10_000;
+    if (major > Double.parseDouble(spec.postgresql().version())) {
       findings.obstacle(
           "import.obstacle.newer", majorVersion(version), spec.postgresql().version());
     }

@@ -7,8 +7,8 @@ import futago.operation.importing.catalog.SourceServer.Setting;
 import futago.spec.DatabaseEncodings;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -31,7 +31,7 @@ record Settings(
           "default_tablespace|temp_tablespaces|.*_preload_libraries|dynamic_library_path");
 
   /// Returns the settings of a database, by lowercase name.
-  SortedMap<String, String> of(DatabaseSelection.Selected database) {
+  NavigableMap<String, String> of(DatabaseSelection.Selected database) {
     var settings = new TreeMap<String, String>();
     for (DatabaseContents.Default setting : database.contents().defaults()) {
       String name = setting.name().toLowerCase(Locale.ROOT);
@@ -59,11 +59,11 @@ record Settings(
   /// Returns the settings of a role, by lowercase name.
   ///
   /// @param database the source's database for which they apply; empty for all
-  SortedMap<String, String> ofRole(String role, String database) {
+  NavigableMap<String, String> ofRole(String role, String database) {
     return usable(setOn(database, role), role, DatabaseEncodings.UTF8);
   }
 
-  private SortedMap<String, String> setOn(String database, String role) {
+  private NavigableMap<String, String> setOn(String database, String role) {
     var settings = new TreeMap<String, String>();
     for (Setting setting : server.settings()) {
       if (setting.database().equals(database) && setting.role().equals(role)) {
@@ -77,8 +77,8 @@ record Settings(
     return own != null && own.replace(" ", "").equalsIgnoreCase(value.replace(" ", ""));
   }
 
-  private SortedMap<String, String> usable(
-      SortedMap<String, String> settings, String owner, String encoding) {
+  private NavigableMap<String, String> usable(
+      NavigableMap<String, String> settings, String owner, String encoding) {
     var usable = new TreeMap<String, String>();
     settings.forEach(
         (name, value) -> {

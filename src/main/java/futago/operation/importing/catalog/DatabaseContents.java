@@ -12,6 +12,8 @@ public record DatabaseContents(
     List<Extension> extensions,
     List<Collation> collations) {
 
+  /// The size and the state of a database.
+  ///
   /// @param tables the number of tables, without those of extensions and of Futago
   /// @param used whether it has any object of its own
   /// @param publicOwner the owner of the schema `public`; empty if that was dropped
@@ -30,6 +32,8 @@ public record DatabaseContents(
 
   public record Default(String name, String value) {}
 
+  /// An installed extension.
+  ///
   /// @param column a column that has one of its types, if any
   public record Extension(String name, Optional<String> column) {}
 

@@ -81,6 +81,8 @@ public record SourceServer(
     }
   }
 
+  /// A role's membership in another.
+  ///
   /// @param catalog its row of `pg_auth_members`
   public record Membership(String role, String member, JsonNode catalog) {}
 
