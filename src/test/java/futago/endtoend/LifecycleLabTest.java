@@ -76,6 +76,13 @@ class LifecycleLabTest {
     assertThat(client.servingHost()).isEqualTo(standby);
     assertThat(client.rowHashes()).isEqualTo(imported.sourceHashes());
     application.assertHealthyAndComplete();
+    // This is the last alert about the outage. The next step expects no urgent ones.
+    await(
+        "an alert reports the move",
+        RECOVERY_TIMEOUT,
+        () ->
+            CLUSTER.alerts().stream()
+                .anyMatch(alert -> alert.contains("has moved from " + active)));
   }
 
   /// The login shell, the host names and the revoked catalog stay as they are for all later steps.
