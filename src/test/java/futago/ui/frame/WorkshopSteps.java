@@ -109,11 +109,13 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
     awaitTask("Reconnect the network");
     window.click("#power-line");
     awaitTask("Repair split brain");
-    await(() -> window.has("#action-repair"));
-    window.click("#action-repair");
-    window.write("#repair-name", "bob");
-    await(() -> window.isOn("#action-yes"));
-    confirmAndClose();
+    confirmRepair();
+    // Pacemaker can still be merging the two sides, and a plan from before that is refused.
+    if (window.says("#action-panel", "The cluster changed while Futago was waiting")) {
+      window.click("#action-close");
+      confirmRepair();
+    }
+    closeAfterSuccess();
     finish("Your prediction was right: The rows of one side are lost.");
     assertThat(window.words("#book-lost")).contains("only on bob").doesNotContain("only on alice");
     assertThat(window.says("#book-alice", "only on alice")).isTrue();
@@ -179,9 +181,25 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
     confirmAndClose();
   }
 
+  private void confirmRepair() {
+    await(() -> window.has("#action-repair"));
+    window.click("#action-repair");
+    window.write("#repair-name", "bob");
+    await(() -> window.isOn("#action-yes"));
+    confirm();
+  }
+
   private void confirmAndClose() {
+    confirm();
+    closeAfterSuccess();
+  }
+
+  private void confirm() {
     window.click("#action-yes");
     await(() -> window.has("#action-close"));
+  }
+
+  private void closeAfterSuccess() {
     assertThat(window.has("#action-panel.good"))
         .as(() -> window.words("#action-panel").toString())
         .isTrue();
