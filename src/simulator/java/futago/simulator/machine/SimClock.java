@@ -3,6 +3,7 @@ package futago.simulator.machine;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +86,7 @@ public final class SimClock extends Clock {
   /// Returns a fixed clock, because the simulation always runs in UTC.
   @Override
   public Clock withZone(ZoneId zone) {
-    return Clock.fixed(instant(), zone);
+    InstantSource running = this::instant;
+    return running.withZone(zone);
   }
 }

@@ -47,6 +47,7 @@ final class ServerPrograms {
     return request.say(
         FilePack.read(version.files() + "/initdb.txt")
             .stripTrailing()
+            .replace("{{checksums}}", request.has('k') ? "enabled" : "disabled")
             .replace("{{data}}", directory)
             .replace("{{programs}}", version.programs()));
   }
