@@ -22,7 +22,7 @@ has() {
 parse_status() {
   local tag node='' resource='' history_of='' value
   controller='' has_quorum=false maintenance=false active_node='' blocked='' unmanaged='' has_history=false
-  failures=()
+  failures=() fence_events=()
   while IFS= read -r -d '>' tag; do
     tag=${tag#*<}
     case ${tag%%[[:space:]]*} in
@@ -60,6 +60,7 @@ parse_status() {
         [[ $tag != *' interval="'[1-9]* ]] || monitored[$node/$history_of]=true
         ;;
       failure) failures+=("$tag") ;;
+      fence_event) fence_events+=("$tag") ;;
     esac
   done <<<"$1"
   [ -z "$active_node" ] || node_has "$active_node" online true || active_node=

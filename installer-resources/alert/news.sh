@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# Events that are already over: the database has moved, or a resource has failed and was restarted. Each waits as a
+# Events that are already over: a node was fenced, the database has moved, or a resource was restarted. Each waits as a
 # line in the file "news". The ledger's record for them only counts the messages.
 
 readonly NEWS_PROBLEM=failover:news
@@ -10,6 +10,25 @@ readonly NEWS_LINES=5
 
 add_news() {
   is_muted "$NEWS_PROBLEM" || printf '%s\t%s\n' "$now" "${1//[[:cntrl:]]/ }" >>news
+}
+
+# Only the survivor reports it. The first run only notes the latest event. Pacemaker lists that one first.
+collect_fencing() {
+  local tag value latest='' known='' previous='' key="alerts.fenced"
+  for tag in "${fence_events[@]}"; do
+    has "$tag" target "$PEER" && has "$tag" status success && ! has "$tag" action on || continue
+    read_attribute "$tag" completed
+    latest=$value
+    break
+  done
+  if [ -e known-fencing ]; then
+    read -r known <known-fencing
+    [[ -n $latest && $latest != "$known" ]] || return 0
+    [ ! -s last-active ] || read -r previous <last-active
+    [ "$previous $active_node" != "$NODE $NODE" ] || key="alerts.fenced-standby"
+    add_news "$(say "$key" "$NODE" "$PEER")"
+  fi
+  write_file known-fencing "$latest"
 }
 
 collect_move() {
@@ -68,6 +87,7 @@ collect_failures() {
 }
 
 collect_news() {
+  collect_fencing
   collect_move
   collect_failures
 }

@@ -2,6 +2,10 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # Records what might explain an outage, while Pacemaker still shows it. "futago history" picks the cause.
 
+readonly FENCING_CHECK_SECONDS=30
+
+next_fencing_check=0
+
 # The low priority leaves the CPU to the failover.
 ask_cluster() {
   nice -n 19 timeout -s KILL 20 "$@" 2>/dev/null
@@ -20,6 +24,24 @@ pacemaker_causes() {
       '<failure '*) echo "resource-failed $(xml_attribute "$line" node)" ;;
     esac
   done < <(ask_cluster crm_mon --inactive --output-as=xml)
+}
+
+# Fencing can pass without an outage, and Pacemaker forgets it when both nodes restart. Only the survivor records it.
+record_fencing() {
+  local line target completed entry
+  while read -r line; do
+    [[ $line == '<fence_event '*' status="success"'* && $line =~ \ action=\"(reboot|off)\" ]] || continue
+    target=$(xml_attribute "$line" target) && [ "$target" != "$NODE" ] || continue
+    [[ $line =~ \ completed=\"([^\"]+)\" ]] && completed=$(date -d "${BASH_REMATCH[1]}" +%s 2>/dev/null) || continue
+    entry="$completed cause fenced $target"
+    grep -qsxF "$entry" "$HISTORY" || echo "$entry" >>"$HISTORY"
+  done < <(ask_cluster stonith_admin --history '*' --output-as=xml)
+}
+
+record_fencing_if_due() {
+  ((uptime >= next_fencing_check)) || return 0
+  next_fencing_check=$((uptime + FENCING_CHECK_SECONDS))
+  { flock --nonblock 9 && record_fencing; } 9>"$RUN_DIRECTORY/fencing.lock" &
 }
 
 xml_attribute() {

@@ -61,6 +61,7 @@ publish_status() {
   printf -v text '%s\t' "uptime $uptime" "state $state" "since $state_since" "checked $checked" \
     "outage ${outage[*]}" "server $shared" "detail ${detail:0:200}"
   printf '%-511s\n' "$text" 1<>"$STATUS"
+  record_fencing_if_due
   save_history_if_due
   if [ -n "${NOTIFY_SOCKET:-}" ] && ((uptime >= next_watchdog)); then
     next_watchdog=$((uptime + WATCHDOG_SECONDS))

@@ -158,6 +158,19 @@ class LifecycleLabTest {
                     alert ->
                         alert.matches(
                             ".*(database is down|has moved from %s).*".formatted(active))));
+    String fenced = standby + " fenced " + active;
+    assertThat(CLUSTER.futago("status").output()).contains("last fencing: " + fenced);
+    await(
+        "the history names the fencing",
+        RECOVERY_TIMEOUT,
+        () -> CLUSTER.futago("history").output().contains(fenced));
+    await(
+        "an alert names the fencing",
+        RECOVERY_TIMEOUT,
+        () ->
+            CLUSTER.alerts().stream()
+                .skip(earlierAlerts)
+                .anyMatch(alert -> alert.contains(fenced)));
   }
 
   @Test

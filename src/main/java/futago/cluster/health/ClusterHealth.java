@@ -89,7 +89,7 @@ public record ClusterHealth(
     return overall == OverallHealth.DOWN
         || overall == OverallHealth.MOVING
         || overall == OverallHealth.SPLIT_BRAIN
-        || status.partitioned()
+        || (status.partitioned() && status.isolatedNode().isEmpty())
         || status.clientAccess().isFailing()
         || StorageFindings.isFull(status)
         || ClientFindings.warnings(status).anyMatch(HealthReport.Warning::urgent)

@@ -31,7 +31,18 @@ public final class Findings {
     }
     if (status.partitioned()) {
       List<String> nodes = status.nodes().stream().map(NodeReport::node).toList();
-      findings.add(Finding.of("cluster.finding.partitioned", commands.showLinks(nodes)));
+      String check = commands.showLinks(nodes);
+      findings.add(
+          status
+              .isolatedNode()
+              .map(
+                  node ->
+                      Finding.of(
+                          "cluster.finding.isolated",
+                          node,
+                          TransientState.peerOf(node, status),
+                          check))
+              .orElseGet(() -> Finding.of("cluster.finding.partitioned", check)));
     }
     findings.addAll(StorageFindings.ofFaults(status));
     findings.addAll(GuardFindings.ofLostClients(status));

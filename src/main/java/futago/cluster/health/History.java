@@ -37,7 +37,7 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
     }
     List<Timeline.Period> periods = Timeline.of(logs);
     return new History(
-        incidents(periods, logs),
+        withFencing(incidents(periods, logs), logs),
         Stream.of(30, 365).map(days -> uptime(days, periods, logs.now())).toList());
   }
 
@@ -86,7 +86,8 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
                 record ->
                     record instanceof HistoryRecord.Clue clue ? Stream.of(clue) : Stream.empty())
             .filter(clue -> clue.subject().equals("-") || clue.subject().equals(from))
-            .map(HistoryRecord.Clue::cause);
+            .map(HistoryRecord.Clue::cause)
+            .filter(cause -> cause != OutageCause.FENCED);
     OutageCause cause =
         Stream.concat(clues, down.stream().map(Timeline.Period::symptom))
             .min(Comparator.naturalOrder())
@@ -95,7 +96,33 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
         down.stream()
             .mapToLong(period -> Duration.between(period.start(), period.end()).toSeconds())
             .sum();
-    return new Incident(start, seconds, to.isEmpty(), cause, from, to);
+    return new Incident(start, seconds, to.isEmpty(), cause, from, to, Optional.empty());
+  }
+
+  /// Adds each fencing to the outage that it was part of, or else as an incident of its own.
+  private static List<Incident> withFencing(List<Incident> outages, HistoryLogs logs) {
+    var all = new ArrayList<>(outages);
+    for (HistoryRecord record : logs.records()) {
+      if (record
+              instanceof
+              HistoryRecord.Clue(Instant time, String node, OutageCause cause, String target)
+          && cause == OutageCause.FENCED) {
+        var fencing = new Fencing(node, target, time);
+        all.stream()
+            .filter(outage -> outage.fencing().isEmpty() && isDuring(outage, time))
+            .findFirst()
+            .ifPresentOrElse(
+                outage -> all.set(all.indexOf(outage), outage.with(fencing)),
+                () -> all.add(Incident.of(fencing)));
+      }
+    }
+    all.sort(Comparator.comparing(Incident::start));
+    return all;
+  }
+
+  private static boolean isDuring(Incident outage, Instant time) {
+    return !time.isBefore(outage.start().minus(CLUE_DELAY))
+        && !time.isAfter(outage.start().plusSeconds(outage.seconds()).plus(CLUE_DELAY));
   }
 
   private static Uptime uptime(int days, List<Timeline.Period> periods, Instant now) {

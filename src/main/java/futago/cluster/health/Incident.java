@@ -1,5 +1,6 @@
 package futago.cluster.health;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import futago.cluster.model.OutageCause;
 import futago.cluster.model.Tone;
 import futago.text.Message;
@@ -7,28 +8,53 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// An outage, a move of the database, or both.
+/// An outage, a move of the database, the fencing of a node, or several of these.
 ///
 /// @param seconds how long clients could not write; 0 if no check noticed an interruption
 /// @param ongoing whether they still cannot
 /// @param from the node that was active before
 /// @param to the node that was active afterward; empty while that is unknown
+/// @param fencing the fencing that was part of it
 public record Incident(
     Instant start,
     long seconds,
     boolean ongoing,
     OutageCause cause,
     String from,
-    Optional<String> to) {
+    Optional<String> to,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Fencing> fencing) {
+  /// Fencing that interrupted no client.
+  static Incident of(Fencing fencing) {
+    return new Incident(
+        fencing.time(),
+        0,
+        false,
+        OutageCause.FENCED,
+        fencing.by(),
+        Optional.of(fencing.by()),
+        Optional.of(fencing));
+  }
+
+  Incident with(Fencing during) {
+    return new Incident(start, seconds, ongoing, cause, from, to, Optional.of(during));
+  }
+
   /// Such as "alice failed. Down for 6 s. The database moved to bob."
   public Message describe() {
+    if (cause == OutageCause.FENCED) {
+      return Message.of("cluster.now.but", fencing.orElseThrow().describe(), cause.describe(from));
+    }
+    Message what =
+        fencing
+            .map(each -> Message.of("cluster.now.but", cause.describe(from), each.describe()))
+            .orElseGet(() -> cause.describe(from));
     Message downtime =
         seconds == 0 && !ongoing
             ? Message.of("history.brief")
             : Message.of(
                 ongoing ? "history.still-down" : "history.down",
                 TransientState.formatDuration(Duration.ofSeconds(seconds)));
-    Message both = Message.of("cluster.now.but", cause.describe(from), downtime);
+    Message both = Message.of("cluster.now.but", what, downtime);
     return to.filter(node -> !node.equals(from))
         .map(node -> Message.of("cluster.now.but", both, Message.of("history.moved", node)))
         .orElse(both);
@@ -36,6 +62,9 @@ public record Incident(
 
   /// The severity for display.
   public Tone tone() {
-    return cause.isPlanned() && !ongoing ? Tone.PLAIN : Tone.BAD;
+    if (ongoing) {
+      return Tone.BAD;
+    }
+    return cause.isPlanned() ? Tone.PLAIN : Tone.WARN;
   }
 }

@@ -17,11 +17,15 @@ import java.util.Optional;
 /// @param nodes the nodes that have answered at least once
 /// @param service where the database was last seen running; empty if it has not been seen
 /// @param runningAction the running user action, if it stops and starts the database
+/// @param redundant the last poll that found the cluster fully redundant
 public record PollMemory(
-    Map<String, Contact> nodes, Optional<Serving> service, Optional<Message> runningAction) {
+    Map<String, Contact> nodes,
+    Optional<Serving> service,
+    Optional<Message> runningAction,
+    Optional<Redundant> redundant) {
   /// The state before the first poll.
   public static final PollMemory NONE =
-      new PollMemory(Map.of(), Optional.empty(), Optional.empty());
+      new PollMemory(Map.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
   /// A node that has answered at least once.
   ///
@@ -40,6 +44,11 @@ public record PollMemory(
   /// @param down the downtime before that
   public record Serving(
       String node, Instant seen, Optional<Instant> since, Optional<Duration> down) {}
+
+  /// A fully redundant cluster.
+  ///
+  /// @param fencing the latest fencing, which was therefore over
+  public record Redundant(String active, Optional<Fencing> fencing) {}
 
   public PollMemory {
     nodes = Map.copyOf(nodes);
@@ -70,7 +79,11 @@ public record PollMemory(
                     !read.clientAccess().isFailing() || read.clientAccess() == ClientAccess.PARTIAL)
             .filter(node -> read.report(node).filter(NodeReport::answered).isPresent())
             .map(node -> serving(node, read.taken()));
-    return new PollMemory(now, serving.or(() -> service), runningAction);
+    Optional<Redundant> lastRedundant =
+        read.hasFullRedundancy()
+            ? Optional.of(new Redundant(read.groupOn().orElseThrow(), Fencing.latest(read)))
+            : redundant;
+    return new PollMemory(now, serving.or(() -> service), runningAction, lastRedundant);
   }
 
   private Serving serving(String node, Instant now) {
@@ -89,7 +102,7 @@ public record PollMemory(
 
   /// Returns a copy with the given running user action.
   public PollMemory runningAction(Optional<Message> what) {
-    return new PollMemory(nodes, service, what);
+    return new PollMemory(nodes, service, what, redundant);
   }
 
   /// The last contact with a node that has stopped responding; empty while the node answers, or if

@@ -65,6 +65,16 @@ public record StatusText(Function<Message, String> translate, ZoneId zone) {
     health.nodes().forEach(node -> lines.add("  " + node(node, status)));
     status.witness().ifPresent(witness -> witness(witness, lines));
     LinkHealth.of(status).forEach(network -> lines.add("  " + translate.apply(network.describe())));
+    Fencing.latest(status)
+        .ifPresent(
+            last ->
+                lines.add(
+                    "  "
+                        + translate(
+                            "cluster.text.fenced",
+                            last.by(),
+                            last.target(),
+                            TIME.format(last.time().atZone(zone)))));
     if (status.hasDrbd()) {
       lines.add("");
       lines.add("DRBD " + status.drbdResource());

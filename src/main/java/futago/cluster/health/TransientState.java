@@ -63,6 +63,10 @@ record TransientState(ClusterStatus status, PollMemory past) {
           "cluster.now.moving.cure",
           "cluster.now.restarted.cure");
 
+  /// The remedy keys of the headlines that say that one node serves while its peer is away.
+  static final Set<String> WITHOUT_STANDBY =
+      Set.of("cluster.now.alone.cure", "cluster.now.fenced.cure");
+
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
   /// The headline for a transient state; empty if the user must act, or if the cluster is healthy.
@@ -71,7 +75,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
       return Optional.of(noNodeAnswers(findings));
     }
     if (status.splitBrain()
-        || status.partitioned()
+        || (status.partitioned() && status.isolatedNode().isEmpty())
         || StorageFindings.isFull(status)
         || status.pacemaker().filter(PacemakerView::maintenanceMode).isPresent()) {
       return Optional.empty();
@@ -82,7 +86,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
             summary ->
                 new Headline(
                     summary,
-                    summary.remedy().key().equals("cluster.now.alone.cure") ? Tone.WARN : Tone.BUSY,
+                    WITHOUT_STANDBY.contains(summary.remedy().key()) ? Tone.WARN : Tone.BUSY,
                     findings.stream().filter(each -> !isUsual(each)).toList()));
   }
 
@@ -214,6 +218,13 @@ record TransientState(ClusterStatus status, PollMemory past) {
       return Optional.empty();
     }
     if (status.groupOn().equals(Optional.of(survivor))) {
+      Optional<Fencing> fencing = Fencing.current(status, past);
+      if (fencing.isPresent()) {
+        return fencing.map(this::afterFencing);
+      }
+      if (status.partitioned()) {
+        return Optional.empty();
+      }
       return status.report(offline).filter(NodeReport::answered).isPresent()
           ? rejoining(survivor, offline)
           : Optional.of(alone(offline, survivor));
@@ -249,25 +260,41 @@ record TransientState(ClusterStatus status, PollMemory past) {
   }
 
   private Finding alone(String offline, String survivor) {
-    Optional<PollMemory.Serving> takeover =
-        past.service()
-            .filter(each -> each.node().equals(survivor))
-            .filter(
-                each ->
-                    past.silent(offline)
-                        .flatMap(gone -> each.since().filter(gone.last()::isBefore))
-                        .isPresent());
     return new Finding(
-        takeover
-            .map(
-                each ->
-                    Message.of(
-                        "cluster.now.took-over",
-                        survivor,
-                        time(each.since().orElseThrow()),
-                        formatDuration(each.down().orElseThrow())))
+        takeover(offline, survivor)
             .orElseGet(() -> Message.of("cluster.now.alone", survivor, missing(offline))),
         Message.of("cluster.now.alone.cure", offline));
+  }
+
+  private Finding afterFencing(Fencing fencing) {
+    boolean wasActive =
+        past.redundant().filter(then -> then.active().equals(fencing.by())).isPresent();
+    Message service =
+        takeover(fencing.target(), fencing.by())
+            .orElseGet(() -> Message.of("cluster.now.serves", fencing.by()));
+    return new Finding(
+        wasActive
+            ? fencing.describeAsHarmless()
+            : Message.of("cluster.now.but", fencing.describe(), service),
+        Message.of("cluster.now.fenced.cure", fencing.target()));
+  }
+
+  /// Says when the survivor took over, if the polls have seen it.
+  private Optional<Message> takeover(String offline, String survivor) {
+    return past.service()
+        .filter(each -> each.node().equals(survivor))
+        .filter(
+            each ->
+                past.silent(offline)
+                    .flatMap(gone -> each.since().filter(gone.last()::isBefore))
+                    .isPresent())
+        .map(
+            each ->
+                Message.of(
+                    "cluster.now.took-over",
+                    survivor,
+                    time(each.since().orElseThrow()),
+                    formatDuration(each.down().orElseThrow())));
   }
 
   /// The headline while the standby node is rejoining or resynchronizing.
@@ -323,6 +350,9 @@ record TransientState(ClusterStatus status, PollMemory past) {
 
   /// The start of a sentence that says that a node is offline, and for how long.
   private Message missing(String node) {
+    if (Fencing.current(status, past).isPresent()) {
+      return Message.of("cluster.now.fenced", peerOf(node, status), node);
+    }
     if (status.report(node).filter(NodeReport::answered).isPresent()) {
       return Message.of("cluster.now.left-it", node);
     }

@@ -82,9 +82,41 @@ public record ClusterStatus(
   /// still be answered from the cache.
   public ClientAccess clientAccess() {
     ClientAccess access = serverState().settle(ClientAccess.of(evidence.clients()));
+    if (access == ClientAccess.PARTIAL && isolatedNode().isPresent()) {
+      // That node cannot reach the active one at all, so its check says nothing about clients.
+      access = ClientAccess.of(evidence.clients().stream().filter(ClientCheck::active).toList());
+    }
     return suspendedOn().isPresent() && access != ClientAccess.DOWN && !splitBrain
         ? ClientAccess.STALLED
         : access;
+  }
+
+  /// The node that is up but outside the cluster, and that fencing or the witness keeps from
+  /// running the database while its peer does.
+  public Optional<String> isolatedNode() {
+    boolean fences = currentView().flatMap(PacemakerView::fencingDelay).isPresent();
+    boolean hasSoleVote =
+        groupOn.isPresent()
+            && witness.filter(vote -> vote.givenTo().equals(List.of(groupOn.get()))).isPresent();
+    if (groupOn.isEmpty() || splitBrain || !(fences || hasSoleVote)) {
+      return Optional.empty();
+    }
+    return nodes.stream()
+        .filter(report -> report.hasCompleteAnswer() && !report.isPrimary())
+        .map(NodeReport::node)
+        .filter(
+            node ->
+                currentView()
+                    .flatMap(view -> view.node(node))
+                    .filter(state -> state.condition() == NodeCondition.OFFLINE)
+                    .isPresent())
+        .filter(
+            node ->
+                partitioned
+                    || currentView().stream()
+                        .flatMap(view -> view.fencing().stream())
+                        .anyMatch(event -> event.node().equals(node)))
+        .findFirst();
   }
 
   /// What the resource agent has observed on the active node.

@@ -20,7 +20,9 @@ public enum OutageCause {
   REJECTING("history.cause.rejecting"),
   READ_ONLY("history.cause.read-only"),
   STALLED("history.cause.stalled"),
-  UNKNOWN("history.cause.unknown");
+  UNKNOWN("history.cause.unknown"),
+  /// The standby was fenced, and clients noticed nothing.
+  FENCED("history.cause.fenced");
 
   private final String key;
 

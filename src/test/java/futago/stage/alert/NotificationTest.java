@@ -178,6 +178,31 @@ class NotificationTest {
   }
 
   @Test
+  void fencingIsNamedOnce() throws Exception {
+    cluster.power(cluster.bob, false);
+    cluster.shows("offline-bob", fenceEvent("reboot", "success"));
+    assertThat(only(cluster.after(10, 20, 20, 20, 20)))
+        .contains("alice fenced bob. The database kept running.");
+
+    cluster.power(cluster.bob, true);
+    cluster.checks(UP, STANDBY);
+    cluster.shows("healthy", fenceEvent("reboot", "success"));
+    assertThat(cluster.during(200)).noneMatch(sent -> sent.text().contains("fenced"));
+  }
+
+  @Test
+  void aFailedAttemptAndUnfencingAreNotCalledFencing() throws Exception {
+    cluster.shows("healthy", fenceEvent("reboot", "failed"), fenceEvent("on", "success"));
+    assertThat(cluster.during(60)).isEmpty();
+  }
+
+  private static String fenceEvent(String action, String status) {
+    return ("both: <status -> <fence_history><fence_event action=\"%s\" target=\"bob\""
+            + " status=\"%s\" completed=\"2027-01-15 08:00:10Z\"/></fence_history><status")
+        .formatted(action, status);
+  }
+
+  @Test
   void aSwitchoverIsOneMessage() throws Exception {
     cluster.shows("moving-demoted");
     cluster.checks(NO_ANSWER, NO_ANSWER);

@@ -104,7 +104,13 @@ class ClusterModelTest {
         new History(
             List.of(
                 new Incident(
-                    Instant.EPOCH, 6, false, OutageCause.NODE_LOST, "alice", Optional.of("bob"))),
+                    Instant.EPOCH,
+                    6,
+                    false,
+                    OutageCause.NODE_LOST,
+                    "alice",
+                    Optional.of("bob"),
+                    Optional.empty())),
             List.of()));
 
     assertThat(model.events()).hasSize(2);

@@ -146,7 +146,8 @@ class ClusterScreenshots {
                           false,
                           OutageCause.NODE_LOST,
                           "bob",
-                          Optional.of("alice"))),
+                          Optional.of("alice"),
+                          Optional.empty())),
                   List.of(new Uptime(30, 2_592_000, 6), new Uptime(365, 9_000_000, 31))));
         });
     view(

@@ -1,0 +1,67 @@
+package futago.cluster.health;
+
+import futago.cluster.model.ClientAccess;
+import futago.cluster.model.ClusterResource;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.NodeReport;
+import futago.cluster.model.Tone;
+
+/// What clients get, as far as one status shows it.
+public enum ServiceState {
+  UP,
+  /// No client can write.
+  DOWN,
+  /// Both nodes might be accepting writes.
+  SPLIT,
+  UNKNOWN;
+
+  public static ServiceState of(ClusterStatus status) {
+    if (status.nodes().stream().allMatch(NodeReport::isPrimary)) {
+      return SPLIT;
+    }
+    ClientAccess access = status.clientAccess();
+    if (access.isFailing() && access != ClientAccess.PARTIAL) {
+      return DOWN;
+    }
+    if (ClientFindings.isAnswering(status)
+        || status.groupOn().flatMap(status::report).filter(NodeReport::answered).isPresent()) {
+      return UP;
+    }
+    return isStopped(status) ? DOWN : UNKNOWN;
+  }
+
+  /// While Pacemaker rechecks its resources, it shows them as stopped although they keep running.
+  private static boolean isStopped(ClusterStatus status) {
+    return status.groupOn().isEmpty()
+        && status.service().hasDatabase()
+        && status
+            .currentView()
+            .filter(view -> view.primitives().findAny().isPresent())
+            .filter(
+                view ->
+                    view.isUnderWay()
+                        || !view.failedActions().isEmpty()
+                        || view.primitives().anyMatch(ClusterResource.Primitive::wantedStopped)
+                        || status.nodes().stream().noneMatch(NodeReport::isPrimary))
+            .isPresent();
+  }
+
+  /// The color of a headline in the GUI. Red means that clients cannot write or that data is at
+  /// risk, even while the cluster is recovering by itself.
+  public static Tone toneOf(Headline headline, ClusterStatus status) {
+    ServiceState state = of(status);
+    if (state == DOWN || state == SPLIT || status.splitBrain()) {
+      return Tone.BAD;
+    }
+    boolean onlyInDoubt =
+        state == UP
+            && (status.partitioned() || status.clientAccess() == ClientAccess.PARTIAL)
+            && !StorageFindings.isFull(status);
+    if (headline.tone() == Tone.BAD && onlyInDoubt) {
+      return Tone.WARN;
+    }
+    return TransientState.WITHOUT_STANDBY.contains(headline.summary().remedy().key())
+        ? Tone.BUSY
+        : headline.tone();
+  }
+}
