@@ -68,7 +68,7 @@ class ContrastTest {
           -ink,       -paper -panel -sunken -indigo-soft -good-soft -warn-soft -bad-soft
           -ink-2,     -paper -panel -sunken -indigo-soft -good-soft -warn-soft -bad-soft
           -indigo,    -paper -panel -sunken -indigo-soft
-          -on-indigo, -indigo
+          -on-indigo, -indigo -bad
           -good,      -paper -panel -sunken -good-soft
           -warn,      -paper -panel -sunken -warn-soft
           -bad,       -paper -panel -sunken -bad-soft
@@ -76,7 +76,7 @@ class ContrastTest {
           -log-faint, -log
           -log-blue,  -log
           -log-good,  -log
-          -log-bad,   -log
+          -log-warn,  -log
           """)
   void ofTheWindow(String words, String grounds) throws IOException {
     for (boolean dark : new boolean[] {false, true}) {

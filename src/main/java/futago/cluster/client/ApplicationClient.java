@@ -81,14 +81,19 @@ public final class ApplicationClient implements AutoCloseable {
     properties.setProperty("ApplicationName", "futago SQL panel");
     properties.setProperty("connectTimeout", Long.toString(CONNECT_TIMEOUT.toSeconds()));
     properties.setProperty("socketTimeout", Long.toString(timeout.toSeconds()));
+    Forward tunnel = tunnel(node);
     String url =
         "jdbc:postgresql://127.0.0.1:%d/%s"
-            .formatted(tunnel(node).port(), spec.postgresql().access().usedDatabase());
+            .formatted(tunnel.port(), spec.postgresql().access().usedDatabase());
     try {
       return DriverManager.getConnection(url, properties);
     } catch (SQLException e) {
       if (INVALID_PASSWORD.equals(e.getSQLState())) {
         password = Optional.empty();
+      }
+      // The driver sees only that the local socket was closed.
+      if (tunnel.lastError().orElse(null) instanceof RemoteException refusal) {
+        throw new SQLException(e.getMessage(), e.getSQLState(), refusal);
       }
       throw e;
     }

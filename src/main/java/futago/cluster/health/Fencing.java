@@ -69,6 +69,11 @@ public record Fencing(String by, String target, Instant time) {
                     .toInstant());
   }
 
+  /// Whether the survivor was already the active node, so that the database did not have to move.
+  public boolean spared(PollMemory past) {
+    return past.redundant().filter(then -> then.active().equals(by)).isPresent();
+  }
+
   /// Such as "bob fenced alice."
   public Message describe() {
     return Message.of("alerts.fenced", by, target);

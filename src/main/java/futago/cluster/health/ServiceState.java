@@ -34,9 +34,9 @@ public enum ServiceState {
   private static boolean isStopped(ClusterStatus status) {
     return status.groupOn().isEmpty()
         && status.service().hasDatabase()
+        && status.hasResources()
         && status
             .currentView()
-            .filter(view -> view.primitives().findAny().isPresent())
             .filter(
                 view ->
                     view.isUnderWay()

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Findings about the data disk: full, failed, or different on the two nodes.
 public final class StorageFindings {
@@ -22,6 +23,11 @@ public final class StorageFindings {
   /// Whether the data disk is known to be full.
   public static boolean isFull(ClusterStatus status) {
     return status.dataDisk().filter(DataDisk::isFull).isPresent();
+  }
+
+  /// All findings about the data disk, most severe first.
+  public static List<Finding> of(ClusterStatus status) {
+    return Stream.concat(ofFaults(status).stream(), ofRisks(status).stream()).toList();
   }
 
   /// Faults that cause other findings, and are therefore listed before them.

@@ -267,13 +267,12 @@ record TransientState(ClusterStatus status, PollMemory past) {
   }
 
   private Finding afterFencing(Fencing fencing) {
-    boolean wasActive =
-        past.redundant().filter(then -> then.active().equals(fencing.by())).isPresent();
+
     Message service =
         takeover(fencing.target(), fencing.by())
             .orElseGet(() -> Message.of("cluster.now.serves", fencing.by()));
     return new Finding(
-        wasActive
+        fencing.spared(past)
             ? fencing.describeAsHarmless()
             : Message.of("cluster.now.but", fencing.describe(), service),
         Message.of("cluster.now.fenced.cure", fencing.target()));

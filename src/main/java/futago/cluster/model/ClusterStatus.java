@@ -171,6 +171,11 @@ public record ClusterStatus(
         .findFirst();
   }
 
+  /// Whether Pacemaker is running and has been given its resources.
+  public boolean hasResources() {
+    return pacemaker.filter(view -> view.primitives().findAny().isPresent()).isPresent();
+  }
+
   /// Whether at least one node was reachable.
   public boolean anyNodeAnswered() {
     return nodes.stream().anyMatch(NodeReport::answered);

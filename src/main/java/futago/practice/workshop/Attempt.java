@@ -9,13 +9,15 @@ import java.util.Optional;
 ///
 /// @param prediction the index of the user's choice
 /// @param milestones the situation in which each finished task was done
-public record Attempt(Exercise exercise, int prediction, List<Situation> milestones) {
+/// @param mistake the wrong move after which the exercise has just started over
+public record Attempt(
+    Exercise exercise, int prediction, List<Situation> milestones, Optional<Message> mistake) {
   public Attempt {
     milestones = List.copyOf(milestones);
   }
 
   public static Attempt begin(Exercise exercise, int prediction) {
-    return new Attempt(exercise, prediction, List.of());
+    return new Attempt(exercise, prediction, List.of(), Optional.empty());
   }
 
   /// The current task; empty once the exercise is finished.
@@ -23,13 +25,22 @@ public record Attempt(Exercise exercise, int prediction, List<Situation> milesto
     return exercise.tasks().stream().skip(milestones.size()).findFirst();
   }
 
-  /// Returns the progress after an observation.
+  /// Returns the progress after an observation. After a wrong move, the exercise starts over.
   public Attempt after(Situation now) {
+    Optional<Message> wrong =
+        task()
+            .filter(_ -> !milestones.isEmpty() && !isDone(milestones, now))
+            .flatMap(task -> WrongMoves.find(task, milestones.getFirst(), now));
+    if (wrong.isPresent()) {
+      return new Attempt(exercise, prediction, List.of(), wrong);
+    }
     var reached = new ArrayList<>(milestones);
     while (reached.size() < exercise.tasks().size() && isDone(reached, now)) {
       reached.add(now);
     }
-    return reached.size() == milestones.size() ? this : new Attempt(exercise, prediction, reached);
+    return reached.size() == milestones.size()
+        ? this
+        : new Attempt(exercise, prediction, reached, mistake.filter(_ -> reached.size() <= 1));
   }
 
   private boolean isDone(List<Situation> reached, Situation now) {

@@ -51,6 +51,14 @@ public record DatabaseGuestBook(ApplicationClient client) implements GuestBook {
     }
   }
 
+  @Override
+  public void clear(String node) throws SQLException, InterruptedException {
+    try (Connection connection = client.connect(node, TIMEOUT);
+        Statement drop = connection.createStatement()) {
+      drop.execute(DROP);
+    }
+  }
+
   private static String text(ResultSet rows, int column) throws SQLException {
     return Objects.requireNonNullElse(rows.getString(column), "");
   }

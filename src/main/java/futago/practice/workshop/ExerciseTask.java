@@ -2,6 +2,7 @@ package futago.practice.workshop;
 
 import futago.text.Message;
 import java.util.Locale;
+import java.util.Set;
 
 /// One thing to do or to wait for in an exercise.
 public enum ExerciseTask {
@@ -29,6 +30,16 @@ public enum ExerciseTask {
   public Message text(String active, String standby) {
     return Message.of(
         "workshop.task." + name().toLowerCase(Locale.ROOT).replace('_', '-'), active, standby);
+  }
+
+  /// Whether the task only waits for a healthy cluster, so that no fault can spoil it.
+  public boolean awaitsRecovery() {
+    return Set.of(HEALTHY, POWER_ON, RECONNECT, REPAIR, PROTECT, REJOIN).contains(this);
+  }
+
+  /// Whether the task only establishes the state in which the exercise begins.
+  public boolean isPreparation() {
+    return this == HEALTHY || this == DIVERGED;
   }
 
   /// Whether the cluster's state shows that the task is done.

@@ -41,6 +41,13 @@ public record GuestBookState(
     return isSplit() ? this : new GuestBookState(tables, answering, Set.copyOf(lost), lost, reads);
   }
 
+  /// Returns the state without the rows that were lost so far.
+  public GuestBookState withoutLost() {
+    var rest = new HashSet<>(known);
+    lost.forEach(rest::remove);
+    return new GuestBookState(tables, answering, rest, List.of(), reads);
+  }
+
   /// Returns the state after a read.
   ///
   /// @param read the rows of each node that answered

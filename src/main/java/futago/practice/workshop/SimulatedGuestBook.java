@@ -41,6 +41,11 @@ record SimulatedGuestBook(SimulatedHosts simulation, Secret password) implements
     }
   }
 
+  @Override
+  public void clear(String node) throws SQLException, InterruptedException {
+    execute(node, DROP);
+  }
+
   private List<List<String>> execute(String node, String statement)
       throws SQLException, InterruptedException {
     try {

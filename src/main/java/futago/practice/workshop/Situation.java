@@ -65,7 +65,7 @@ public record Situation(
   }
 
   /// Whether Pacemaker has given up one node, and only the other has the disk and answers.
-  boolean hasOneSurvivor() {
+  public boolean hasOneSurvivor() {
     return server().isPresent()
         && status.nodes().stream().filter(NodeReport::isPrimary).count() == 1
         && status.currentView().stream()
@@ -73,8 +73,24 @@ public record Situation(
             .anyMatch(node -> node.condition() == NodeCondition.OFFLINE);
   }
 
+  /// Whether an administrator has put a node in standby mode, or the cluster in maintenance mode.
+  boolean isInSpecialMode() {
+    return status
+        .currentView()
+        .filter(
+            view ->
+                view.maintenanceMode()
+                    || view.nodes().stream().anyMatch(node -> node.standby() && !node.pending()))
+        .isPresent();
+  }
+
+  /// Returns the name of a node's peer.
+  public String peerOf(String node) {
+    return spec.act().name().equals(node) ? spec.sby().name() : spec.act().name();
+  }
+
   /// Whether fencing or a witness prevents a split brain.
-  boolean isProtected() {
+  public boolean isProtected() {
     return built && Advice.of(spec).isSafe();
   }
 }

@@ -5,6 +5,7 @@ import futago.ui.theme.Language;
 import futago.ui.theme.Menus;
 import futago.ui.theme.Widgets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -17,44 +18,45 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 
-/// The cluster actions: two buttons and a menu for the rest. An unavailable action is dimmed but
-/// stays focusable, so that a screen reader can announce the reason.
+/// The cluster actions: the switchover, a menu of the others and, if the status calls for one, the
+/// remedy. An unavailable action is dimmed but stays focusable, so that a screen reader can
+/// announce the reason.
 final class ActionBar extends HBox {
 
-  private static final double WIDTH = 196;
+  private static final double WIDTH = 184;
 
   private final ActionModel model;
   private final Language language;
-  private final Button first = Widgets.noShrink(Widgets.styled(new Button(), "primary"));
-  private final Button second = Widgets.noShrink(new Button());
+  private final Button switchover = Widgets.noShrink(new Button());
+  private final Button remedy = Widgets.noShrink(Widgets.styled(new Button(), "primary"));
   private final MenuButton more =
       Widgets.noShrink(Widgets.styled(new MenuButton(), "#action-more"));
-  private List<String> shown = List.of();
+  private Optional<String> remedyId = Optional.empty();
   private boolean usedMouse;
 
   ActionBar(ActionModel model, Language language) {
     super(8);
     this.model = model;
     this.language = language;
-    getChildren().addAll(first, second, more);
-    for (Button button : List.of(first, second)) {
-      // A fixed width keeps the next button in place when the label changes.
-      button.setPrefWidth(WIDTH);
-      button.setMnemonicParsing(false);
-    }
+    getChildren().addAll(switchover, more, remedy);
+    // A fixed width keeps the menu in place when the label changes.
+    switchover.setPrefWidth(WIDTH);
+    switchover.setMnemonicParsing(false);
+    remedy.setMnemonicParsing(false);
     Widgets.styled(this, "#cluster-actions", "cluster-actions").setAlignment(Pos.CENTER_LEFT);
     Menus.fill(more, this::others);
     more.setOnShown(_ -> shown());
     more.textProperty().bind(language.bind("ui.cluster.action.more"));
     // Hide the buttons until the first poll, or they would change under the pointer.
-    getChildren().forEach(button -> button.visibleProperty().bind(model.loaded()));
+    switchover.visibleProperty().bind(model.loaded());
+    more.visibleProperty().bind(model.loaded());
     model.loaded().addListener((_, _, _) -> passFocusOn());
-    language.observe(this::update, model.offers(), model.suggested(), model.operation().state());
+    language.observe(this::update, model.offers(), model.remedy(), model.operation().state());
   }
 
   /// Focuses the first button as soon as it is visible.
   void focus() {
-    (first.isVisible() ? first : this).requestFocus();
+    (switchover.isVisible() ? switchover : this).requestFocus();
   }
 
   private void passFocusOn() {
@@ -64,26 +66,26 @@ final class ActionBar extends HBox {
   }
 
   private void update() {
-    List<ActionOffer> visibleOffers = buttonOffers();
-    fill(first, visibleOffers.get(0));
-    fill(second, visibleOffers.get(1));
+    fill(switchover, model.offers().get().getFirst());
+    // The button stays the same while an action runs.
+    if (!model.isBusy()) {
+      remedyId = model.remedy().get().map(ActionOffer::id);
+    }
+    Optional<ActionOffer> offer =
+        model.offers().get().stream()
+            .filter(each -> remedyId.equals(Optional.of(each.id())))
+            .findFirst();
+    Widgets.setShown(remedy, offer.isPresent());
+    remedy.setId(null);
+    offer.ifPresent(each -> fill(remedy, each));
   }
 
   private List<MenuItem> others() {
     return model.offers().get().stream()
-        .filter(offer -> !shown.contains(offer.id()))
+        .skip(1)
+        .filter(offer -> !remedyId.equals(Optional.of(offer.id())))
         .map(this::item)
         .toList();
-  }
-
-  /// Returns the actions for the two buttons, which stay the same while an action runs.
-  private List<ActionOffer> buttonOffers() {
-    if (model.isBusy() && !shown.isEmpty()) {
-      return model.offers().get().stream().filter(offer -> shown.contains(offer.id())).toList();
-    }
-    List<ActionOffer> wanted = model.buttonOffers();
-    shown = wanted.stream().map(ActionOffer::id).toList();
-    return wanted;
   }
 
   private String obstacle(ActionOffer offer) {

@@ -24,7 +24,7 @@ public final class ActionModel {
   private final OperationModel operation;
   private final SplitBrainComparison comparison;
   private final Value<List<ActionOffer>> offers = new Value<>(List.of());
-  private final Value<List<ActionOffer>> suggested = new Value<>(List.of());
+  private final Value<Optional<ActionOffer>> remedy = new Value<>(Optional.empty());
   private final Value<Optional<ActionOffer>> awaitingNodeName = new Value<>(Optional.empty());
   private final ObservableValue<Boolean> loaded;
   private boolean savingPossible = true;
@@ -50,7 +50,8 @@ public final class ActionModel {
         .state()
         .addListener((_, before, now) -> now.ifPresent(state -> record(before, state)));
     awaitingNodeName.addListener((_, _, offer) -> comparison.keepReading(offer.isPresent()));
-    model.diagram().addListener((_, _, _) -> refreshOffers());
+    model.latest().addListener((_, _, _) -> refreshOffers());
+    model.building().addListener((_, _, _) -> refreshOffers());
     model.phase().addListener((_, _, _) -> refreshOffers());
     refreshOffers();
   }
@@ -65,15 +66,9 @@ public final class ActionModel {
     return offers;
   }
 
-  /// The two actions that get a button; the others are in a menu.
-  List<ActionOffer> buttonOffers() {
-    return offerFactory.buttonOffers(offers.get());
-  }
-
-  /// The observable form of [#buttonOffers]. An outage can change it while the offers stay the
-  /// same.
-  ReadOnlyObjectProperty<List<ActionOffer>> suggested() {
-    return suggested;
+  /// The action that the current status calls for, if any.
+  ReadOnlyObjectProperty<Optional<ActionOffer>> remedy() {
+    return remedy;
   }
 
   /// The selected action, from its confirmation to its result.
@@ -115,7 +110,8 @@ public final class ActionModel {
     }
   }
 
-  private void select(ActionOffer offer, boolean confirmed) {
+  /// @param confirmed whether the action starts without a confirmation
+  void select(ActionOffer offer, boolean confirmed) {
     String name = new ActionOperation(offer.request()).name();
     operation.offer(offer.label(), name, () -> offerFactory.replan(offer).proposal(), confirmed);
     awaitingNodeName.set(Optional.empty());
@@ -152,6 +148,11 @@ public final class ActionModel {
         .map(offer -> offerFactory.forNode(offer, node, save));
   }
 
+  /// Plans the same kind of action for the given node.
+  ActionOffer forNode(ActionOffer offer, String node) {
+    return offerFactory.forNode(offer, node, false);
+  }
+
   /// Starts the action on the node whose name the user typed.
   void confirmFor(String node, boolean save) {
     offerFor(node, save).filter(ActionOffer::isPossible).ifPresent(offer -> select(offer, true));
@@ -185,13 +186,13 @@ public final class ActionModel {
             model.addEvent(Message.of("ui.cluster.event.ended", label), Tone.GOOD);
         case OperationState.Stopped _ ->
             model.addEvent(Message.of("ui.cluster.event.taken-back", label), Tone.WARN);
-        default -> model.addEvent(Message.of("ui.cluster.event.not-ended", label), Tone.BAD);
+        default -> model.addEvent(Message.of("ui.cluster.event.not-ended", label), Tone.WARN);
       }
     }
   }
 
   private void refreshOffers() {
     offers.set(offerFactory.all());
-    suggested.set(buttonOffers());
+    remedy.set(offerFactory.remedy(offers.get()).filter(_ -> !model.building().get()));
   }
 }

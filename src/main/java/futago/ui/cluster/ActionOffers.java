@@ -1,5 +1,6 @@
 package futago.ui.cluster;
 
+import futago.cluster.health.ServiceState;
 import futago.cluster.health.StaleDataFindings;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterStatus;
@@ -49,12 +50,8 @@ record ActionOffers(ClusterModel model, ClusterContext cluster) {
     return List.copyOf(all);
   }
 
-  /// Returns the two actions that get a button: switchover, and the one that the current status
-  /// calls for. The default is to put the standby node in standby mode, as done before updating it.
-  List<ActionOffer> buttonOffers(List<ActionOffer> all) {
-    ActionOffer first = all.getFirst();
-    Optional<String> serving = model.status().flatMap(ClusterStatus::groupOn);
-    List<ActionOffer> others = all.stream().filter(offer -> !offer.equals(first)).toList();
+  /// Returns the action that the current status calls for, if any.
+  Optional<ActionOffer> remedy(List<ActionOffer> all) {
     List<Predicate<ActionOffer>> calls =
         List.of(
             offer ->
@@ -71,22 +68,19 @@ record ActionOffers(ClusterModel model, ClusterContext cluster) {
             offer ->
                 offer.request() instanceof ActionRequest.Cleanup
                     && offer.isPossible()
-                    && model.status().filter(ActionOffers::needsCleanup).isPresent(),
-            offer ->
-                offer.request() instanceof ActionRequest.Standby it
-                    && serving.filter(node -> !node.equals(it.node())).isPresent());
-    ActionOffer second =
-        calls.stream()
-            .flatMap(call -> others.stream().filter(call))
-            .findFirst()
-            .orElseGet(others::getFirst);
-    return List.of(first, second);
+                    && model.status().filter(ActionOffers::needsCleanup).isPresent());
+    return calls.stream().flatMap(call -> all.stream().filter(call)).findFirst();
   }
 
   /// A cleanup is always possible, but it is suggested only if something is wrong.
   private static boolean needsCleanup(ClusterStatus status) {
-    return status.groupOn().isEmpty()
-        || status.clientAccess().isFailing()
+    boolean isRecovering =
+        status
+            .currentView()
+            .filter(view -> !view.isUnderWay() && view.nodes().stream().allMatch(NodeState::online))
+            .isEmpty();
+    return (ServiceState.of(status) == ServiceState.DOWN && !isRecovering)
+        || status.currentView().filter(view -> !view.leftBehind().isEmpty()).isPresent()
         || StaleDataFindings.leftOver(status).isPresent()
         || status.currentView().filter(view -> !view.failedActions().isEmpty()).isPresent();
   }
@@ -146,6 +140,10 @@ record ActionOffers(ClusterModel model, ClusterContext cluster) {
   }
 
   private ActionOffer offer(String id, Message label, ActionRequest request) {
+    if (model.building().get()) {
+      return new ActionOffer(
+          id, label, request, new Proposal.Refused(Finding.of("ui.cluster.action.building"), true));
+    }
     // Never plan an action from a stale status.
     Optional<ClusterStatus> known =
         model.phase().get() == ClusterModel.Phase.LIVE ? model.status() : Optional.empty();

@@ -1,14 +1,16 @@
 package futago.ui.cluster;
 
-import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.Headline;
 import futago.cluster.health.History;
 import futago.cluster.health.PollMemory;
+import futago.cluster.health.ServiceState;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
 import futago.cluster.model.Tone;
 import futago.cluster.model.Usage;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
+import futago.ui.diagram.Observation;
 import futago.ui.probe.PolledOutages;
 import futago.ui.theme.Value;
 import java.time.Duration;
@@ -30,18 +32,21 @@ public final class ClusterModel {
   private static final int KEPT = 200;
 
   private final ClusterSpec spec;
-  private final DiagramBuilder diagramBuilder;
+
   private final InstantSource clock;
   private final Duration maxAge;
   private final PolledOutages outages;
   private final Value<Phase> phase = new Value<>(Phase.LOADING);
-  private final Value<Optional<Diagram>> diagram = new Value<>(Optional.empty());
+  private final Value<Optional<Observation>> latest = new Value<>(Optional.empty());
   private final Value<Optional<Headline>> headline = new Value<>(Optional.empty());
   private final Value<List<EventEntry>> observedEvents = new Value<>(List.of());
   private final Value<History> history = new Value<>(History.NONE);
   private final Value<Optional<Duration>> age = new Value<>(Optional.empty());
   private final Value<Optional<Usage>> usage = new Value<>(Optional.empty());
-  private Optional<ClusterStatus> status = Optional.empty();
+  private final Value<Boolean> building = new Value<>(false);
+  private Optional<Headline> assessed = Optional.empty();
+  private Optional<Build> build = Optional.empty();
+  private List<String> poweredOff = List.of();
   private Instant lastSeen;
   private boolean silent;
   private PollMemory past = PollMemory.NONE;
@@ -58,11 +63,16 @@ public final class ClusterModel {
     SILENT
   }
 
+  /// Installation steps that are running or are still to run.
+  ///
+  /// @param progress what is being built, and the current step
+  public record Build(Finding progress, boolean running) {}
+
   /// @param clock the nodes' clock
   /// @param speed the nodes' seconds per real second
   public ClusterModel(ClusterSpec spec, InstantSource clock, double speed) {
     this.spec = spec;
-    this.diagramBuilder = new DiagramBuilder(spec);
+
     this.clock = clock;
     this.maxAge = Duration.ofMillis((long) (MAX_AGE.toMillis() * speed));
     this.lastSeen = clock.instant();
@@ -77,9 +87,25 @@ public final class ClusterModel {
     return phase;
   }
 
-  /// The latest cluster diagram; empty until a node responds.
-  ReadOnlyObjectProperty<Optional<Diagram>> diagram() {
-    return diagram;
+  /// The latest status in which a node responded, with its assessment.
+  ReadOnlyObjectProperty<Optional<Observation>> latest() {
+    return latest;
+  }
+
+  /// Whether installation steps explain the cluster's state, so that it is no fault.
+  public ReadOnlyObjectProperty<Boolean> building() {
+    return building;
+  }
+
+  /// The color of the headline.
+  Tone tone() {
+    Optional<ClusterStatus> current =
+        status().filter(_ -> phase.get() == Phase.LIVE && !building.get());
+    return headline
+        .get()
+        .map(
+            shown -> current.map(status -> ServiceState.toneOf(shown, status)).orElse(shown.tone()))
+        .orElse(Tone.PLAIN);
   }
 
   /// The current headline; empty before the first poll.
@@ -93,7 +119,7 @@ public final class ClusterModel {
   }
 
   /// The history that the nodes have recorded, including while the GUI was closed.
-  ReadOnlyObjectProperty<History> history() {
+  public ReadOnlyObjectProperty<History> history() {
     return history;
   }
 
@@ -141,7 +167,7 @@ public final class ClusterModel {
 
   /// The latest status in which a node responded, if any.
   public Optional<ClusterStatus> status() {
-    return status;
+    return latest.get().map(Observation::status);
   }
 
   /// Updates the model with a polled status.
@@ -150,35 +176,67 @@ public final class ClusterModel {
     past = past.after(read);
     trackOutages(read);
 
+    Observation now = Observation.of(read, past);
+    assessed = Optional.of(now.health().headline());
     if (!silent) {
       lastSeen = clock.instant();
-      status.ifPresent(before -> add(StatusDiff.between(before, read, lastSeen)));
-      status = Optional.of(read);
-      diagram.set(Optional.of(diagramBuilder.of(read, past)));
+      latest.get().ifPresent(before -> add(StatusDiff.between(before.status(), read, lastSeen)));
+      latest
+          .get()
+          .flatMap(before -> StatusDiff.fencing(before, now, lastSeen))
+          .ifPresent(event -> add(List.of(event)));
+      latest.set(Optional.of(now));
     }
-    headline.set(Optional.of(ClusterHealth.of(read, past).headline()));
     tick();
   }
 
+  /// Sets the installation steps that are running or are still to run; empty for none.
+  public void setBuild(Optional<Build> progress) {
+    build = progress;
+    tick();
+  }
+
+  /// Sets the nodes that are known to be powered off, which polling notices only later.
+  void setPoweredOff(List<String> nodes) {
+    poweredOff = nodes;
+    if (isActiveNodeOff()) {
+      outages.down(clock.instant());
+    }
+  }
+
+  private boolean isActiveNodeOff() {
+    return poweredOff.size() == spec.nodes().size()
+        || status()
+            .filter(last -> ServiceState.of(last) != ServiceState.SPLIT)
+            .flatMap(ClusterStatus::groupOn)
+            .filter(poweredOff::contains)
+            .isPresent();
+  }
+
+  /// Takes over the events and outages of the model that this one replaces.
+  public void continueFrom(ClusterModel earlier) {
+    observedEvents.set(earlier.observedEvents.get());
+    outages.continueFrom(earlier.outages);
+    past = earlier.past;
+  }
+
+  /// Forgets the events and outages that the GUI has observed.
+  public void forgetEvents() {
+    observedEvents.set(List.of());
+    outages.clear();
+  }
+
   private void trackOutages(ClusterStatus read) {
-    Optional<PollMemory.Serving> serving =
-        past.service()
-            .filter(each -> read.groupOn().isPresent() && each.seen().equals(read.taken()));
-    if (read.partitioned() && read.splitBrain()) {
-      outages.splitBrain(read.taken());
-    } else if (serving.isPresent()) {
-      outages.runs(serving.get().node(), read.taken());
-    } else if (!read.partitioned()
-        && (read.clientAccess().isFailing()
-            || (read.currentView().isPresent() && read.groupOn().isEmpty()))) {
-      outages.down(read.taken());
-    } else {
-      outages.unknown(read.taken());
+    switch (isActiveNodeOff() ? ServiceState.DOWN : ServiceState.of(read)) {
+      case UP -> past.service().ifPresent(serving -> outages.runs(serving.node(), read.taken()));
+      case DOWN -> outages.down(read.taken());
+      case SPLIT -> outages.splitBrain(read.taken());
+      case UNKNOWN -> outages.unknown(read.taken());
     }
   }
 
   /// The database's availability as observed by polling.
-  PolledOutages outages() {
+  public PolledOutages outages() {
     return outages;
   }
 
@@ -192,18 +250,30 @@ public final class ClusterModel {
     add(List.of(new EventEntry(clock.instant(), what, tone)));
   }
 
-  /// Updates the age and the phase.
+  /// Updates the age, the phase and the headline.
   void tick() {
-    if (diagram.get().isEmpty()) {
-      phase.set(silent ? Phase.SILENT : Phase.LOADING);
-      return;
-    }
     Duration old = Duration.between(lastSeen, clock.instant());
-    age.set(Optional.of(old.isNegative() ? Duration.ZERO : old));
-    phase.set(silent || old.compareTo(maxAge) > 0 ? Phase.STALE : Phase.LIVE);
-    if (phase.get() == Phase.STALE && !silent) {
-      headline.set(Optional.of(Headline.outdated(old)));
+    if (latest.get().isEmpty()) {
+      phase.set(silent ? Phase.SILENT : Phase.LOADING);
+    } else {
+      age.set(Optional.of(old.isNegative() ? Duration.ZERO : old));
+      phase.set(silent || old.compareTo(maxAge) > 0 ? Phase.STALE : Phase.LIVE);
     }
+    building.set(build.filter(this::explainsStatus).isPresent());
+    if (building.get()) {
+      headline.set(build.map(each -> new Headline(each.progress(), Tone.BUSY, List.of())));
+    } else if (phase.get() == Phase.STALE && !silent) {
+      headline.set(Optional.of(Headline.outdated(old)));
+    } else {
+      headline.set(assessed);
+    }
+  }
+
+  /// Running steps never hide the outage of a database that has already served clients.
+  private boolean explainsStatus(Build steps) {
+    return steps.running()
+        ? !outages.shown().get().down()
+        : status().filter(last -> !last.hasResources()).isPresent();
   }
 
   private void add(List<EventEntry> more) {

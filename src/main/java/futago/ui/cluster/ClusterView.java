@@ -1,12 +1,12 @@
 package futago.ui.cluster;
 
+import futago.ui.diagram.DiagramView;
 import futago.ui.probe.OutageBar;
 import futago.ui.probe.ProbeModel;
 import futago.ui.probe.ProbeView;
 import futago.ui.theme.Columns;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
-import futago.ui.theme.Scaled;
 import futago.ui.theme.Widgets;
 import java.time.Clock;
 import java.util.List;
@@ -26,6 +26,7 @@ public final class ClusterView extends Columns {
 
   private final ClusterModel model;
   private final ActionBar bar;
+  private final DiagramModel live;
   private final DiagramView diagram;
   private final ActionPanel panel;
   private final SideColumn beside;
@@ -37,8 +38,12 @@ public final class ClusterView extends Columns {
   /// @param report generates a report of the cluster
   /// @param protection shows the recommended split-brain protection
   /// @param practiceControls the fault controls of a practice cluster
+  /// @param logs shows the details of the headline
   public record Callbacks(
-      Runnable report, Runnable protection, Optional<PracticeControls> practiceControls) {}
+      Runnable report,
+      Runnable protection,
+      Optional<PracticeControls> practiceControls,
+      IncidentLogs logs) {}
 
   /// @param probe the test client that measures downtime
   /// @param reducedMotion whether animations are disabled
@@ -46,6 +51,7 @@ public final class ClusterView extends Columns {
   public ClusterView(
       ClusterModel model,
       ActionModel actions,
+      DiagramModel live,
       ProbeModel probe,
       Callbacks callbacks,
       Language language,
@@ -54,7 +60,9 @@ public final class ClusterView extends Columns {
     super(336);
     this.model = model;
     bar = new ActionBar(actions, language);
-    diagram = new DiagramView(language, reducedMotion);
+    this.live = live;
+    diagram = new DiagramView(language, live.clock(), reducedMotion);
+    live.addWriteListener(diagram::showWrite);
     panel = new ActionPanel(actions, language);
     beside =
         new SideColumn(
@@ -64,19 +72,24 @@ public final class ClusterView extends Columns {
             new EventsView(model, language, clock.getZone(), callbacks.protection()),
             language);
     Button reportButton =
-        Widgets.button(
-            Icon.REPORT.of(18),
+        Widgets.iconOnly(
+            Icon.REPORT,
             language.bind("ui.report.save"),
             callbacks.report(),
             "#cluster-report",
-            "small",
             "tool");
-    var stage = new StackPane(new Scaled(diagram, diagram::scaleAt), waiting);
+    ObservableValue<Boolean> comparing = actions.awaitingNodeName().map(Optional::isPresent);
+    var stage =
+        new StackPane(
+            Widgets.showWhen(diagram, comparing.map(now -> !now)),
+            Widgets.showWhen(
+                new SplitBrainComparisonView(actions, live, clock.getZone(), language), comparing),
+            waiting);
     var main =
         new VBox(
             8,
             Widgets.row(4, bar, Widgets.spacer(), reportButton),
-            new HeadlineView(model, language),
+            new HeadlineView(model, callbacks.logs(), language),
             Widgets.growHeight(stage));
     callbacks
         .practiceControls()
@@ -86,7 +99,7 @@ public final class ClusterView extends Columns {
               switches.off().addListener((_, _, _) -> beside.dismissNotice());
               switches.cut().addListener((_, _, _) -> beside.dismissNotice());
             });
-    main.getChildren().add(new OutageBar(probe, model.outages(), language));
+    main.getChildren().add(new OutageBar(probe, model.outages(), live.downtime(), language));
     main.setMinWidth(0);
     fill(main, beside);
     Widgets.styled(this, "cluster-view");
@@ -101,7 +114,7 @@ public final class ClusterView extends Columns {
         };
     actions.operation().state().addListener(onSelection);
     actions.awaitingNodeName().addListener(onSelection);
-    language.observe(this::update, model.diagram(), model.phase());
+    language.observe(this::update, live.diagram(), model.phase());
   }
 
   /// Shows a success notice in the side column until the user closes it or starts an action.
@@ -143,9 +156,8 @@ public final class ClusterView extends Columns {
   }
 
   private void update() {
-    boolean drawn = model.diagram().get().isPresent();
-    model.diagram().get().ifPresent(diagram::show);
-    diagram.setVisible(drawn);
+    boolean drawn = live.diagram().get().isPresent();
+    live.diagram().get().ifPresent(diagram::show);
     waiting.setVisible(!drawn);
     // Remove the progress indicator, because it keeps animating even when invisible.
     waiting.getChildren().clear();

@@ -1,6 +1,7 @@
 package futago.ui.cluster;
 
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.PacemakerView;
 import futago.spec.Advice;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
@@ -11,6 +12,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.scene.control.Button;
@@ -52,7 +54,7 @@ final class EventsView extends VBox {
         Widgets.button(
             Icon.COPY.of(14),
             language.bind("ui.copy"),
-            () -> model.diagram().get().flatMap(Diagram::text).ifPresent(Widgets::copy),
+            () -> crmMon().ifPresent(Widgets::copy),
             "link");
     ScrollPane eventPane = Widgets.readingPane(events, language.bind("ui.cluster.events"));
     eventPane.setMinHeight(40);
@@ -88,17 +90,17 @@ final class EventsView extends VBox {
                       () ->
                           !crowded.get()
                               && model
-                                  .diagram()
+                                  .latest()
                                   .get()
                                   .filter(each -> each.health().healthy())
                                   .isPresent(),
                       crowded,
-                      model.diagram())));
+                      model.latest())));
     }
     Widgets.styled(this, "card", "cluster-side");
     model.age().addListener((_, _, _) -> age());
     language.observe(this::events, model.observedEvents(), model.history());
-    language.observe(this::update, model.diagram());
+    language.observe(this::update, model.latest());
   }
 
   /// Sets whether more important content needs the space.
@@ -110,11 +112,11 @@ final class EventsView extends VBox {
     age();
     text.setText(
         model
-            .diagram()
+            .latest()
             .get()
-            .map(this::raw)
+            .map(_ -> raw())
             .orElseGet(() -> language.format("ui.cluster.text.waiting")));
-    boolean hasText = model.diagram().get().flatMap(Diagram::text).isPresent();
+    boolean hasText = crmMon().isPresent();
     Widgets.toggleStyle(text, "placeholder", !hasText);
     copy.setDisable(!hasText);
   }
@@ -146,9 +148,12 @@ final class EventsView extends VBox {
     return String.join("\n", lines);
   }
 
-  private String raw(Diagram diagram) {
-    return diagram
-        .text()
+  private Optional<String> crmMon() {
+    return model.status().flatMap(ClusterStatus::pacemaker).map(PacemakerView::text);
+  }
+
+  private String raw() {
+    return crmMon()
         .map(lines -> lines.replace("\t", " ").strip())
         .orElseGet(() -> language.format("ui.cluster.text.none"));
   }
@@ -179,17 +184,7 @@ final class EventsView extends VBox {
 
   private void events() {
     events.getChildren().clear();
-    model
-        .history()
-        .get()
-        .availability()
-        .forEach(
-            uptime ->
-                events
-                    .getChildren()
-                    .add(
-                        Widgets.wrappingLabel(
-                            language.format(uptime.describe()), "faint", "uptime")));
+
     List<EventEntry> all = model.events();
     if (all.isEmpty()) {
       events

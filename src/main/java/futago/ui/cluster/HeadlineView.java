@@ -5,50 +5,64 @@ import futago.cluster.model.Finding;
 import futago.cluster.model.Tone;
 import futago.text.Message;
 import futago.ui.theme.Language;
+import futago.ui.theme.TwoLines;
 import futago.ui.theme.Widgets;
+import java.util.List;
 import javafx.geometry.Pos;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
 
-/// The cluster's headline: its status in one sentence, and what to do.
+/// The cluster's headline in at most two lines. What does not fit is shown on request.
 final class HeadlineView extends HBox {
+  private final ClusterModel model;
+  private final Language language;
+  private final Label what = Widgets.label("", "now-what");
+  private final Label remedy = Widgets.label("", "remedy");
+  private final Button details =
+      Widgets.noShrink(Widgets.styled(new Button(), "#now-details", "small"));
 
-  private final Label remedy = Widgets.wrappingLabel("", "remedy");
-
-  HeadlineView(ClusterModel model, Language language) {
+  HeadlineView(ClusterModel model, IncidentLogs logs, Language language) {
     super(10);
-    Label what = Widgets.wrappingLabel("", "now-what");
-    VBox labels = Widgets.growWidth(new VBox(what, remedy));
-    labels.setAlignment(Pos.CENTER_LEFT);
-    // Reserve space for the failover messages so that the diagram does not shift.
-    var spacer = new Region();
-    spacer.setMinHeight(69);
-    Widgets.setChildren(this, Widgets.dot(), labels, spacer);
+    this.model = model;
+    this.language = language;
+    what.setWrapText(true);
+    details.setOnAction(
+        _ ->
+            logs.show(
+                summary(),
+                model.status().filter(_ -> model.tone() != Tone.GOOD && !model.building().get())));
+    Widgets.setChildren(
+        this, Widgets.dot(), Widgets.growWidth(new TwoLines(what, remedy)), details);
     Widgets.styled(this, "#now").setAlignment(Pos.CENTER_LEFT);
     setMinHeight(USE_PREF_SIZE);
-    var loading =
-        new Finding(
-            Message.of("ui.cluster.loading", model.spec().act().name(), model.spec().sby().name()),
-            Message.of("ui.cluster.loading.text"));
-    language.observe(
-        () -> {
-          Finding finding = model.headline().get().map(Headline::summary).orElse(loading);
-          what.setText(language.format(finding.what()));
-          remedy.setText(language.format(finding.remedy()));
-          getStyleClass()
-              .setAll(
-                  "card",
-                  "now",
-                  model.headline().get().map(Headline::tone).orElse(Tone.PLAIN).style());
-        },
-        model.headline());
+    language.observe(this::update, model.headline(), model.latest());
   }
 
-  /// Hides the advice, which refers to buttons that a slide does not have.
-  HeadlineView withoutRemedy() {
-    Widgets.setShown(remedy, false);
-    return this;
+  private Finding summary() {
+    return model
+        .headline()
+        .get()
+        .map(Headline::summary)
+        .orElseGet(
+            () ->
+                new Finding(
+                    Message.of(
+                        "ui.cluster.loading", model.spec().act().name(), model.spec().sby().name()),
+                    Message.of("ui.cluster.loading.text")));
+  }
+
+  private void update() {
+    what.setText(language.format(summary().what()));
+    remedy.setText(language.format(summary().remedy()));
+    details.setText(
+        language.format(
+            model.status().flatMap(IncidentLogs::failure).isPresent()
+                ? "ui.cluster.log.show"
+                : "ui.cluster.details"));
+    List<String> styles = List.of("card", "now", model.tone().style());
+    if (!getStyleClass().equals(styles)) {
+      getStyleClass().setAll(styles);
+    }
   }
 }

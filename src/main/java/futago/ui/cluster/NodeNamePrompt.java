@@ -22,12 +22,11 @@ import javafx.scene.layout.VBox;
 /// Asks whose data is discarded after a split brain, or which node is to serve stale data. The
 /// answer is typed, because a click is made too easily.
 final class NodeNamePrompt extends VBox {
-  private static final double COMPARISON_HEIGHT = 230;
+  private static final double COMMANDS_HEIGHT = 160;
 
   private final ActionModel model;
   private final Language language;
 
-  private final SplitBrainComparisonView sides;
   private final Label network = Widgets.wrappingLabel("", "#repair-network");
   private final CheckBox save = Widgets.styled(new CheckBox(), "#repair-save");
   private final TextField name = Widgets.styled(new TextField(), "#repair-name");
@@ -45,7 +44,6 @@ final class NodeNamePrompt extends VBox {
     this.model = model;
     this.language = language;
 
-    this.sides = new SplitBrainComparisonView(language);
     boolean repairs = offer.request() instanceof ActionRequest.Repair;
     String asked = repairs ? "ui.cluster.action.name" : "ui.cluster.action.serve-name";
     this.yes =
@@ -58,21 +56,21 @@ final class NodeNamePrompt extends VBox {
     name.textProperty().addListener(onChange);
     name.setOnAction(_ -> confirm());
 
-    // Scroll the comparison so that the prompt stays visible.
-    var details = new VBox(8, sides, what);
-    ScrollPane known = Widgets.readingPane(details, language.bind("ui.cluster.action.details"));
-    known.setMinHeight(56);
-    known.setPrefHeight(COMPARISON_HEIGHT);
     if (repairs) {
-      details
-          .getChildren()
-          .addFirst(Widgets.wrappingLabel(language.format("ui.cluster.repair.compare")));
-      getChildren().addAll(network, Widgets.growHeight(known), savingStep());
-    } else {
-      getChildren().add(Widgets.growHeight(known));
+      getChildren()
+          .addAll(
+              network,
+              Widgets.wrappingLabel(language.format("ui.cluster.repair.compare")),
+              savingStep());
     }
-    getChildren().addAll(Widgets.wrappingLabel(language.format(asked)), name, expectation);
-    model.sides().addListener(new WeakChangeListener<>(onChange));
+    // Scroll the consequences so that the prompt stays visible.
+    ScrollPane consequences =
+        Widgets.readingPane(
+            new VBox(8, expectation, what), language.bind("ui.cluster.action.details"));
+    consequences.setPrefHeight(COMMANDS_HEIGHT);
+    getChildren()
+        .addAll(
+            Widgets.wrappingLabel(language.format(asked)), name, Widgets.growHeight(consequences));
     model.offers().addListener(new WeakChangeListener<>(onChange));
     update();
   }
@@ -99,7 +97,7 @@ final class NodeNamePrompt extends VBox {
   }
 
   private void update() {
-    sides.show(model.sides().get());
+
     network.setText(
         language.format(
             model.isPartitioned() ? "ui.cluster.repair.reconnect" : "ui.cluster.repair.connected"));

@@ -11,6 +11,8 @@ import futago.remote.RemoteException;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import futago.ui.theme.Value;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -37,23 +39,30 @@ public final class PracticeControls implements AutoCloseable {
   private final Value<Optional<Message>> failure = new Value<>(Optional.empty());
   private final Value<Integer> pending = new Value<>(0);
 
+  private final InstantSource clock;
+  private Instant lastCommand = Instant.MIN;
+
   private interface Fault {
     void inject() throws PracticeException, RemoteException, InterruptedException;
   }
 
   /// @param locked whether the controls are disabled, for example during a drill
+  /// @param clock the nodes' clock
   /// @param fxExecutor schedules a task on the JavaFX thread
   public PracticeControls(
       PracticeHosts hosts,
       ClusterModel cluster,
       ClusterNodes nodes,
       ObservableValue<Boolean> locked,
+      InstantSource clock,
       Executor fxExecutor) {
     this.hosts = hosts;
     this.cluster = cluster;
     this.nodes = nodes;
     this.locked = locked;
     this.fxExecutor = fxExecutor;
+    this.clock = clock;
+    off.addListener((_, _, now) -> cluster.setPoweredOff(now));
   }
 
   List<String> nodes() {
@@ -86,6 +95,11 @@ public final class PracticeControls implements AutoCloseable {
   /// Whether a command is still running, such as the boot of a lab node.
   ObservableValue<Boolean> working() {
     return pending.map(count -> count > 0);
+  }
+
+  /// Whether the status was read after the last command had finished.
+  public boolean isReflectedIn(ClusterStatus status) {
+    return pending.get() == 0 && status.taken().isAfter(lastCommand);
   }
 
   ObservableValue<Boolean> locked() {
@@ -161,16 +175,21 @@ public final class PracticeControls implements AutoCloseable {
             Thread.currentThread().interrupt();
           } finally {
             readPower();
-            fxExecutor.execute(() -> pending.set(pending.get() - 1));
+            fxExecutor.execute(this::finished);
           }
         });
+  }
+
+  private void finished() {
+    lastCommand = clock.instant();
+    pending.set(pending.get() - 1);
   }
 
   private void failed(Message why) {
     fxExecutor.execute(
         () -> {
           failure.set(Optional.of(why));
-          cluster.addEvent(why, Tone.BAD);
+          cluster.addEvent(why, Tone.WARN);
         });
   }
 

@@ -5,7 +5,6 @@ import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Menus;
 import futago.ui.theme.Widgets;
-import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
@@ -13,7 +12,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 
@@ -29,9 +27,7 @@ final class PracticeControlsView extends HBox {
             "#power-line",
             "small");
     network.setMinWidth(140);
-    MenuButton more = Widgets.noShrink(Widgets.styled(new MenuButton(), "#power-more"));
-    more.textProperty().bind(language.bind("ui.power.more"));
-    Menus.fill(more, () -> otherFaults(model, language));
+
     Node spinner = Widgets.spinner(16);
     var working = new StackPane();
     working.setMinWidth(16);
@@ -44,7 +40,7 @@ final class PracticeControlsView extends HBox {
         power(model.nodes().getFirst(), model, language),
         Widgets.spacer(),
         network,
-        more,
+        otherFaults(model, language),
         working,
         Widgets.spacer(),
         power(model.nodes().getLast(), model, language));
@@ -66,19 +62,24 @@ final class PracticeControlsView extends HBox {
     model.cut(model.cut().get() == NetworkCut.NONE ? link : NetworkCut.NONE);
   }
 
-  private static List<MenuItem> otherFaults(PracticeControls model, Language language) {
-    var items = new ArrayList<MenuItem>();
-    items.add(
-        Menus.item(new Label(language.format("ui.power.kill")), "", model::kill, "#power-kill"));
-    if (model.hasReplicationNetwork()) {
-      items.add(
-          Menus.item(
-              new Label(language.format("ui.power.cut-both")),
-              "",
-              () -> model.cut(NetworkCut.ALL),
-              "#power-cut-both"));
+  private static Node otherFaults(PracticeControls model, Language language) {
+    if (!model.hasReplicationNetwork()) {
+      return Widgets.button(language.bind("ui.power.kill"), model::kill, "#power-kill", "small");
     }
-    return items;
+    MenuButton menu = Widgets.noShrink(Widgets.styled(new MenuButton(), "#power-more", "small"));
+    menu.textProperty().bind(language.bind("ui.power.more"));
+    Menus.fill(
+        menu,
+        () ->
+            List.of(
+                Menus.item(
+                    new Label(language.format("ui.power.kill")), "", model::kill, "#power-kill"),
+                Menus.item(
+                    new Label(language.format("ui.power.cut-both")),
+                    "",
+                    () -> model.cut(NetworkCut.ALL),
+                    "#power-cut-both")));
+    return menu;
   }
 
   private static Node power(String node, PracticeControls model, Language language) {
@@ -92,7 +93,7 @@ final class PracticeControlsView extends HBox {
             () -> model.power(node, isOff.getValue()),
             "#power-" + node,
             "small");
-    isOff.subscribe(now -> Widgets.toggleStyle(button, "danger-outline", !now));
+
     return button;
   }
 }

@@ -34,6 +34,8 @@ final class SideColumn extends VBox {
   private final VBox notice = Widgets.styled(new VBox(8), "#notice-good", "card", "cluster-notice");
   private final ScrollPane cards;
   private final StackPane guest = Widgets.growHeight(new StackPane());
+  private final Label reminder =
+      Widgets.wrappingLabel("", "#side-reminder", "card", "reminder", "finding-what");
   private final HBox tabRow = new HBox();
   private final Value<Optional<SideTab>> tab = new Value<>(Optional.empty());
   private Optional<Region> embedded = Optional.empty();
@@ -57,8 +59,24 @@ final class SideColumn extends VBox {
     guest.setMinSize(0, 0);
     Widgets.setShown(notice, false);
     Widgets.setChildren(
-        this, tabRow, cards, Widgets.growHeight(panel), Widgets.growHeight(events), guest);
-    language.observe(this::update, model.headline(), probe.visibleProperty(), tab);
+        this,
+        tabRow,
+        reminder,
+        cards,
+        Widgets.growHeight(panel),
+        Widgets.growHeight(events),
+        guest);
+    reminder.setMaxWidth(Double.MAX_VALUE);
+    reminder
+        .textProperty()
+        .bind(tab.flatMap(selected -> selected.map(SideTab::reminder).orElse(null)).orElse(""));
+    language.observe(
+        this::update,
+        model.headline(),
+        probe.visibleProperty(),
+        tab,
+        panel.visibleProperty(),
+        reminder.textProperty());
   }
 
   void notice(ObservableValue<String> message, Node... more) {
@@ -119,6 +137,7 @@ final class SideColumn extends VBox {
     boolean hosting = !hosted.isEmpty();
     Widgets.setShown(
         tabRow, !tabRow.getChildren().isEmpty() && embedded.isEmpty() && !panel.isOpen());
+    Widgets.setShown(reminder, panel.isOpen() && !reminder.getText().isEmpty());
     List<Finding> rest = model.headline().get().map(Headline::rest).orElse(List.of());
     attention.show(rest);
     Widgets.setShown(attention, !rest.isEmpty() && !panel.isOpen());

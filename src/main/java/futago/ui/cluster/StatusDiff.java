@@ -2,7 +2,9 @@ package futago.ui.cluster;
 
 import futago.cluster.health.ClientFindings;
 import futago.cluster.health.FailureText;
+import futago.cluster.health.Fencing;
 import futago.cluster.health.Replication;
+import futago.cluster.health.ServiceState;
 import futago.cluster.model.ClusterResource.Primitive;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdDevice;
@@ -15,6 +17,7 @@ import futago.cluster.model.PacemakerView;
 import futago.cluster.model.Role;
 import futago.cluster.model.Tone;
 import futago.text.Message;
+import futago.ui.diagram.Observation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,6 +63,20 @@ final class StatusDiff {
     return List.copyOf(changes.found);
   }
 
+  /// Returns the event for fencing that the earlier observation did not show.
+  static Optional<EventEntry> fencing(Observation before, Observation now, Instant when) {
+    return Fencing.current(now.status(), now.past())
+        .filter(
+            fencing ->
+                !Fencing.current(before.status(), before.past()).equals(Optional.of(fencing)))
+        .map(
+            fencing ->
+                new EventEntry(
+                    when,
+                    fencing.spared(now.past()) ? fencing.describeAsHarmless() : fencing.describe(),
+                    Tone.WARN));
+  }
+
   private void add(Tone tone, String key, Object... arguments) {
     found.add(new EventEntry(when, Message.of(key, arguments), tone));
   }
@@ -74,7 +91,7 @@ final class StatusDiff {
         } else if (report.isSlow()) {
           add(Tone.WARN, "ui.cluster.event.slow", report.node());
         } else {
-          add(Tone.BAD, "ui.cluster.event.silent", report.node());
+          add(Tone.WARN, "ui.cluster.event.silent", report.node());
         }
       }
     }
@@ -95,7 +112,7 @@ final class StatusDiff {
                     ? "ui.cluster.event.synced"
                     : "ui.cluster.event.connected");
         case SYNCING -> add(Tone.BUSY, "ui.cluster.event.syncing");
-        case WAITING, CUT -> add(Tone.WARN, "ui.cluster.event.disconnected", link.label());
+        case WAITING, CUT -> add(Tone.WARN, "ui.cluster.event.disconnected");
         case UNKNOWN -> {}
       }
     }
@@ -122,8 +139,8 @@ final class StatusDiff {
           case ONLINE -> add(Tone.GOOD, "ui.cluster.event.online", node.name());
           case STANDBY -> add(Tone.WARN, "ui.cluster.event.standby", node.name());
           case MAINTENANCE -> add(Tone.WARN, "ui.cluster.event.maintenance", node.name());
-          case OFFLINE -> add(Tone.BAD, "ui.cluster.event.offline", node.name());
-          case UNCLEAN -> add(Tone.BAD, "ui.cluster.event.unclean", node.name());
+          case OFFLINE -> add(Tone.WARN, "ui.cluster.event.offline", node.name());
+          case UNCLEAN -> add(Tone.WARN, "ui.cluster.event.unclean", node.name());
           case PENDING -> add(Tone.BUSY, "ui.cluster.event.joining", node.name());
           case SHUTTING_DOWN -> add(Tone.WARN, "ui.cluster.event.leaving", node.name());
           case UNKNOWN -> {}
@@ -136,7 +153,7 @@ final class StatusDiff {
     var old = new HashSet<>(then.failedActions());
     for (FailedAction failed : view.failedActions()) {
       if (!old.contains(failed)) {
-        add(Tone.BAD, "ui.cluster.event.failed", FailureText.describe(failed));
+        add(Tone.WARN, "ui.cluster.event.failed", FailureText.describe(failed));
       }
     }
     if (!then.failedActions().isEmpty() && view.failedActions().isEmpty()) {
@@ -182,8 +199,9 @@ final class StatusDiff {
   private void clients() {
     if (now.groupOn().isPresent()
         && now.groupOn().equals(before.groupOn())
-        && !before.clientAccess().isFailing()) {
+        && ServiceState.of(before) != ServiceState.DOWN) {
       ClientFindings.ofAccess(now)
+          .filter(_ -> ServiceState.of(now) == ServiceState.DOWN)
           .ifPresent(failure -> found.add(new EventEntry(when, failure.what(), Tone.BAD)));
     }
   }

@@ -1,3 +1,3 @@
-/// The page of a running cluster: the diagram of nodes, resources, DRBD link and virtual IP, with
-/// events, findings and actions. Entry points: `ClusterModel`, `ClusterView`.
+/// The page of a running cluster: the live diagram, with events, findings and actions. Entry
+/// points: `ClusterModel`, `DiagramModel`, `ClusterView`.
 package futago.ui.cluster;

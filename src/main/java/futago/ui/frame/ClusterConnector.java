@@ -103,7 +103,8 @@ record ClusterConnector(
             given.postgres(), given.fencingSecrets(), alertSecrets.fresh(), backups.resolve(site));
     Proposal.Ready proposal = new Apply(RunOptions.defaults(), all).propose(site);
     proposal.warnings().forEach(dialogs::onWarning);
-    return PlannedCluster.of(proposal, site, file, Optional.empty());
+    return PlannedCluster.of(proposal, site, file, Optional.empty())
+        .with(all.backups().repositoryCheck());
   }
 
   /// Connects to the hosts of a spec and surveys them.

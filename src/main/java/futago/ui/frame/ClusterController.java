@@ -18,7 +18,9 @@ import futago.text.Message;
 import futago.ui.cluster.ActionModel;
 import futago.ui.cluster.ClusterModel;
 import futago.ui.cluster.ClusterView;
+import futago.ui.cluster.DiagramModel;
 import futago.ui.cluster.HistoryPoller;
+import futago.ui.cluster.IncidentLogs;
 import futago.ui.cluster.PracticeControls;
 import futago.ui.cluster.StatusPoller;
 import futago.ui.cluster.UsagePoller;
@@ -29,6 +31,8 @@ import futago.ui.operations.AlertModel;
 import futago.ui.operations.AlertView;
 import futago.ui.operations.BackupModel;
 import futago.ui.operations.BackupView;
+import futago.ui.operations.ChecklistModel;
+import futago.ui.operations.HistoryView;
 import futago.ui.operations.ImportModel;
 import futago.ui.operations.ImportView;
 import futago.ui.operations.UpkeepModel;
@@ -42,16 +46,17 @@ import futago.ui.theme.Language;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.layout.Region;
 
 /// Owns the models and views for operating the open cluster. Polling and views start on first use,
 /// so that they do not delay opening a plan.
@@ -77,6 +82,8 @@ final class ClusterController {
   private final FileDialogs files;
   private final AlertModel alerts;
   private final HistoryPoller history;
+  private final DiagramModel diagram;
+  private final ChecklistModel checklist;
   private final UsagePoller usage;
   private final List<Consumer<ClusterStatus>> listeners = new ArrayList<>();
   private final ReportSaver report;
@@ -96,6 +103,7 @@ final class ClusterController {
   /// @param time the nodes' clock
   /// @param fxExecutor schedules a task on the JavaFX thread
   /// @param practice the hosts, if faults may be injected into them
+  /// @param dialog shows a view under a title
   ClusterController(
       DrillEnvironment environment,
       Language language,
@@ -104,14 +112,13 @@ final class ClusterController {
       Executor fxExecutor,
       Runnable protection,
       Optional<PracticeHosts> practice,
-      SecretResolver secrets) {
+      SecretResolver secrets,
+      BiConsumer<String, Region> dialog) {
     this.spec = environment.spec();
     this.nodes = environment.nodes();
     this.fxExecutor = fxExecutor;
     this.language = language;
-    // A simulated clock does not support changing its zone.
-    InstantSource nodesTime = () -> time.clock().instant();
-    this.clock = nodesTime.withZone(context.clock().getZone());
+    this.clock = time.clock().withZone(context.clock().getZone());
     this.speed = environment.pace();
     this.model = new ClusterModel(spec, clock, speed);
     var cluster = new ClusterContext(spec, nodes, time.clock(), speed, secrets);
@@ -151,14 +158,28 @@ final class ClusterController {
                         hosts,
                         model,
                         nodes,
-                        drills.state().map(DrillModel.State.Running.class::isInstance),
-                        fxExecutor)));
+                        drills
+                            .state()
+                            .flatMap(
+                                drill ->
+                                    model
+                                        .building()
+                                        .map(
+                                            building ->
+                                                building
+                                                    || drill instanceof DrillModel.State.Running)),
+                        clock,
+                        fxExecutor)),
+            new IncidentLogs(spec, nodes, environment.simulated(), dialog, language, fxExecutor));
+    this.diagram = new DiagramModel(model, probe, callbacks.practiceControls(), clock, speed);
+    this.checklist = new ChecklistModel(spec);
     this.usage = new UsagePoller(model, nodes, fxExecutor);
     this.backups = new BackupModel(workers.get(), context.home());
     this.upkeep = new UpkeepModel(workers, context.home());
     this.imports =
         new ImportModel(
             workers.get(), context.home(), practice.flatMap(PracticeHosts::oldServer), fxExecutor);
+    upkeep.pending().addListener((_, _, pending) -> checklist.setPending(pending));
     this.files = context.files();
     this.alerts = new AlertModel(spec, nodes, fxExecutor);
     this.history =
@@ -167,7 +188,10 @@ final class ClusterController {
   }
 
   private boolean isChangingCluster() {
-    return actions.isBusy() || upkeep.isBusy() || imports.operation().isBusy();
+    return model.building().get()
+        || actions.isBusy()
+        || upkeep.isBusy()
+        || imports.operation().isBusy();
   }
 
   private static Duration pace(double speed) {
@@ -182,6 +206,7 @@ final class ClusterController {
               new ClusterView(
                   model,
                   actions,
+                  diagram,
                   probe,
                   callbacks,
                   language,
@@ -201,7 +226,6 @@ final class ClusterController {
   /// Returns the backup view; empty if no backups are configured.
   Optional<BackupView> backupView() {
     if (backupView.isEmpty() && spec.backup().isPresent()) {
-      poll();
       backupView = Optional.of(new BackupView(backups, language));
     }
     return backupView;
@@ -225,7 +249,6 @@ final class ClusterController {
   /// Returns the alert view; empty if no alerts are configured.
   Optional<AlertView> alertView() {
     if (alertView.isEmpty() && !spec.alerts().channels().isEmpty()) {
-      poll();
       alertView = Optional.of(new AlertView(alerts, language));
     }
     return alertView;
@@ -234,6 +257,19 @@ final class ClusterController {
   /// The fault controls of a practice cluster.
   Optional<PracticeControls> practiceControls() {
     return callbacks.practiceControls();
+  }
+
+  DiagramModel diagram() {
+    return diagram;
+  }
+
+  ChecklistModel checklist() {
+    return checklist;
+  }
+
+  /// Creates the history, for a page with its own language.
+  HistoryView historyView(Language page) {
+    return new HistoryView(model.history(), callbacks.logs()::show, clock.getZone(), page);
   }
 
   ClusterModel model() {
@@ -306,9 +342,12 @@ final class ClusterController {
 
   /// Whether an operation, drill or probe is running.
   boolean isBusy() {
-    return drills.isBusy()
-        || probe.isBusy()
-        || operations().stream().anyMatch(OperationModel::isBusy);
+    return probe.isBusy() || isOperating();
+  }
+
+  /// Whether an operation or a drill is running.
+  boolean isOperating() {
+    return drills.isBusy() || operations().stream().anyMatch(OperationModel::isBusy);
   }
 
   /// Starts polling and prepares the cluster view for display, with or without the drill column.
@@ -336,6 +375,7 @@ final class ClusterController {
   private void onStatus(ClusterStatus status) {
     model.update(status);
     history.update(status);
+    checklist.update(status);
     drills.update(status);
     usage.update(status);
     listeners.forEach(listener -> listener.accept(status));

@@ -18,9 +18,10 @@ record ClusterMenus(Frame frame, HomeController home) {
   /// Creates the menu that names the open cluster and lists all clusters with their status.
   MenuButton clusters() {
     Language language = frame.language();
-    MenuButton menu = Widgets.noShrink(Widgets.styled(new MenuButton(), "#clusters"));
+    MenuButton menu = Widgets.styled(new MenuButton(), "#clusters");
     menu.setMnemonicParsing(false);
     menu.setPrefWidth(176);
+    menu.setMinWidth(100);
     menu.visibleProperty().bind(home.model().all().map(all -> !all.isEmpty()));
     language.observe(
         () -> {

@@ -7,6 +7,7 @@ import futago.ui.theme.Widgets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -51,8 +52,8 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
 
   /// Opens two simulated nodes.
   ///
-  /// @param talk whether to start the talk on them
-  void simulation(PlatformName platform, boolean talk) {
+  /// @param then runs once they are open
+  void simulation(PlatformName platform, Runnable then) {
     frame.confirmReplacing(
         () ->
             begin(
@@ -61,9 +62,7 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
                 Optional.empty(),
                 opened -> {
                   frame.open(opened);
-                  if (talk) {
-                    frame.presentation().startTalk();
-                  }
+                  then.run();
                 }));
   }
 
@@ -72,9 +71,21 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
     begin("ui.open.connecting", operation, Optional.empty(), frame::open);
   }
 
-  /// Plans a changed spec on the hosts of the open practice cluster, and runs the steps.
-  void rebuild(Practice practice, ClusterSpec spec) {
-    begin("ui.open.connecting", _ -> practice.plan(spec), Optional.empty(), frame::openAndBuild);
+  /// Plans a changed spec on the hosts of the open practice cluster, and runs the steps. The
+  /// current view stays.
+  ///
+  /// @param failed runs if the steps could not be planned
+  void rebuild(Practice practice, ClusterSpec spec, Runnable failed) {
+    BooleanSupplier isWanted =
+        () -> frame.opened().get().flatMap(OpenCluster::practice).equals(Optional.of(practice));
+    start(
+        _ -> practice.plan(spec),
+        isWanted,
+        frame::replaceAndBuild,
+        failure -> {
+          failed.run();
+          failed(failure, Optional.empty());
+        });
   }
 
   private void begin(
@@ -97,16 +108,24 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
           back.run();
           failed(failure, file);
         };
+    start(operation, () -> waiting.getScene() != null, show, failed);
+  }
+
+  private void start(
+      Operation operation,
+      BooleanSupplier isWanted,
+      Consumer<PlannedCluster> show,
+      Consumer<ClusterConnector.NotOpenedException> failed) {
     Thread.ofPlatform()
         .daemon()
         .name("futago-open")
-        .start(() -> open(operation, waiting, show, failed));
+        .start(() -> open(operation, isWanted, show, failed));
   }
 
   /// Opens the cluster, and discards the result if the user has navigated away in the meantime.
   private void open(
       Operation operation,
-      Node waiting,
+      BooleanSupplier isWanted,
       Consumer<PlannedCluster> show,
       Consumer<ClusterConnector.NotOpenedException> failed) {
     try {
@@ -114,7 +133,7 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
       frame.warmUp().await();
       fxExecutor.execute(
           () -> {
-            if (waiting.getScene() == null) {
+            if (!isWanted.getAsBoolean()) {
               opened.close().run();
             } else {
               show.accept(opened);
@@ -123,7 +142,7 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
     } catch (ClusterConnector.NotOpenedException e) {
       fxExecutor.execute(
           () -> {
-            if (waiting.getScene() != null) {
+            if (isWanted.getAsBoolean()) {
               failed.accept(e);
             }
           });

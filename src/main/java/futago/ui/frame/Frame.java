@@ -183,6 +183,8 @@ public final class Frame {
   /// Shows a view that is not one of a cluster's pages.
   void show(Node view) {
     page.set(Optional.empty());
+    presentation.endTalk();
+    presentation.pageChanged();
     presenting.set(false);
     body.setCenter(view);
   }
@@ -223,11 +225,35 @@ public final class Frame {
     open(opened, engine(opened));
   }
 
-  /// Opens a planned cluster, and runs all of its steps.
-  void openAndBuild(PlannedCluster opened) {
+  /// Replaces the open practice cluster with another plan for its hosts, and runs all of its steps.
+  void replaceAndBuild(PlannedCluster opened) {
+    OpenCluster before = open.get().orElseThrow();
     var cluster = new OpenCluster(clusterContext, opened, engine(opened));
-    open(cluster, ClusterPage.BUILD);
+    cluster.controller().model().continueFrom(before.controller().model());
+    before.close();
+    open.set(Optional.of(cluster));
+    home.reload();
     cluster.work().ifPresent(WorkModel::runAll);
+    cluster.workshop();
+    cluster.controller().poll();
+    if (presentation.isTalking()) {
+      presentation.startTalk();
+    } else if (page.get().isPresent()) {
+      showPage(currentPage);
+    }
+  }
+
+  /// Shows the exercises of the open practice cluster, building it first if necessary.
+  void showExercises() {
+    open.get()
+        .ifPresent(
+            cluster -> {
+              Optional<WorkModel> unbuilt =
+                  cluster.work().filter(work -> work.run().next().isPresent());
+              showPage(unbuilt.isPresent() ? ClusterPage.BUILD : ClusterPage.CLUSTER);
+              cluster.workshop().selectExercises();
+              unbuilt.ifPresent(WorkModel::runAll);
+            });
   }
 
   private Runs engine(PlannedCluster opened) {
@@ -275,6 +301,7 @@ public final class Frame {
               presentation.endTalk();
               currentPage = wanted;
               page.set(Optional.of(wanted));
+              presentation.pageChanged();
               cluster.show(wanted, body::setCenter);
             });
   }
@@ -320,7 +347,7 @@ public final class Frame {
   /// Runs an action that replaces the open cluster, first asking for confirmation if that would
   /// interrupt an operation or discard a simulation.
   void confirmReplacing(Runnable then) {
-    if (!isBusy() && open.get().filter(OpenCluster::hasSimulatedWork).isPresent()) {
+    if (open.get().filter(OpenCluster::hasSimulatedWork).isPresent()) {
       dialogs.confirm(
           "ui.discard", language.format("ui.discard.text"), "ui.discard.yes", true, then);
     } else {
@@ -346,6 +373,7 @@ public final class Frame {
   }
 
   void closeCluster() {
+    presentation.endTalk();
     open.get().ifPresent(OpenCluster::close);
     open.set(Optional.empty());
   }

@@ -15,9 +15,10 @@ import futago.ui.theme.Widgets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 
@@ -76,6 +77,9 @@ final class HomeController {
     var view =
         new HomeView(
             language,
+            new HomeView.MainChoices(
+                () -> practice(frame.presentation()::giveTalk),
+                () -> practice(frame::showExercises)),
             practiceOptions(language),
             ownOptions(),
             model.all().get().stream()
@@ -150,15 +154,30 @@ final class HomeController {
             });
   }
 
-  private List<HomeView.StartOption> practiceOptions(Language language) {
-    var todays =
-        new ArrayList<Node>(
-            List.of(talkLink(language, PlatformName.DEBIAN_COROSYNC, "#talk-today")));
-    for (PlatformName other : List.of(PlatformName.UBUNTU_COROSYNC, PlatformName.EL_COROSYNC)) {
-      todays.add(
-          Widgets.link(
-              other.family(), () -> connectTask.simulation(other, false), "#try-" + other));
+  /// Runs an action on the open practice cluster, or else on a new simulation.
+  private void practice(Runnable action) {
+    if (frame.opened().get().flatMap(OpenCluster::practice).isPresent()) {
+      frame.showPage(frame.currentPage());
+      action.run();
+    } else {
+      connectTask.simulation(PlatformName.DEBIAN_COROSYNC, action);
     }
+  }
+
+  private void simulate(PlatformName platform) {
+    connectTask.simulation(platform, () -> {});
+  }
+
+  private List<HomeView.StartOption> practiceOptions(Language language) {
+    List<Node> todays =
+        Stream.of(PlatformName.UBUNTU_COROSYNC, PlatformName.EL_COROSYNC)
+            .map(
+                other ->
+                    link(
+                        language.bind("ui.welcome.try", other.family()),
+                        () -> simulate(other),
+                        "#try-" + other))
+            .toList();
     return List.of(
         new HomeView.StartOption(
             "today",
@@ -167,15 +186,21 @@ final class HomeController {
             "ui.welcome.today.text",
             "ui.welcome.simulated.button",
             todays,
-            () -> connectTask.simulation(PlatformName.DEBIAN_COROSYNC, false)),
+            () -> simulate(PlatformName.DEBIAN_COROSYNC)),
         new HomeView.StartOption(
             "simulated",
             Icon.HISTORY,
             "ui.welcome.simulated",
             "ui.welcome.simulated.text",
             "ui.welcome.simulated.button",
-            List.of(talkLink(language, PlatformName.EL6_HEARTBEAT, "#talk-2014")),
-            () -> connectTask.simulation(PlatformName.EL6_HEARTBEAT, false)),
+            List.of(
+                link(
+                    language.bind("ui.welcome.talk-2014"),
+                    () ->
+                        connectTask.simulation(
+                            PlatformName.EL6_HEARTBEAT, frame.presentation()::giveTalk),
+                    "#talk-2014")),
+            () -> simulate(PlatformName.EL6_HEARTBEAT)),
         new HomeView.StartOption(
             "lab",
             Icon.LAB,
@@ -183,18 +208,14 @@ final class HomeController {
             "ui.welcome.lab.text",
             "ui.welcome.lab.button",
             lab.canDelete()
-                ? List.of(link(language, "workshop.lab.delete", lab::delete, "#lab-delete"))
+                ? List.of(link(language.bind("workshop.lab.delete"), lab::delete, "#lab-delete"))
                 : List.of(),
             lab::start));
   }
 
-  private Node talkLink(Language language, PlatformName platform, String id) {
-    return link(language, "ui.welcome.talk", () -> connectTask.simulation(platform, true), id);
-  }
-
-  private static Node link(Language language, String text, Runnable action, String id) {
+  private static Node link(ObservableValue<String> text, Runnable action, String id) {
     Hyperlink link = Widgets.link("", action, id);
-    link.textProperty().bind(language.bind(text));
+    link.textProperty().bind(text);
     return link;
   }
 

@@ -4,6 +4,7 @@ import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
 import futago.operation.build.PostgresPassword;
 import futago.operation.drill.DrillEnvironment;
+import futago.practice.workshop.Protection;
 import futago.spec.ClusterSpec;
 import futago.ui.ask.Logins;
 import futago.ui.build.FormOpener;
@@ -11,13 +12,14 @@ import futago.ui.build.RunModel;
 import futago.ui.build.Runs;
 import futago.ui.build.WorkModel;
 import futago.ui.build.WorkView;
+import futago.ui.cluster.UnattendedActions;
 import futago.ui.home.ClusterSummary;
 import futago.ui.home.DraftStore;
 import futago.ui.home.KnownCluster;
 import futago.ui.operations.OperationsView;
+import futago.ui.talk.TalkProgress;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import futago.ui.workshop.Workshop;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -42,6 +44,8 @@ final class OpenCluster {
   private final Optional<Practice> practice;
   private Optional<WorkshopController> workshop = Optional.empty();
   private Optional<TalkController> talk = Optional.empty();
+  private final TalkProgress talkProgress;
+  private Optional<BuildWatcher> buildWatcher = Optional.empty();
   private Optional<Path> file;
   private Optional<InstallSession> session = Optional.empty();
 
@@ -81,6 +85,9 @@ final class OpenCluster {
     session =
         Optional.of(
             InstallSession.start(shared, opened, runs, language, time, form(), this::installed));
+    buildWatcher =
+        session.map(
+            each -> new BuildWatcher(each, controller.model(), practice.map(Practice::state)));
     controller.addReinstallListener(() -> isPlanObsolete = true);
   }
 
@@ -102,6 +109,7 @@ final class OpenCluster {
       Optional<Practice> practice) {
     this.shared = shared;
     this.practice = practice;
+    talkProgress = practice.map(Practice::talk).orElseGet(TalkProgress::new);
     environment =
         practice
             .map(each -> each.hosts().drillEnvironment(spec, nodes))
@@ -119,9 +127,10 @@ final class OpenCluster {
             shared.context(),
             time,
             shared.fxExecutor(),
-            () -> shared.frame().showPage(ClusterPage.CARE),
+            this::showProtection,
             practice.map(Practice::hosts),
-            shared.connectTask().connector().secrets().resolver());
+            shared.connectTask().connector().secrets().resolver(),
+            shared.frame().dialogs()::showContent);
   }
 
   /// Reuses the plan's connections. Another host, such as a node that is being replaced, is
@@ -165,11 +174,7 @@ final class OpenCluster {
           session
               .flatMap(each -> each.opened().secrets().stream().findFirst())
               .or(() -> PostgresPassword.given(shared.context().environment()));
-      var host =
-          new Workshop.Host(
-              this::isBusy,
-              () -> work().flatMap(work -> work.run().next()).isEmpty(),
-              changed -> shared.connectTask().rebuild(practice.orElseThrow(), changed));
+      var host = new PracticeHost(shared, this, new UnattendedActions(controller.actions()));
       workshop =
           Optional.of(
               new WorkshopController(
@@ -193,6 +198,10 @@ final class OpenCluster {
                   shared.frame(), this, environment.nodes(), language, shared.fxExecutor()));
     }
     return talk;
+  }
+
+  TalkProgress talkProgress() {
+    return talkProgress;
   }
 
   /// Whether closing would discard a simulation in which steps have run.
@@ -250,8 +259,17 @@ final class OpenCluster {
         show.accept(controller.view());
         controller.enter(page == ClusterPage.DRILLS);
       }
-      case CARE -> show.accept(operations().view(language.branch()));
+      case CARE -> {
+        OperationsView view = operations().view(language.branch());
+        show.accept(view);
+        view.focus();
+      }
     }
+  }
+
+  private void showProtection() {
+    controller.checklist().open("protection");
+    shared.frame().showPage(ClusterPage.CARE);
   }
 
   private Node noPlan() {
@@ -280,7 +298,9 @@ final class OpenCluster {
               shared.frame().showPage(ClusterPage.CLUSTER);
               controller.report();
             },
-            messages -> form().ifPresent(form -> form.open("", messages)));
+            messages -> form().ifPresent(form -> form.open("", messages)),
+            () -> file.ifPresent(shared.frame()::open),
+            session.flatMap(each -> each.opened().repositoryProblem()));
     return new OperationsPage(shared, this, context, environment.nodes());
   }
 
@@ -300,7 +320,10 @@ final class OpenCluster {
     if (!frame.opened().get().equals(Optional.of(this))) {
       return;
     }
-    if (run.phase().get() != RunModel.Phase.LOOKING) {
+    Optional<Protection.Change> change = buildWatcher.flatMap(BuildWatcher::change);
+    if (change.isPresent()) {
+      workshop().announce(change.get(), buildWatcher.orElseThrow().changedSteps());
+    } else if (run.phase().get() != RunModel.Phase.LOOKING) {
       controller
           .view()
           .notice(
@@ -324,7 +347,7 @@ final class OpenCluster {
   /// Stops all operations and closes the connections.
   void close() {
     work().ifPresent(work -> work.control().close());
-    talk.ifPresent(TalkController::hideNotes);
+
     workshop.ifPresent(WorkshopController::close);
     controller.close();
     disconnect.run();

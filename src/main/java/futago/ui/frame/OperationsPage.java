@@ -11,9 +11,9 @@ import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import futago.ui.workshop.InboxView;
 import futago.ui.workshop.ProtectionButtons;
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
-import javafx.scene.layout.VBox;
 
 /// Assembles the Operations page of an open cluster, and the next steps after its build.
 record OperationsPage(
@@ -21,33 +21,37 @@ record OperationsPage(
     OpenCluster cluster,
     OperationsView.Context context,
     ClusterNodes nodes) {
-  Node view(Language language) {
+  OperationsView view(Language language) {
     ClusterController controller = cluster.controller();
+    controller.poll();
     var view =
-        new OperationsView(context, controller.backupView(), controller.alertView(), language);
-    keyOffer(language).ifPresent(offer -> view.addTo("ui.care.settings", offer));
+        new OperationsView(
+            context,
+            controller.checklist(),
+            controller.backupView(),
+            controller.alertView(),
+            language);
+    view.addHistory(controller.historyView(language));
+    keyOffer(language).ifPresent(offer -> view.addTo("settings", offer));
     cluster
         .workshop()
         .workshop()
-        .ifPresent(
-            workshop -> {
-              controller.poll();
-              view.addTo("ui.care.protection", new ProtectionButtons(workshop, language));
-            });
+        .ifPresent(workshop -> view.addTo("protection", new ProtectionButtons(workshop, language)));
     cluster
         .practice()
         .flatMap(practice -> practice.hosts().inbox())
         .ifPresent(
             inbox ->
                 view.addTo(
-                    "stage.alert.title",
+                    "alerts",
                     new InboxView(
                         inbox, language, shared.context().clock().getZone(), shared.fxExecutor())));
     if (cluster.isSimulated()) {
-      view.addTo("stage.backup.title", labReferral(language));
+      List.of("backups", "alerts", "updates", "disk")
+          .forEach(row -> view.addTo(row, labReferral(language)));
     } else {
-      view.addUpkeep(controller.upkeepViews());
       view.addImport(controller.importView());
+      view.addUpkeep(controller.upkeepViews());
     }
     return view;
   }
@@ -63,20 +67,18 @@ record OperationsPage(
   }
 
   private void openImport() {
+    cluster.controller().checklist().open("import");
     shared.frame().showPage(ClusterPage.CARE);
     cluster.controller().importView().reveal();
   }
 
   private Node labReferral(Language language) {
-    return new VBox(
-        6,
-        Widgets.wrappingLabel(language.bind("workshop.backups-in-lab")),
-        Widgets.button(
-            Icon.LAB.of(16),
-            language.bind("ui.welcome.lab.button"),
-            shared.home().lab()::start,
-            "#care-lab",
-            "small"));
+    return Widgets.button(
+        Icon.LAB.of(16),
+        language.bind("ui.welcome.lab.button"),
+        shared.home().lab()::start,
+        "#care-lab",
+        "small");
   }
 
   /// Present if the user had to type a password to log in.

@@ -2,6 +2,7 @@ package futago.ui.frame;
 
 import futago.practice.workshop.PracticeHosts;
 import futago.spec.ClusterSpec;
+import futago.ui.talk.TalkProgress;
 import futago.ui.workshop.WorkshopState;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,6 +14,7 @@ final class Practice {
   private final Planner planner;
   private final Runnable cleanUp;
   private final WorkshopState state = new WorkshopState();
+  private final TalkProgress talk = new TalkProgress();
   private final AtomicInteger users = new AtomicInteger();
 
   /// Connects to the hosts and plans a cluster on them. Blocks.
@@ -36,6 +38,10 @@ final class Practice {
     return state;
   }
 
+  TalkProgress talk() {
+    return talk;
+  }
+
   /// Plans a cluster on the hosts. If the first plan fails, the hosts are shut down. Blocks.
   PlannedCluster plan(ClusterSpec spec)
       throws ClusterConnector.NotOpenedException, InterruptedException {
@@ -54,7 +60,8 @@ final class Practice {
           planned.file(),
           close,
           planned.time(),
-          Optional.of(this));
+          Optional.of(this),
+          planned.repositoryProblem());
     } catch (ClusterConnector.NotOpenedException | InterruptedException | RuntimeException e) {
       release();
       throw e;

@@ -1,9 +1,11 @@
 package futago.ui.frame;
 
+import futago.ui.theme.Value;
 import futago.ui.theme.Widgets;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.TextInputControl;
@@ -17,6 +19,7 @@ final class Presentation {
   private final Consumer<Node> show;
   private final BooleanProperty presenting = new SimpleBooleanProperty(this, "presenting");
   private final Region blank = Widgets.styled(new Region(), "#blank-screen", "blank-screen");
+  private final Value<Boolean> canResume = new Value<>(false);
   private Optional<TalkController> talk = Optional.empty();
 
   /// @param show replaces the window's content
@@ -47,11 +50,17 @@ final class Presentation {
     return talk.isPresent();
   }
 
-  /// Turns presentation mode on or off. The Build page of a practice cluster is presented as the
-  /// talk.
+  /// Whether the displayed cluster has a talk in progress, to which [#toggle] returns.
+  ReadOnlyObjectProperty<Boolean> canResume() {
+    return canResume;
+  }
+
+  /// Turns presentation mode on or off. A talk in progress is resumed, and the Build page of a
+  /// practice cluster is presented as the talk.
   void toggle() {
     boolean practice = frame.shown().flatMap(OpenCluster::practice).isPresent();
-    if (!presenting.get() && practice && frame.currentPage() == ClusterPage.BUILD) {
+    if (!presenting.get()
+        && (canResume.get() || (practice && frame.currentPage() == ClusterPage.BUILD))) {
       startTalk();
     } else {
       presenting.set(!presenting.get() && frame.shown().isPresent());
@@ -60,19 +69,33 @@ final class Presentation {
 
   /// Starts or resumes the talk on the displayed cluster, if it has a plan.
   void startTalk() {
+    Optional<TalkController> before = talk;
     talk = frame.shown().flatMap(OpenCluster::talk);
-    talk.ifPresent(
-        each -> {
-          show.accept(each.view());
-          each.view().requestFocus();
-          presenting.set(true);
-        });
+    if (talk.isPresent() && !talk.equals(before)) {
+      show.accept(talk.get().view());
+      talk.get().view().requestFocus();
+      talk.get().resume(before);
+      presenting.set(true);
+    }
   }
 
-  /// Forgets the talk, because another view replaces it.
+  /// Resumes the talk if it is in progress, and otherwise gives it from the start.
+  void giveTalk() {
+    boolean resumes = canResume.get();
+    startTalk();
+    talk.filter(_ -> !resumes).ifPresent(TalkController::restart);
+  }
+
+  /// Leaves the talk, because another view replaces it.
   void endTalk() {
-    talk.ifPresent(TalkController::hideNotes);
+    talk.ifPresent(TalkController::leave);
     talk = Optional.empty();
+  }
+
+  /// Notes that another page or cluster is displayed.
+  void pageChanged() {
+    canResume.set(
+        frame.shown().filter(cluster -> cluster.talkProgress().isInProgress()).isPresent());
   }
 
   private void leaveTalk() {

@@ -123,7 +123,8 @@ record SampleViews(
         fxExecutor,
         () -> {},
         Optional.empty(),
-        SecretResolver.withoutUser(Map.of()));
+        SecretResolver.withoutUser(Map.of()),
+        (_, _) -> {});
   }
 
   private static IllegalStateException sampled(NodeSpec node) {

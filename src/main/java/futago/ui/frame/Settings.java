@@ -1,5 +1,6 @@
 package futago.ui.frame;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -15,13 +16,18 @@ import java.util.stream.Stream;
 /// @param theme the theme's name; empty for light
 /// @param language the language tag; empty to follow the environment
 /// @param recent the opened cluster files, most recent first
+/// @param speaker the speaker and the event, for the talk's title slide
+/// @param link the address for its closing slide
 public record Settings(
     Optional<Place> place,
     boolean maximized,
     Optional<String> theme,
     Optional<String> language,
-    List<String> recent) {
+    List<String> recent,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> speaker,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> link) {
   private static final int KEPT = 100;
+  private static final int LONGEST_CREDIT = 500;
 
   /// The limits for plausible coordinates and sizes, in pixels.
   private static final int LARGEST = 100_000;
@@ -46,7 +52,14 @@ public record Settings(
 
   /// Returns the default settings.
   public static Settings none() {
-    return new Settings(Optional.empty(), false, Optional.empty(), Optional.empty(), List.of());
+    return new Settings(
+        Optional.empty(),
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /// Returns a copy without invalid values, because the file might have been edited.
@@ -56,7 +69,9 @@ public record Settings(
         maximized,
         theme,
         language,
-        recent.stream().filter(Settings::isPath).limit(KEPT).toList());
+        recent.stream().filter(Settings::isPath).limit(KEPT).toList(),
+        speaker,
+        link);
   }
 
   /// The recent cluster files that still exist.
@@ -73,22 +88,32 @@ public record Settings(
   }
 
   Settings withBounds(Optional<Place> where, boolean filled) {
-    return new Settings(where.or(() -> place), filled, theme, language, recent);
+    return new Settings(where.or(() -> place), filled, theme, language, recent, speaker, link);
   }
 
   Settings withLanguage(String tag) {
-    return new Settings(place, maximized, theme, Optional.of(tag), recent);
+    return new Settings(place, maximized, theme, Optional.of(tag), recent, speaker, link);
   }
 
   Settings withTheme(String name) {
-    return new Settings(place, maximized, Optional.of(name), language, recent);
+    return new Settings(place, maximized, Optional.of(name), language, recent, speaker, link);
+  }
+
+  Settings withCredits(String speakerLine, String address) {
+    return new Settings(
+        place, maximized, theme, language, recent, credit(speakerLine), credit(address));
+  }
+
+  private static Optional<String> credit(String typed) {
+    return Optional.of(typed.substring(0, Math.min(typed.length(), LONGEST_CREDIT)))
+        .filter(text -> !text.isBlank());
   }
 
   Settings opened(String file) {
     var files = new ArrayList<String>();
     files.add(file);
     recent.stream().filter(each -> !each.equals(file)).limit(KEPT - 1).forEach(files::add);
-    return new Settings(place, maximized, theme, language, files);
+    return new Settings(place, maximized, theme, language, files, speaker, link);
   }
 
   Settings without(Path file) {
@@ -97,6 +122,8 @@ public record Settings(
         maximized,
         theme,
         language,
-        recent.stream().filter(each -> !each.equals(file.toString())).toList());
+        recent.stream().filter(each -> !each.equals(file.toString())).toList(),
+        speaker,
+        link);
   }
 }

@@ -1,8 +1,7 @@
 package futago.ui.frame;
 
 import futago.cluster.reading.ClusterNodes;
-import futago.ui.cluster.LiveDiagram;
-import futago.ui.cluster.RepairShortcut;
+import futago.ui.talk.Credits;
 import futago.ui.talk.LiveDemo;
 import futago.ui.talk.NotesWindow;
 import futago.ui.talk.TalkModel;
@@ -10,7 +9,11 @@ import futago.ui.talk.TalkView;
 import futago.ui.theme.Language;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import javafx.application.Platform;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 /// Owns the talk on an open cluster, and handles its keys.
@@ -36,16 +39,59 @@ final class TalkController {
             .workshop()
             .map(
                 workshop ->
-                    new LiveDemo(
-                        workshop,
-                        controller.probe(),
-                        new RepairShortcut(controller.actions()),
-                        language));
-    model = new TalkModel(cluster.work().orElseThrow(), nodes, live, fxExecutor);
-    var diagram =
-        new LiveDiagram(
-            controller.model(), language, () -> Platform.getPreferences().isReducedMotion());
-    view = new TalkView(model, diagram, controller.probe(), cluster.isSimulated(), language);
+                    new LiveDemo(workshop, controller.probe(), controller.diagram(), language));
+    model =
+        new TalkModel(
+            cluster.work().orElseThrow(),
+            nodes,
+            live,
+            cluster.talkProgress(),
+            frame.context().clock(),
+            fxExecutor);
+    view =
+        new TalkView(
+            model,
+            credits(frame),
+            cluster.isSimulated(),
+            language,
+            () -> Platform.getPreferences().isReducedMotion());
+  }
+
+  private static Credits credits(Frame frame) {
+    var credits =
+        new Credits(
+            new SimpleStringProperty(frame.settings().speaker().orElse("")),
+            new SimpleStringProperty(frame.settings().link().orElse("")));
+    Stream.of(credits.speaker(), credits.link())
+        .forEach(
+            text ->
+                text.addListener(
+                    (_, _, _) ->
+                        frame.remember(
+                            frame
+                                .settings()
+                                .withCredits(credits.speaker().get(), credits.link().get()))));
+    return credits;
+  }
+
+  /// Continues the talk.
+  ///
+  /// @param replaced the talk of the cluster that this one has just replaced
+  void resume(Optional<TalkController> replaced) {
+    model.resume();
+    if (replaced.flatMap(before -> before.notes).filter(NotesWindow::isShown).isPresent()) {
+      replaced.get().hideNotes();
+      toggleNotes();
+    }
+  }
+
+  void restart() {
+    model.restart();
+  }
+
+  void leave() {
+    model.leave();
+    hideNotes();
   }
 
   TalkView view() {
@@ -55,6 +101,9 @@ final class TalkController {
   /// Runs the action of a key, and returns whether the key has one. Presentation remotes send
   /// either the page keys or the arrow keys.
   boolean handle(KeyEvent event) {
+    if (event.getTarget() instanceof TextInputControl && event.getCode() != KeyCode.PAGE_DOWN) {
+      return false;
+    }
     switch (event.getCode()) {
       case PAGE_DOWN, RIGHT, DOWN, SPACE -> {
         if (event.isAltDown()) {
@@ -88,7 +137,7 @@ final class TalkController {
     notes.get().toggle();
   }
 
-  void hideNotes() {
+  private void hideNotes() {
     notes.ifPresent(NotesWindow::hide);
   }
 }

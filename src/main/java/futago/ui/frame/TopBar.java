@@ -60,9 +60,14 @@ final class TopBar extends HBox {
     Button help =
         Widgets.iconOnly(
             Icon.HELP, language.bind("ui.words.key", Keys.EXPLAIN), frame::explain, "#explain");
+    ObservableValue<Boolean> canResume = frame.presentation().canResume();
     Button projector =
         Widgets.button(
-            language.bind("ui.present", Keys.PRESENT),
+            language.bindText(
+                () ->
+                    language.format(
+                        canResume.getValue() ? "ui.present.resume" : "ui.present", Keys.PRESENT),
+                canResume),
             frame.presentation()::toggle,
             "#present",
             "small");

@@ -7,10 +7,12 @@ import futago.command.Secret;
 import futago.operation.drill.DrillEnvironment;
 import futago.practice.workshop.DatabaseGuestBook;
 import futago.practice.workshop.GuestBook;
+import futago.practice.workshop.Protection;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.cluster.SideTab;
 import futago.ui.theme.Language;
+import futago.ui.theme.Value;
 import futago.ui.theme.Widgets;
 import futago.ui.workshop.ExerciseView;
 import futago.ui.workshop.GuestBookModel;
@@ -74,19 +76,20 @@ final class WorkshopController {
             "sql",
             "workshop.sql",
             new SqlPanel(guestBook, spec.postgresql().access(), language),
-            "#book-message");
+            "#book-message",
+            new Value<>(""));
     exercises =
         workshop.map(
-            each ->
-                new SideTab(
-                    "exercises",
-                    "workshop.exercises",
-                    new ExerciseView(each, language),
-                    "#predict-0"));
+            each -> {
+              var view = new ExerciseView(each, language);
+              return new SideTab(
+                  "exercises", "workshop.exercises", view, "#predict-0", view.instruction());
+            });
     cluster.view().setSideTabs(Stream.concat(Stream.of(sql), exercises.stream()).toList());
     if (workshop.filter(Workshop::hasAttempt).isPresent()) {
-      exercises.ifPresent(cluster.view()::select);
+      selectExercises();
     }
+    cluster.diagram().follow(state.book());
     cluster.addStatusListener(this::update);
   }
 
@@ -104,6 +107,23 @@ final class WorkshopController {
     }
   }
 
+  void selectExercises() {
+    exercises.ifPresent(cluster.view()::select);
+  }
+
+  /// Reports a finished change of the protection, with the steps that it took.
+  void announce(Protection.Change change, List<Message> steps) {
+    cluster.model().addEvent(change.done(), Tone.GOOD);
+    var list = new VBox(2, Widgets.label(language.bind("workshop.changed-steps"), "faint"));
+    steps.forEach(
+        step ->
+            list.getChildren()
+                .add(
+                    Widgets.wrappingLabel(
+                        language.bindText(() -> "✓ " + language.format(step)), "remedy")));
+    cluster.view().notice(language.bindText(() -> language.format(change.done())), list);
+  }
+
   Optional<Workshop> workshop() {
     return workshop;
   }
@@ -119,7 +139,8 @@ final class WorkshopController {
                     language.bind("workshop.invitation.row"),
                     () -> cluster.view().select(sql),
                     "#start-guest-book",
-                    "small"),
+                    "small",
+                    "primary"),
                 Widgets.button(
                     language.bind("workshop.invitation.exercises"),
                     () -> cluster.view().select(tab),

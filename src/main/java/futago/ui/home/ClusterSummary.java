@@ -2,6 +2,7 @@ package futago.ui.home;
 
 import futago.cluster.health.BackupMessages;
 import futago.cluster.health.Headline;
+import futago.cluster.health.ServiceState;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.Tone;
@@ -44,7 +45,10 @@ public record ClusterSummary(
     }
     boolean needed = now.tone() == Tone.WARN || now.tone() == Tone.BAD;
     return new ClusterSummary(
-        now.tone(),
+        status
+            .filter(_ -> now.tone() == Tone.BUSY && runs)
+            .map(each -> ServiceState.toneOf(now, each))
+            .orElse(now.tone()),
         now.summary().what(),
         Stream.concat(Stream.of(now.summary()).filter(_ -> needed), now.rest().stream()).toList(),
         status

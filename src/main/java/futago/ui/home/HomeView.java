@@ -1,27 +1,35 @@
 package futago.ui.home;
 
+import futago.spec.ExampleSpec;
+import futago.text.Message;
+import futago.ui.diagram.Diagram;
+import futago.ui.diagram.DiagramView;
 import futago.ui.theme.EqualColumns;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import java.util.ArrayList;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /// The Home page: the known clusters and, below them, the start options. Enter opens the first
-/// cluster or, if there is none, the first option.
+/// cluster or, if there is none, the exercises.
 public final class HomeView extends VBox {
   private static final double WIDTH = 936;
   private static final double GAP = 14;
+  private static final double TEXT_WIDTH = 360;
+  private static final double PICTURE_HEIGHT = 300;
 
   private final Language language;
-  private final List<Button> startButtons = new ArrayList<>();
+
   private final Button first;
 
   /// A start option. Its texts are message keys.
@@ -44,11 +52,15 @@ public final class HomeView extends VBox {
     }
   }
 
+  /// The two main choices.
+  public record MainChoices(Runnable talk, Runnable exercises) {}
+
   /// @param practice the options that change no real host
   /// @param own the options for the user's own hosts
   /// @param clusters the cards of the known clusters
   public HomeView(
       Language language,
+      MainChoices main,
       List<StartOption> practice,
       List<StartOption> own,
       List<ClusterCard> clusters) {
@@ -61,13 +73,20 @@ public final class HomeView extends VBox {
             row(own, option -> strip(option, explained)));
     options.setMaxWidth(WIDTH);
     options.setMinHeight(USE_PREF_SIZE);
+    Button talk =
+        Widgets.button(
+            Icon.TALK.of(20), language.bind("ui.welcome.talk"), main.talk(), "#enter-talk");
+    Button exercises =
+        Widgets.button(
+            Icon.EXERCISES.of(20),
+            language.bind("ui.welcome.exercises"),
+            main.exercises(),
+            "#enter-exercises");
     if (explained) {
-      Widgets.setChildren(
-          this,
-          Widgets.label(language.bind("ui.welcome.title"), "#welcome-title", "welcome-title"),
-          Widgets.label(language.bind("ui.welcome.text"), "welcome-text"),
-          options);
+      Widgets.setChildren(this, introduction(exercises, talk), options);
+      setSpacing(GAP);
     } else {
+      options.getChildren().addFirst(new EqualColumns(GAP, exercises, talk));
       var list = new VBox(10, Widgets.label(language.bind("ui.home.title"), "slide-title"));
       list.getChildren().addAll(clusters);
       ScrollPane pane =
@@ -75,11 +94,8 @@ public final class HomeView extends VBox {
       pane.setMaxWidth(WIDTH);
       Widgets.setChildren(Widgets.styled(this, "known"), pane, options);
     }
-    first = explained ? startButtons.getFirst() : clusters.getFirst().openButton();
-    makeDefault(first);
-    // The two simulations are equal choices.
-    (explained ? startButtons.subList(0, 2) : List.of(first))
-        .forEach(button -> Widgets.styled(button, "primary"));
+    first = explained ? exercises : clusters.getFirst().openButton();
+    makeDefault(Widgets.styled(first, "primary"));
     setAlignment(Pos.CENTER);
     Widgets.styled(this, "welcome");
   }
@@ -91,6 +107,27 @@ public final class HomeView extends VBox {
     first.requestFocus();
   }
 
+  private Node introduction(Button... choices) {
+    var text =
+        new VBox(
+            8,
+            Widgets.wrappingLabel(
+                language.bind("ui.welcome.title"), "#welcome-title", "welcome-title"),
+            Widgets.wrappingLabel(language.bind("ui.welcome.text"), "welcome-text"));
+    for (Button choice : choices) {
+      choice.setMaxWidth(Double.MAX_VALUE);
+      text.getChildren().add(Widgets.styled(choice, "main-choice", "primary"));
+    }
+    text.setAlignment(Pos.CENTER_LEFT);
+    text.setMinWidth(TEXT_WIDTH);
+    text.setMaxWidth(TEXT_WIDTH);
+    var picture = new DiagramView(language, InstantSource.system(), () -> true);
+    picture.show(Diagram.example(ExampleSpec.of(Optional.empty()), Message.of("talk.row.first")));
+    var both = new HBox(32, text, Widgets.growWidth(picture));
+    both.setMaxSize(WIDTH, PICTURE_HEIGHT);
+    return Widgets.growHeight(both);
+  }
+
   private static Node row(List<StartOption> options, Function<StartOption, Node> card) {
     return new EqualColumns(GAP, options.stream().map(card).toArray(Node[]::new));
   }
@@ -98,7 +135,7 @@ public final class HomeView extends VBox {
   private Node card(StartOption option, boolean explained) {
     Button button = button(option);
     button.setMaxWidth(Double.MAX_VALUE);
-    var links = new FlowPane(10, 0, option.links().toArray(Node[]::new));
+    var links = new FlowPane(20, 0, option.links().toArray(Node[]::new));
     VBox card =
         Widgets.styled(
             new VBox(4, text(option, explained), links, Widgets.spacer(), button),
@@ -131,10 +168,7 @@ public final class HomeView extends VBox {
   }
 
   private Button button(StartOption option) {
-    Button button =
-        Widgets.button(language.bind(option.button()), option.enter(), "#enter-" + option.id());
-    startButtons.add(button);
-    return button;
+    return Widgets.button(language.bind(option.button()), option.enter(), "#enter-" + option.id());
   }
 
   private static void makeDefault(Button button) {

@@ -12,10 +12,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
 /// Offers to install the user's SSH key on both nodes, and shows the result.
 public final class KeyOffer extends VBox {
+  private boolean installing;
+
   /// Installs the key and tests it. Blocks.
   public interface Installer {
     /// Returns what failed; empty if a login without a password works
@@ -34,28 +37,38 @@ public final class KeyOffer extends VBox {
     Button install =
         Widgets.button(
             Icon.LOCK.of(16), language.bind("ui.key.install"), () -> {}, "#install-key", "small");
-    Consumer<List<Message>> finished =
-        problems -> {
-          text.set(problems.isEmpty() ? List.of(Message.of("ui.key.installed")) : problems);
-          install.setDisable(false);
-          Widgets.setShown(install, !problems.isEmpty());
-        };
-    install.setOnAction(
-        _ -> {
-          install.setDisable(true);
-          Thread.startVirtualThread(
-              () ->
-                  run(installer, problems -> fxExecutor.execute(() -> finished.accept(problems))));
-        });
-    Widgets.setChildren(
-        this,
+    Label message =
         Widgets.wrappingLabel(
             language.bindText(
                 () -> text.get().stream().map(language::format).collect(Collectors.joining("\n")),
                 text),
             "#key-offer",
-            "remedy"),
-        install);
+            "remedy");
+    Consumer<List<Message>> finished =
+        problems -> {
+          installing = false;
+          text.set(problems.isEmpty() ? List.of(Message.of("ui.key.installed")) : problems);
+          Widgets.toggleStyle(message, "check-bad", !problems.isEmpty());
+          Widgets.toggleStyle(install, "unavailable", false);
+          if (problems.isEmpty() && install.isFocused()) {
+            message.requestFocus();
+          }
+          Widgets.setShown(install, !problems.isEmpty());
+        };
+    // Disabling the button would move the focus elsewhere.
+    install.setOnAction(
+        _ -> {
+          if (!installing) {
+            installing = true;
+            Widgets.toggleStyle(install, "unavailable", true);
+            Thread.startVirtualThread(
+                () ->
+                    run(
+                        installer,
+                        problems -> fxExecutor.execute(() -> finished.accept(problems))));
+          }
+        });
+    Widgets.setChildren(this, message, install);
   }
 
   private static void run(Installer installer, Consumer<List<Message>> finished) {

@@ -2,10 +2,12 @@ package futago.ui.operations;
 
 import futago.cluster.health.AlertMessages;
 import futago.spec.Advice;
+import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
+import futago.ui.theme.Scrolling;
 import futago.ui.theme.Widgets;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -13,88 +15,213 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/// The Operations page, with a card each for client connections, backups, alerts, split-brain
-/// protection and settings.
+/// The Operations page: a checklist of protection, backups, alerts, updates and disk; the history;
+/// and the rarer tasks.
 public final class OperationsView extends StackPane {
-
+  private final Context cluster;
+  private final ChecklistModel model;
   private final Language language;
-  private final VBox all;
-  private final int afterAlerts;
+  private final VBox checklist = new VBox(6);
+  private final VBox history = new VBox(6);
+  private final VBox more = new VBox(6);
 
-  /// The cards by the message key of their title.
-  private final Map<String, VBox> cards = new HashMap<>();
+  private final Map<String, ChecklistRow> rows = new HashMap<>();
 
   /// The cluster that the page shows, and its actions.
   ///
   /// @param file the cluster's spec file
   /// @param report generates the cluster's report and opens it
   /// @param form opens the cluster's form, at the field that the messages refer to, if any
+  /// @param reopen tests the settings against the hosts again, and shows the steps that remain
+  /// @param repositoryProblem why the backup repository could not be used when the cluster was
+  ///   opened
   public record Context(
       ClusterSpec spec,
       Optional<Path> file,
       boolean simulated,
       Runnable report,
-      Consumer<List<Message>> form) {
+      Consumer<List<Message>> form,
+      Runnable reopen,
+      Optional<Message> repositoryProblem) {
     Advice advice() {
       return Advice.of(spec);
     }
   }
 
-  /// @param backups the content of the backup card; empty if no backups are configured
-  /// @param alerts the content of the alert card; empty if no alerts are configured
+  /// @param backups the details of the backups; empty if none are configured
+  /// @param alerts the details of the alerts; empty if none are configured
   public OperationsView(
       Context cluster,
+      ChecklistModel model,
       Optional<? extends Node> backups,
       Optional<? extends Node> alerts,
       Language language) {
+    this.cluster = cluster;
+    this.model = model;
     this.language = language;
-    ClusterSpec spec = cluster.spec();
-    this.all =
+    addProtection();
+    addBackups(backups);
+    addAlerts(alerts);
+    addCheck("updates", Icon.RETRY, "operation.card.updates", Checklist::updates)
+        .with(note(Message.of("operation.card.updates.state")));
+    addCheck("disk", Icon.DISK, "operation.card.disk", Checklist::disk)
+        .with(note(Message.of("operation.card.disk.state")));
+    addApplications();
+    addSettings();
+    var all =
         new VBox(
-            10,
-            card(
-                Icon.DATABASE,
-                "ui.care.use",
-                Message.of(
-                    "ui.care.use.state",
-                    spec.virtualIp().address(),
-                    Integer.toString(spec.postgresql().port()),
-                    spec.postgresql().access().role(),
-                    spec.postgresql().clientsInOneLine()),
-                new ConnectionView(spec, cluster.simulated(), language),
-                Optional.of(
-                    Widgets.button(
-                        Icon.REPORT.of(18),
-                        language.bind("ui.care.report.open"),
-                        cluster.report(),
-                        "#care-report",
-                        "small"))),
-            card(
-                Icon.LOCK,
-                "ui.care.protection",
-                cluster.advice().survives(),
-                noteLabel(
-                    cluster.advice().isSafe()
-                        ? cluster.advice().next()
-                        : Message.of("ui.cluster.fencing.more", cluster.advice().next())),
-                protect(cluster, language)),
-            card(
-                Icon.HOSTS,
+            6, heading("checklist.title"), checklist, history, heading("checklist.more"), more);
+    all.setMaxWidth(1000);
+    ScrollPane pane =
+        Widgets.readingPane(
+            Widgets.styled(new StackPane(all), "#care", "care"), language.bind("ui.side.care"));
+    getChildren().add(pane);
+    pane.addEventHandler(
+        KeyEvent.KEY_PRESSED,
+        event -> {
+          // A scroll pane ignores these keys while one of its controls has the focus.
+          if (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP) {
+            Scrolling.byPages(pane, event.getCode() == KeyCode.PAGE_DOWN ? 1 : -1);
+            event.consume();
+          }
+        });
+  }
+
+  /// Focuses the button of the first row.
+  public void focus() {
+    // A ScrollPane's content joins the scene only after CSS is applied.
+    applyCss();
+    checklist.lookup(".button").requestFocus();
+  }
+
+  /// Adds a control to the details of a row.
+  public void addTo(String row, Node control) {
+    rows.get(row).with(control);
+  }
+
+  public void addHistory(HistoryView view) {
+    history.getChildren().addAll(heading("checklist.history"), view);
+  }
+
+  /// Adds the controls for long-term upkeep.
+  public void addUpkeep(UpkeepViews upkeep) {
+    rows.get("updates")
+        .with(upkeep.updates)
+        .offering(
+            Optional.of(
+                new ChecklistRow.Shortcut(
+                    "checklist.updates.check",
+                    () -> {
+                      model.open("updates");
+                      upkeep.checkForUpdates();
+                    })));
+    rows.get("disk").with(upkeep.disk);
+    addTask("replace", Icon.HOSTS, "operation.card.node", Message.of("checklist.replace"))
+        .with(note(Message.of("operation.card.node.state")), upkeep.replacement);
+    addTask("remove", Icon.POWER, "operation.card.remove", Message.of("checklist.remove"))
+        .with(note(Message.of("operation.card.remove.state")), upkeep.removal);
+  }
+
+  public void addImport(ImportView view) {
+    addTask("import", Icon.DATABASE, "import.card", Message.of("checklist.import"))
+        .with(note(Message.of("import.card.state")), view);
+  }
+
+  private void addProtection() {
+    Advice advice = cluster.advice();
+    ChecklistRow row =
+        add(checklist, "protection", Icon.LOCK, "ui.care.protection")
+            .showing(model.check(Checklist::protection))
+            .with(
+                text(advice.survives()),
+                note(
+                    advice.isSafe()
+                        ? advice.next()
+                        : Message.of("ui.cluster.fencing.more", advice.next())));
+    protect(cluster, language).ifPresent(row::with);
+  }
+
+  private void addBackups(Optional<? extends Node> view) {
+    ChecklistRow row = addCheck("backups", Icon.SAVE, "stage.backup.title", Checklist::backups);
+    if (view.isEmpty()) {
+      row.with(note(Message.of("ui.care.no-backup"))).offering(setUp("ui.care.no-backup"));
+      return;
+    }
+    BackupSpec backup = cluster.spec().backup().orElseThrow();
+    cluster
+        .repositoryProblem()
+        .ifPresent(
+            why ->
+                row.with(
+                    Widgets.showWhen(
+                        Widgets.styled(
+                            text(Message.of("checklist.backups.why", why)), "#backup-problem"),
+                        isOff(Checklist::backups))));
+    row.with(
+        unlessOff(
+            Checklist::backups,
+            Message.of("ui.backup.state", backup.to(), backup.at(), backup.keepDays())),
+        corrections(Checklist::backups, "backup", "ui.care.no-backup"),
+        view.get());
+    if (cluster.repositoryProblem().isPresent()) {
+      model.open("backups");
+    }
+  }
+
+  private void addAlerts(Optional<? extends Node> view) {
+    ChecklistRow row = addCheck("alerts", Icon.BELL, "stage.alert.title", Checklist::alerts);
+    view.ifPresentOrElse(
+        details -> row.with(corrections(Checklist::alerts, "alert", "ui.care.no-alerts"), details),
+        () -> row.with(note(Message.of("ui.care.no-alerts"))).offering(setUp("ui.care.no-alerts")));
+    AlertMessages.targets(cluster.spec()).map(this::note).ifPresent(row::with);
+  }
+
+  private void addApplications() {
+    ClusterSpec spec = cluster.spec();
+    Message state =
+        Message.of(
+            "ui.care.use.state",
+            spec.virtualIp().address(),
+            Integer.toString(spec.postgresql().port()),
+            spec.postgresql().access().role(),
+            spec.postgresql().clientsInOneLine());
+    addTask("applications", Icon.DATABASE, "ui.care.use", state)
+        .with(
+            new ConnectionView(spec, cluster.simulated(), language),
+            Widgets.button(
+                Icon.REPORT.of(18),
+                language.bind("ui.care.report.open"),
+                cluster.report(),
+                "#care-report",
+                "small"));
+  }
+
+  private void addSettings() {
+    ClusterSpec spec = cluster.spec();
+    ChecklistRow row =
+        addTask(
+                "settings",
+                Icon.EDIT,
                 "ui.care.settings",
                 Message.of(
                     "ui.care.settings.state",
                     spec.postgresql().version(),
                     spec.act().name(),
                     spec.sby().name(),
-                    spec.drbd().mount()),
-                noteLabel(
+                    spec.drbd().mount()))
+            .with(
+                note(
                     cluster
                         .file()
                         .map(file -> Message.of("ui.care.file", file.toString()))
@@ -102,112 +229,65 @@ public final class OperationsView extends StackPane {
                             Message.of(
                                 cluster.simulated()
                                     ? "ui.care.no-file"
-                                    : "workshop.lab.settings"))),
-                cluster
-                    .file()
-                    .map(
-                        _ ->
-                            Widgets.button(
-                                Icon.EDIT.of(16),
-                                language.bind("ui.form"),
-                                () -> cluster.form().accept(List.of()),
-                                "#care-form",
-                                "small"))));
-    all.getChildren().add(backups.isPresent() ? 0 : 1, backups(cluster, backups));
-    this.afterAlerts = backups.isPresent() ? 2 : 3;
-    all.getChildren().add(afterAlerts - 1, alerts(cluster, alerts));
-    all.setMaxWidth(1000);
-    Widgets.setChildren(
-        this,
-        Widgets.readingPane(
-            Widgets.styled(new StackPane(all), "#care", "care"), language.bind("ui.side.care")));
+                                    : "workshop.lab.settings"))));
+    cluster
+        .file()
+        .ifPresent(
+            _ ->
+                row.with(
+                    Widgets.button(
+                        Icon.EDIT.of(16),
+                        language.bind("ui.form"),
+                        () -> cluster.form().accept(List.of()),
+                        "#care-form",
+                        "small")));
   }
 
-  /// Adds a control to the end of a card.
+  /// Creates the buttons for a subject that is in the settings but not on the nodes.
   ///
-  /// @param title the message key of the card's title
-  public void addTo(String title, Node control) {
-    cards.get(title).getChildren().add(control);
+  /// @param field the message key that leads to the subject's field in the form
+  private Node corrections(Function<Checklist, Check> item, String id, String field) {
+    var buttons = Widgets.row(8);
+    cluster
+        .file()
+        .ifPresent(
+            _ ->
+                buttons
+                    .getChildren()
+                    .addAll(
+                        Widgets.showWhen(
+                            Widgets.button(
+                                language.bind("checklist.backups.test-again"),
+                                cluster.reopen(),
+                                "#" + id + "-test-again",
+                                "small"),
+                            isOff(item)),
+                        Widgets.button(
+                            Icon.EDIT.of(16),
+                            language.bind("checklist.edit"),
+                            () -> cluster.form().accept(List.of(Message.of(field))),
+                            "#" + id + "-edit",
+                            "small")));
+    Widgets.setShown(buttons, cluster.file().isPresent());
+    return buttons;
   }
 
-  /// Adds the cards for long-term upkeep. Updates go next to the alerts, which announce them. The
-  /// removal goes last.
-  public void addUpkeep(UpkeepViews upkeep) {
-    all.getChildren()
-        .addAll(
-            afterAlerts,
-            List.of(
-                upkeepCard(
-                    Icon.RETRY,
-                    "operation.card.updates",
-                    "operation.card.updates.state",
-                    upkeep.updates),
-                upkeepCard(
-                    Icon.DISK, "operation.card.disk", "operation.card.disk.state", upkeep.disk),
-                upkeepCard(
-                    Icon.HOSTS,
-                    "operation.card.node",
-                    "operation.card.node.state",
-                    upkeep.replacement)));
-    all.getChildren()
-        .add(
-            upkeepCard(
-                Icon.POWER,
-                "operation.card.remove",
-                "operation.card.remove.state",
-                upkeep.removal));
+  private Node unlessOff(Function<Checklist, Check> item, Message message) {
+    return Widgets.showWhen(text(message), isOff(item).map(off -> !off));
   }
 
-  /// Adds the card for imports, after that for connecting to the database.
-  public void addImport(ImportView view) {
-    int position = all.getChildren().indexOf(cards.get("ui.care.use")) + 1;
-    all.getChildren()
-        .add(position, upkeepCard(Icon.DATABASE, "import.card", "import.card.state", view));
+  private ObservableValue<Boolean> isOff(Function<Checklist, Check> item) {
+    return model.check(item).map(check -> check.badge() == Check.Badge.OFF);
   }
 
-  private Node upkeepCard(Icon icon, String title, String description, Node content) {
-    return card(icon, title, Message.of(description), content, Optional.empty());
-  }
-
-  private Node backups(Context cluster, Optional<? extends Node> view) {
-    return card(
-        Icon.SAVE,
-        "stage.backup.title",
-        cluster
-            .spec()
-            .backup()
-            .map(
-                backup ->
-                    Message.of("ui.backup.state", backup.to(), backup.at(), backup.keepDays()))
-            .orElse(Message.of("backups.none")),
-        view.isPresent() ? view.get() : noteLabel(Message.of("ui.care.no-backup")),
-        add(cluster, "ui.care.no-backup", "#care-backup").filter(_ -> view.isEmpty()));
-  }
-
-  private Node alerts(Context cluster, Optional<? extends Node> view) {
-    var more =
-        new VBox(8, view.isPresent() ? view.get() : noteLabel(Message.of("ui.care.no-alerts")));
-    AlertMessages.targets(cluster.spec()).map(this::noteLabel).ifPresent(more.getChildren()::add);
-    return card(
-        Icon.BELL,
-        "stage.alert.title",
-        AlertMessages.channelSummary(cluster.spec()),
-        more,
-        add(cluster, "ui.care.no-alerts", "#care-alerts").filter(_ -> view.isEmpty()));
-  }
-
-  /// Creates a button that opens the form at the field that a message key refers to.
-  private Optional<Button> add(Context cluster, String messageKey, String id) {
+  /// Returns the action that opens the form at the field that a message key refers to.
+  private Optional<ChecklistRow.Shortcut> setUp(String field) {
     return cluster
         .file()
         .map(
             _ ->
-                Widgets.button(
-                    Icon.EDIT.of(16),
-                    language.bind("ui.care.protect"),
-                    () -> cluster.form().accept(List.of(Message.of(messageKey))),
-                    id,
-                    "small"));
+                new ChecklistRow.Shortcut(
+                    "checklist.set-up", () -> cluster.form().accept(List.of(Message.of(field)))));
   }
 
   /// Creates a button that opens the form at the next recommended protection, if there is one.
@@ -225,19 +305,33 @@ public final class OperationsView extends StackPane {
                     "small"));
   }
 
-  private Node card(Icon icon, String title, Message state, Node more, Optional<Button> button) {
-    HBox head =
-        Widgets.row(
-            8, icon.of(20), Widgets.label(language.bind(title), "dialog-title"), Widgets.spacer());
-    button.ifPresent(head.getChildren()::add);
-    cards.put(
-        title,
-        new VBox(
-            6, head, Widgets.wrappingLabel(language.bindText(() -> language.format(state))), more));
-    return Widgets.styled(cards.get(title), "card");
+  /// Adds an item that a simulation does not have.
+  private ChecklistRow addCheck(
+      String id, Icon icon, String title, Function<Checklist, Check> item) {
+    return add(checklist, id, icon, title)
+        .showing(model.check(cluster.simulated() ? _ -> Check.NOT_SIMULATED : item));
   }
 
-  private Label noteLabel(Message message) {
-    return Widgets.wrappingLabel(language.bindText(() -> language.format(message)), "remedy");
+  private ChecklistRow addTask(String id, Icon icon, String title, Message description) {
+    return add(more, id, icon, title).describing(description);
+  }
+
+  private ChecklistRow add(VBox section, String id, Icon icon, String title) {
+    var row = new ChecklistRow(id, icon, title, model.isOpen(id), language);
+    rows.put(id, row);
+    section.getChildren().add(row);
+    return row;
+  }
+
+  private Label heading(String key) {
+    return Widgets.label(language.bind(key), "dialog-title", "care-heading");
+  }
+
+  private Label text(Message message) {
+    return Widgets.wrappingLabel(language.bindText(() -> language.format(message)));
+  }
+
+  private Label note(Message message) {
+    return Widgets.styled(text(message), "remedy");
   }
 }

@@ -15,12 +15,14 @@ import futago.text.Message;
 import futago.ui.plan.OperationModel;
 import futago.ui.plan.OperationState;
 import futago.ui.plan.OperationWorker;
+import futago.ui.theme.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import javafx.beans.property.ReadOnlyObjectProperty;
 
 /// The long-term upkeep of the open cluster: updates, the data disk, node replacement and removal.
 /// Each has its own card, and therefore its own operation. Use on the JavaFX thread only.
@@ -30,6 +32,10 @@ public final class UpkeepModel {
   final OperationModel replacement;
   final OperationModel removal;
   private final Path home;
+  private final Value<Optional<PendingUpdates>> pending = new Value<>(Optional.empty());
+
+  /// The result of the check that is running, which its thread hands over.
+  private volatile Optional<PendingUpdates> found = Optional.empty();
 
   /// @param workers creates a worker for each card
   /// @param home the directory that `~` expands to
@@ -39,15 +45,29 @@ public final class UpkeepModel {
     this.disk = new OperationModel(workers.get());
     this.replacement = new OperationModel(workers.get());
     this.removal = new OperationModel(workers.get());
+    updates
+        .state()
+        .addListener(
+            (_, _, state) -> {
+              if (state.orElse(null) instanceof OperationState.Running) {
+                found = Optional.empty();
+              }
+              pending.set(found);
+            });
+  }
+
+  /// The result of the last check for updates; empty if there was none since the last update.
+  public ReadOnlyObjectProperty<Optional<PendingUpdates>> pending() {
+    return pending;
   }
 
   /// Lists the pending updates of each node. This is not polled, because it refreshes the package
   /// lists.
   void checkForUpdates() {
-    updates.check(Message.of("operation.card.updates.pending"), UpkeepModel::pendingUpdates);
+    updates.check(Message.of("operation.card.updates.pending"), this::pendingUpdates);
   }
 
-  private static OperationState pendingUpdates(ClusterContext cluster)
+  private OperationState pendingUpdates(ClusterContext cluster)
       throws RemoteException, InterruptedException {
     ClusterStatus status = cluster.status();
     Optional<Finding> unsupported = PendingUpdates.unsupported(status);
@@ -56,7 +76,9 @@ public final class UpkeepModel {
           Message.of("operation.card.updates.pending"),
           List.of(unsupported.get().what(), unsupported.get().remedy()));
     }
-    return describe(PendingUpdates.read(cluster, status));
+    PendingUpdates read = PendingUpdates.read(cluster, status);
+    found = Optional.of(read);
+    return describe(read);
   }
 
   static OperationState describe(PendingUpdates pending) {

@@ -44,6 +44,13 @@ public final class UpkeepViews {
             button("operation.card.remove.erase", () -> model.remove(true), "#remove-erase"));
   }
 
+  /// Checks for updates, unless their panel is in use.
+  void checkForUpdates() {
+    if (model.updates.state().get().isEmpty() && !model.isBusy()) {
+      model.checkForUpdates();
+    }
+  }
+
   private Node content(OperationPanel panel, Button... buttons) {
     var row = new FlowPane(8, 6, buttons);
     // The node lock would refuse a second operation anyway.

@@ -219,7 +219,7 @@ public class OperationPanel extends VBox {
   }
 
   private void ended(OperationState.Ended ended) {
-    String took = language.format(ended.result().took());
+    String took = language.formatUnbroken(ended.result().took());
     switch (ended.result()) {
       case OperationResult.Done done -> {
         getStyleClass().addAll("notice", "good");
@@ -245,7 +245,12 @@ public class OperationPanel extends VBox {
       case OperationResult.Failed failed ->
           notDone(ended.title(), took, failed.why(), ended.advice());
     }
-    if (!worker.output().get().isEmpty()) {
+    if (worker.output().get().isEmpty()) {
+      return;
+    }
+    if (ended.result() instanceof OperationResult.Done) {
+      addOnRequest("ui.cluster.action.output", this::log);
+    } else {
       addDetail("ui.cluster.action.output", this::log);
     }
   }
@@ -275,8 +280,12 @@ public class OperationPanel extends VBox {
   private void addDetail(String key, Supplier<Region> content) {
     if (detail == Detail.COMMANDS) {
       getChildren().add(content.get());
-      return;
+    } else {
+      addOnRequest(key, content);
     }
+  }
+
+  private void addOnRequest(String key, Supplier<Region> content) {
     var holder = new VBox();
     ToggleButton toggle = Widgets.sectionToggle(language.bind(key), id("more"));
     toggle

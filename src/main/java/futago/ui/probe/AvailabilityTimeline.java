@@ -33,5 +33,10 @@ public record AvailabilityTimeline(
   /// @param fromMillis its start, relative to the start of the run
   /// @param untilMillis its end
   /// @param available whether the database was available
-  public record Interval(long fromMillis, long untilMillis, boolean available) {}
+  /// @param splitBrain whether it was available on both nodes
+  public record Interval(long fromMillis, long untilMillis, boolean available, boolean splitBrain) {
+    public Interval(long fromMillis, long untilMillis, boolean available) {
+      this(fromMillis, untilMillis, available, false);
+    }
+  }
 }

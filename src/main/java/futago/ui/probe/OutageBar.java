@@ -22,19 +22,35 @@ public final class OutageBar extends HBox {
   private final Label caption = Widgets.label("", "#outage-words", "faint");
   private final Button button = Widgets.styled(new Button("", Icon.TIMER.of(18)), "small");
 
-  private int outagesWhenMeasured;
+  private final Label axis = Widgets.noShrink(Widgets.label("", "faint"));
+  private final Downtime downtime;
 
-  public OutageBar(ProbeModel probe, PolledOutages watched, Language language) {
+  public OutageBar(ProbeModel probe, PolledOutages watched, Downtime downtime, Language language) {
     super(12);
     this.probe = probe;
     this.watched = watched;
+    this.downtime = downtime;
     this.language = language;
     button.setMinWidth(172);
     Widgets.setChildren(
-        this, Widgets.growWidth(new VBox(3, new TimelineView(shown, language), caption)), button);
+        this,
+        Widgets.growWidth(
+            new VBox(
+                3,
+                new TimelineView(shown, language),
+                Widgets.row(
+                    10,
+                    axis,
+                    Widgets.spacer(),
+                    caption,
+                    Widgets.spacer(),
+                    Widgets.noShrink(
+                        Widgets.label(language.bind("ui.outages.axis.now"), "faint"))))),
+        button);
     Widgets.styled(this, "#outages", "card", "outages").setAlignment(Pos.CENTER_LEFT);
     setMinHeight(USE_PREF_SIZE);
-    language.observe(this::update, probe.state(), probe.timeline().shown(), watched.shown());
+    language.observe(
+        this::update, probe.state(), probe.timeline().shown(), watched.shown(), downtime.reading());
   }
 
   private void update() {
@@ -48,22 +64,25 @@ public final class OutageBar extends HBox {
     boolean measured = probe.state().get() instanceof ProbeModel.State.Running;
     AvailabilityTimeline strip = (measured ? probe.timeline().shown() : watched.shown()).get();
     shown.set(strip);
-    if (probe.isBusy()) {
-      outagesWhenMeasured = watched.shown().get().outages();
-    }
-    AvailabilityTimeline client = probe.timeline().shown().get();
-    // A measured figure is better than the upper bound from polling, until there is a new outage.
-    boolean lastWasMeasured =
-        client.outages() > 0
-            && !client.down()
-            && !strip.down()
-            && strip.outages() == outagesWhenMeasured;
+    axis.setText(
+        language.format(
+            "ui.outages.axis",
+            language.format(Duration.ofSeconds(TimelineView.span(strip).toSeconds()))));
     caption.setText(
-        measured || lastWasMeasured ? ProbeStatsView.outage(client, language) : describe(strip));
+        downtime.reading().get().measured() && !isSplit(strip)
+            ? ProbeStatsView.outage(probe.timeline().shown().get(), language)
+            : describe(strip));
     Widgets.toggleStyle(caption, "bad", strip.down());
   }
 
+  private static boolean isSplit(AvailabilityTimeline strip) {
+    return !strip.intervals().isEmpty() && strip.intervals().getLast().splitBrain();
+  }
+
   private String describe(AvailabilityTimeline strip) {
+    if (isSplit(strip)) {
+      return language.format("ui.outages.split");
+    }
     if (!strip.down() && watched.isUnknown()) {
       return language.format("ui.outages.unknown");
     }

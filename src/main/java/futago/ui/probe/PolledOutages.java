@@ -46,9 +46,9 @@ public final class PolledOutages {
     }
     long now = millis(when);
     if (out || (!node.isEmpty() && !on.equals(node))) {
-      addInterval(now, false);
+      addInterval(now, false, false);
     } else if (!gap && now - served <= maxPollGap.toMillis()) {
-      addInterval(now, true);
+      addInterval(now, true, false);
     }
     node = on;
     served = now;
@@ -61,7 +61,7 @@ public final class PolledOutages {
   public void down(Instant when) {
     if (first.isPresent()) {
       out = true;
-      addInterval(millis(when), false);
+      addInterval(millis(when), false, false);
       show(millis(when));
     }
   }
@@ -78,7 +78,32 @@ public final class PolledOutages {
   /// an outage.
   public void splitBrain(Instant when) {
     node = "";
-    unknown(when);
+    if (first.isPresent()) {
+      long now = millis(when);
+      if (out || now - served <= maxPollGap.toMillis()) {
+        addInterval(now, !out, !out);
+      }
+      served = now;
+      out = false;
+      gap = false;
+      show(now);
+    }
+  }
+
+  /// Takes over everything that another instance has recorded.
+  public void continueFrom(PolledOutages earlier) {
+    intervals.clear();
+    intervals.addAll(earlier.intervals);
+    first = earlier.first;
+    node = earlier.node;
+    served = earlier.served;
+    gap = earlier.gap;
+    out = earlier.out;
+    shown.set(earlier.shown.get());
+  }
+
+  public void clear() {
+    continueFrom(new PolledOutages(maxPollGap));
   }
 
   private long millis(Instant when) {
@@ -86,13 +111,14 @@ public final class PolledOutages {
         shown.get().untilMillis(), Duration.between(first.orElseThrow(), when).toMillis());
   }
 
-  private void addInterval(long until, boolean good) {
+  private void addInterval(long until, boolean good, boolean splitBrain) {
     boolean goesOn =
         !intervals.isEmpty()
             && intervals.getLast().available() == good
+            && intervals.getLast().splitBrain() == splitBrain
             && intervals.getLast().untilMillis() >= served;
     long from = goesOn ? intervals.removeLast().fromMillis() : served;
-    intervals.add(new AvailabilityTimeline.Interval(from, until, good));
+    intervals.add(new AvailabilityTimeline.Interval(from, until, good, splitBrain));
     if (intervals.size() > KEPT) {
       intervals.removeFirst();
     }

@@ -117,6 +117,14 @@ public final class ProbeModel {
     worker.ifPresent(Thread::interrupt);
   }
 
+  /// Forgets the last measurement, unless the probe is running.
+  public void forget() {
+    if (!isBusy()) {
+      timeline.clear();
+      state.set(new State.Off());
+    }
+  }
+
   private void measure() {
     try (var writing = new RowWriter(target, time, clock.instant().toEpochMilli())) {
       probe = Optional.of(writing);

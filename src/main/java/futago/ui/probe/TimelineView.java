@@ -46,21 +46,28 @@ public final class TimelineView extends Pane {
       boolean served = intervals.get(each).available();
       Widgets.toggleStyle(getChildren().get(each), "served", served);
       Widgets.toggleStyle(getChildren().get(each), "out", !served);
+      Widgets.toggleStyle(getChildren().get(each), "split", intervals.get(each).splitBrain());
     }
     requestLayout();
+  }
+
+  /// The time from the left edge to the right edge, which is now.
+  static Duration span(AvailabilityTimeline timeline) {
+    long sinceLastOutage =
+        timeline.intervals().stream()
+            .filter(each -> !each.available())
+            .reduce((_, last) -> last)
+            .map(last -> timeline.untilMillis() - last.fromMillis())
+            .orElse(0L);
+    return Duration.ofMillis(Math.max(SPAN.toMillis(), sinceLastOutage));
   }
 
   @Override
   protected void layoutChildren() {
     AvailabilityTimeline timeline = shown.getValue();
-    long minute = Math.max(0, timeline.untilMillis() - SPAN.toMillis());
-    long begin =
-        timeline.intervals().stream()
-            .filter(each -> !each.available())
-            .reduce((_, last) -> last)
-            .map(last -> Math.min(minute, last.fromMillis()))
-            .orElse(minute);
-    double scale = getWidth() / Math.max(SPAN.toMillis(), timeline.untilMillis() - begin);
+    long span = span(timeline).toMillis();
+    long begin = timeline.untilMillis() - span;
+    double scale = getWidth() / span;
     for (int each = 0; each < getChildren().size(); each++) {
       Interval interval = timeline.intervals().get(each);
       double from = Math.max(0, (interval.fromMillis() - begin) * scale);

@@ -3,39 +3,46 @@ package futago.ui.talk;
 import futago.cluster.reading.ClusterNodes;
 import futago.engine.Plan;
 import futago.engine.RunOutcome;
+import futago.engine.StepId;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.text.Message;
+import futago.ui.build.StepStatus;
 import futago.ui.build.WorkModel;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.talk.TalkPage.Inspection;
-import futago.ui.theme.Value;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import javafx.beans.property.ReadOnlyObjectProperty;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/// Runs the installation steps of the talk's slides, and collects the output to show. Use on the
-/// JavaFX thread only.
+/// Runs the installation steps of a slide, and collects the output to show. Use on the JavaFX
+/// thread only.
 final class BuildDemo {
   private final WorkModel work;
   private final ClusterNodes nodes;
   private final Executor fxExecutor;
-  private final Value<Map<Build, Result>> results = new Value<>(Map.of());
-  private Optional<Build> running = Optional.empty();
+  private Optional<Request> current = Optional.empty();
 
   /// What a slide shows after its click.
-  sealed interface Result {
-    record Running() implements Result {}
+  ///
+  /// @param command the inspection that printed the lines; empty if the step did
+  /// @param applied whether the click ran any steps
+  record Output(String node, Optional<String> command, List<String> lines, boolean applied) {}
 
-    /// The slide has run.
-    ///
-    /// @param command the inspection that printed the lines; empty if the step did
-    record Output(String node, Optional<String> command, List<String> lines) implements Result {}
+  private static final class Request {
+    private final Build slide;
+    private final Consumer<Output> done;
+    private final Consumer<List<Message>> failed;
+    private boolean hasRun;
+    private boolean isInspecting;
 
-    record Failed(List<Message> why) implements Result {}
+    Request(Build slide, Consumer<Output> done, Consumer<List<Message>> failed) {
+      this.slide = slide;
+      this.done = done;
+      this.failed = failed;
+    }
   }
 
   BuildDemo(WorkModel work, ClusterNodes nodes, Executor fxExecutor) {
@@ -45,85 +52,98 @@ final class BuildDemo {
     work.run().phase().addListener((_, _, _) -> fxExecutor.execute(this::continueIfIdle));
   }
 
-  ReadOnlyObjectProperty<Map<Build, Result>> results() {
-    return results;
-  }
-
-  Optional<Result> resultOf(Build slide) {
-    return Optional.ofNullable(results.get().get(slide));
-  }
-
-  /// Runs the slide's steps and any earlier ones that are still to run.
-  void run(Build slide) {
-    if (running.isPresent() || work.isBusy()) {
-      return;
-    }
-    running = Optional.of(slide);
-    set(slide, new Result.Running());
-    work.runThrough(slide.last());
+  /// Runs the slide's steps and any earlier ones that are still to run, after those in progress.
+  void run(Build slide, Consumer<Output> done, Consumer<List<Message>> failed) {
+    current = Optional.of(new Request(slide, done, failed));
     continueIfIdle();
   }
 
+  /// Stops waiting for the result. Running steps continue.
+  void abandon() {
+    current = Optional.empty();
+  }
+
   private void continueIfIdle() {
-    if (running.isEmpty() || work.isBusy()) {
+    if (current.isEmpty() || current.get().isInspecting || work.isBusy()) {
       return;
     }
-    Build slide = running.get();
-    running = Optional.empty();
-    if (!work.isDoneThrough(slide.last())) {
-      set(slide, new Result.Failed(failure()));
+    Request request = current.get();
+    Build slide = request.slide;
+    if (!work.isDoneThrough(slide.last()) && !request.hasRun) {
+      request.hasRun = true;
+      work.runThrough(slide.last());
+    } else if (!work.isDoneThrough(slide.last())) {
+      finish(request, () -> request.failed.accept(failure()));
     } else if (slide.inspection().isPresent()) {
+      request.isInspecting = true;
       String node = work.slides().plan().act().name();
-      Thread.startVirtualThread(() -> inspect(slide, node));
+      Thread.startVirtualThread(() -> inspect(request, node));
     } else {
-      set(slide, stepOutput(slide));
+      finish(request, () -> request.done.accept(stepOutput(request)));
+    }
+  }
+
+  private void finish(Request request, Runnable report) {
+    if (current.equals(Optional.of(request))) {
+      current = Optional.empty();
+      report.run();
     }
   }
 
   /// Prefers the active node's output, because both nodes usually print the same.
-  private Result stepOutput(Build slide) {
+  private Output stepOutput(Request request) {
     Plan plan = work.slides().plan();
-    String act = plan.act().name();
-    String node = work.run().outputs().of(slide.shown(), act).isEmpty() ? plan.sby().name() : act;
-    return new Result.Output(node, Optional.empty(), work.run().outputs().of(slide.shown(), node));
+    StepId shown = request.slide.shown();
+    String node =
+        work.run().outputs().of(shown, plan.act().name()).isEmpty()
+            ? plan.sby().name()
+            : plan.act().name();
+    boolean applied = request.hasRun && work.run().status(shown).get() == StepStatus.DONE;
+    return new Output(
+        node,
+        Optional.empty(),
+        applied ? work.run().outputs().of(shown, node) : List.of(),
+        applied);
   }
 
-  private void inspect(Build slide, String node) {
-    Inspection inspection = slide.inspection().orElseThrow();
+  private void inspect(Request request, String node) {
+    Inspection inspection = request.slide.inspection().orElseThrow();
+    Runnable report;
     try {
       CommandResult answer = nodes.get(node).run(inspection.command());
       List<String> lines =
           (answer.output() + answer.error()).lines().filter(line -> !line.isBlank()).toList();
-      Result result =
+      report =
           answer.succeeded()
-              ? new Result.Output(node, Optional.of(inspection.display()), lines)
-              : new Result.Failed(
-                  List.of(
-                      Message.of(
-                          "talk.inspection-failed",
-                          inspection.display(),
-                          node,
-                          String.join("\n", lines))));
-      fxExecutor.execute(() -> set(slide, result));
+              ? () ->
+                  request.done.accept(
+                      new Output(node, Optional.of(inspection.display()), lines, request.hasRun))
+              : () ->
+                  request.failed.accept(
+                      List.of(
+                          Message.of(
+                              "talk.inspection-failed",
+                              inspection.display(),
+                              node,
+                              String.join(" ", lines))));
     } catch (RemoteException e) {
-      fxExecutor.execute(() -> set(slide, new Result.Failed(List.of(e.userMessage(), e.remedy()))));
+      report = () -> request.failed.accept(List.of(e.userMessage(), e.remedy()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return;
     }
+    Runnable result = report;
+    fxExecutor.execute(() -> finish(request, result));
   }
 
   private List<Message> failure() {
-    return switch (work.run().outcome().get().orElse(null)) {
-      case RunOutcome.Failed failed ->
-          List.of(failed.failures().getFirst().what(), failed.failures().getFirst().remedy());
-      case RunOutcome.Refused refused -> List.of(refused.refusals().getFirst().conflict().found());
-      case null, default -> work.control().error().get().stream().toList();
-    };
-  }
-
-  private void set(Build slide, Result result) {
-    var all = new HashMap<>(results.get());
-    all.put(slide, result);
-    results.set(all);
+    Optional<Message> what =
+        switch (work.run().outcome().get().orElse(null)) {
+          case RunOutcome.Failed failed -> Optional.of(failed.failures().getFirst().what());
+          case RunOutcome.Refused refused ->
+              Optional.of(refused.refusals().getFirst().conflict().found());
+          case null, default -> work.control().error().get();
+        };
+    return Stream.concat(what.stream(), Stream.of(Message.of("talk.failed"))).toList();
   }
 }

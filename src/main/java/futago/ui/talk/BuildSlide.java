@@ -1,49 +1,50 @@
 package futago.ui.talk;
 
 import futago.slide.Slide;
-import futago.text.Message;
-import futago.ui.build.StepStatus;
 import futago.ui.build.WorkModel;
-import futago.ui.slide.GistView;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.theme.Language;
 import futago.ui.theme.ShrinkToFit;
 import futago.ui.theme.Widgets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javafx.geometry.Pos;
+import java.util.OptionalInt;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The content of a slide that runs steps: the commands, their output, and the growing stack.
-record BuildSlide(TalkModel model, TalkTexts texts, Drawings drawings, Language language) {
-  private static final double DRAWING_WIDTH = 280;
-  private static final double COMMANDS_SHARE = 0.42;
+record BuildSlide(TalkModel model, Drawings drawings, Language language) {
+  private static final double DRAWING_WIDTH = 300;
+  private static final double HEIGHT = 440;
+  private static final int STEPS_SHOWN = 3;
 
   Region of(Build slide) {
-    Optional<BuildDemo.Result> result = model.build().resultOf(slide);
-    var commands =
-        new ShrinkToFit(
-            new GistView(texts.slide(slide), model.work().slides().highlighter(), language));
-    var left = new VBox(8, commands);
-    if (result.isPresent()) {
-      commands.maxHeightProperty().bind(left.heightProperty().multiply(COMMANDS_SHARE));
-      var output = new ShrinkToFit(output(slide, result.get()));
-      output.setPrefHeight(0);
-      left.getChildren().add(Widgets.growHeight(output));
+    Excerpt commands = Excerpt.ofCommands(slide, model.work().slides().slides(), language.texts());
+    VBox commandBox = Widgets.styled(new VBox(2), "#talk-commands", "talk-commands");
+    commands.lines().forEach(command -> commandBox.getChildren().add(line(command)));
+    if (commands.omitted() > 0) {
+      commandBox.getChildren().add(line(language.format("talk.more-lines", commands.omitted())));
     }
-    left.setMinHeight(0);
+    var left = new VBox(10, commandBox);
+    Optional<BuildDemo.Output> output = Optional.ofNullable(model.progress().outputs.get(slide));
+    if (output.isPresent()) {
+      left.getChildren().add(output(slide, output.get()));
+    } else if (model.progress().runningSince.isPresent() && model.work().isBusy()) {
+      left.getChildren().add(progress(slide));
+    }
     Region stack = drawings.stack(slide.layer(), isLayerBuilt(slide));
     stack.setMinWidth(DRAWING_WIDTH);
-    return new HBox(18, Widgets.growWidth(left), stack);
+    var both = new HBox(16, Widgets.growWidth(new ShrinkToFit(left)), stack);
+    both.setMaxHeight(HEIGHT);
+    return both;
   }
 
   private boolean isLayerBuilt(Build slide) {
+    if (slide.chapter()) {
+      return model.progress().isFinished(slide);
+    }
     return model.pages().stream()
         .allMatch(
             page ->
@@ -52,47 +53,59 @@ record BuildSlide(TalkModel model, TalkTexts texts, Drawings drawings, Language 
                     || model.work().isDoneThrough(other.last()));
   }
 
-  private Region output(Build slide, BuildDemo.Result result) {
-    return switch (result) {
-      case BuildDemo.Result.Running _ -> progress(slide);
-      case BuildDemo.Result.Failed(List<Message> why) ->
-          Widgets.wrappingLabel(
-              Stream.concat(why.stream(), Stream.of(Message.of("talk.failed")))
-                  .map(language::format)
-                  .collect(Collectors.joining("\n")),
-              "#talk-failure",
-              "field-problem");
-      case BuildDemo.Result.Output(String node, Optional<String> command, List<String> lines) -> {
-        var text = new ArrayList<String>();
-        command.ifPresent(each -> text.add(node + "# " + each));
-        text.addAll(lines);
-        if (command.isEmpty()) {
-          boolean applied = model.work().run().status(slide.shown()).get() == StepStatus.DONE;
-          text.add("✓ " + language.format(applied ? "talk.done" : "ui.pane.already-done"));
-        }
-        yield terminal(String.join("\n", text).replace("\t", "  "), "#talk-output");
-      }
-    };
+  private Region output(Build slide, BuildDemo.Output output) {
+    VBox terminal = terminal("#talk-output");
+    output
+        .command()
+        .ifPresent(
+            command ->
+                terminal
+                    .getChildren()
+                    .add(Widgets.styled(line(output.node() + "# " + command), "prompt")));
+    Excerpt excerpt = Excerpt.ofOutput(slide.layer(), output.lines());
+    for (int i = 0; i < excerpt.lines().size(); i++) {
+      Label line = line(excerpt.lines().get(i));
+      Widgets.toggleStyle(line, "marked", excerpt.marked().equals(OptionalInt.of(i)));
+      terminal.getChildren().add(line);
+    }
+    if (output.command().isEmpty() && excerpt.marked().isEmpty()) {
+      terminal
+          .getChildren()
+          .add(
+              Widgets.styled(
+                  line(
+                      "✓ "
+                          + language.format(
+                              output.applied() ? "talk.done" : "ui.pane.already-done")),
+                  "marked"));
+    }
+    return terminal;
   }
 
-  /// Lists the steps that have run for this slide, with the current one last.
+  /// Lists the last steps that have run for this slide, with the current one last.
   private Region progress(Build slide) {
     WorkModel work = model.work();
     List<Slide> steps = work.slides().slides();
     int current = Math.min(work.run().position(), work.slides().indexOf(slide.last()));
-    var lines = new ArrayList<String>();
+    VBox terminal = terminal("#talk-running");
     if (slide.chapter()) {
       steps
-          .subList(Math.max(0, current - 6), current)
-          .forEach(step -> lines.add("✓ " + step.title()));
+          .subList(Math.max(0, current - STEPS_SHOWN), current)
+          .forEach(
+              step ->
+                  terminal.getChildren().add(Widgets.styled(line("✓ " + step.title()), "prompt")));
     }
-    lines.add("… " + steps.get(current).title());
-    return terminal(String.join("\n", lines), "#talk-running");
+    terminal.getChildren().add(line("→ " + steps.get(current).title()));
+    return terminal;
   }
 
-  private static Label terminal(String text, String id) {
-    Label label = Widgets.wrappingLabel(text, id, "notice-log", "talk-output");
-    label.setAlignment(Pos.TOP_LEFT);
-    return label;
+  private static VBox terminal(String id) {
+    return Widgets.styled(new VBox(), id, "talk-terminal");
+  }
+
+  private static Label line(String text) {
+    Label line = Widgets.wrappingLabel(text, "mono", "talk-line");
+    line.setMaxWidth(Double.MAX_VALUE);
+    return line;
   }
 }

@@ -13,7 +13,7 @@ import javafx.scene.text.TextAlignment;
 
 /// A drawing of boxes and arrows with a fixed size, in the colors of the theme.
 final class Drawing {
-  private static final double ARROW_HEAD = 9;
+  private static final double ARROW_HEAD = 14;
 
   private final Pane pane = Widgets.styled(new Pane(), "drawing");
   private final double width;

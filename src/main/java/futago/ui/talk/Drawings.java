@@ -6,47 +6,56 @@ import futago.ui.theme.Language;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import javafx.scene.layout.Region;
 
-/// The drawings of the talk.
+/// The drawings of the talk. They are as wide as a slide, so that their text is never scaled down
+/// at 4:3.
 record Drawings(ClusterSpec spec, String membership, Language language) {
-  private static final double ROW = 38;
-  private static final double HOST_WIDTH = 136;
-  private static final double STANDBY_X = 174;
+  private static final double WIDTH = 880;
+  private static final double HEIGHT = 440;
+  private static final double SCENE_WIDTH = 390;
+  private static final double STACK_ROW = 44;
+  private static final double STACK_HEIGHT = 346;
+  private static final double HOST_WIDTH = 138;
+  private static final double STANDBY_X = 162;
 
   /// Draws the stack up to a layer.
   ///
   /// @param built whether the top layer exists already; otherwise it is outlined
   Region stack(Layer top, boolean built) {
-    var drawing = new Drawing(310, 296);
-    drawing.box(0, 0, HOST_WIDTH, 296, spec.act().name(), "host");
-    drawing.box(STANDBY_X, 0, HOST_WIDTH, 296, spec.sby().name(), "host");
+    var drawing = new Drawing(STANDBY_X + HOST_WIDTH, STACK_HEIGHT);
+    drawing.box(0, 0, HOST_WIDTH, STACK_HEIGHT, spec.act().name(), "host", "narrow");
+    drawing.box(STANDBY_X, 0, HOST_WIDTH, STACK_HEIGHT, spec.sby().name(), "host", "narrow");
     List<Layer> layers = List.copyOf(EnumSet.range(Layer.HOSTS, top));
     for (Layer layer : layers) {
       String style = layer != top ? "part" : built ? "new" : "planned";
-      double y = 252 - layers.indexOf(layer) * (ROW + 5);
+      double y = STACK_HEIGHT - (layers.indexOf(layer) + 1) * (STACK_ROW + 6);
       drawing.box(
-          8,
+          6,
           y,
-          HOST_WIDTH - 16,
-          ROW,
+          HOST_WIDTH - 12,
+          STACK_ROW,
           name(layer),
           style,
+          "narrow",
           "#layer-" + layer.name().toLowerCase(Locale.ROOT));
       if (layer != Layer.POSTGRESQL) {
-        drawing.box(STANDBY_X + 8, y, HOST_WIDTH - 16, ROW, name(layer), style);
+        drawing.box(STANDBY_X + 6, y, HOST_WIDTH - 12, STACK_ROW, name(layer), style, "narrow");
       }
+      double middle = y + STACK_ROW / 2;
       switch (layer) {
-        case MEMBERSHIP -> drawing.line(HOST_WIDTH - 8, y + ROW / 2, STANDBY_X + 8, y + ROW / 2);
-        case DRBD -> drawing.arrow(HOST_WIDTH - 8, y + ROW / 2, STANDBY_X + 8, y + ROW / 2);
+        case MEMBERSHIP -> drawing.line(HOST_WIDTH - 6, middle, STANDBY_X + 6, middle);
+        case DRBD -> drawing.arrow(HOST_WIDTH - 6, middle, STANDBY_X + 6, middle);
         case PACEMAKER ->
             drawing.box(
-                8,
-                y - ROW - 5,
-                HOST_WIDTH - 16,
-                ROW,
-                language.format("talk.drawing.address"),
-                style);
+                6,
+                y - STACK_ROW - 6,
+                HOST_WIDTH - 12,
+                STACK_ROW,
+                language.format("diagram.address"),
+                style,
+                "narrow");
         case HOSTS, POSTGRESQL -> {}
       }
     }
@@ -63,62 +72,88 @@ record Drawings(ClusterSpec spec, String membership, Language language) {
     };
   }
 
+  /// What a node does in a scene.
+  ///
+  /// @param remark what it shows instead of the database; empty if it runs the database
+  /// @param isOn whether it is running
+  private record Part(Optional<String> remark, boolean isOn) {
+    static final Part SERVING = new Part(Optional.empty(), true);
+  }
+
   /// Draws the cluster before and after a failover.
   Region failover() {
-    var drawing = new Drawing(760, 300);
-    failoverScene(drawing, 0, false);
-    drawing.arrow(345, 190, 415, 190);
-    failoverScene(drawing, 430, true);
+    String active = spec.act().name();
+    var drawing = new Drawing(WIDTH, HEIGHT);
+    scene(
+        drawing,
+        0,
+        language.format("talk.drawing.before", active),
+        Part.SERVING,
+        new Part(Optional.of(language.format("talk.drawing.standby")), true));
+    drawing.line(170, 392, 220, 392);
+    drawing.arrow(SCENE_WIDTH + 20, 290, WIDTH - SCENE_WIDTH - 20, 290);
+    scene(
+        drawing,
+        WIDTH - SCENE_WIDTH,
+        language.format("talk.drawing.after", active),
+        new Part(Optional.of(language.format("talk.drawing.dead")), false),
+        Part.SERVING);
     return drawing.scaled();
   }
 
-  private void failoverScene(Drawing drawing, double left, boolean failed) {
-    double right = left + 180;
-    double active = failed ? right : left;
-    drawing.box(
+  /// Draws a network failure without and with fencing.
+  Region fencing() {
+    var drawing = new Drawing(WIDTH, HEIGHT);
+    scene(drawing, 0, language.format("talk.drawing.cut"), Part.SERVING, Part.SERVING);
+    double left = WIDTH - SCENE_WIDTH;
+    scene(
+        drawing,
         left,
-        0,
-        330,
-        28,
-        language.format(failed ? "talk.drawing.after" : "talk.drawing.before", spec.act().name()),
-        "heading");
-    drawing.box(left + 95, 36, 140, 34, language.format("talk.drawing.clients"), "part");
-    drawing.box(left, 104, 150, 196, spec.act().name(), failed ? "dead" : "alive", "host");
-    drawing.box(right, 104, 150, 196, spec.sby().name(), "host");
-    drawing.arrow(left + 165, 70, active + 75, 104);
-    drawing.box(active + 10, 140, 130, 42, language.format("talk.drawing.address"), "new");
-    drawing.box(active + 10, 190, 130, 42, "PostgreSQL", "new");
-    drawing.box(
-        (failed ? left : right) + 10,
-        160,
-        130,
-        52,
-        language.format(failed ? "talk.drawing.dead" : "talk.drawing.standby"),
-        "remark");
-    drawing.box(right + 10, 246, 130, 42, "Pacemaker", "part");
-    if (!failed) {
-      drawing.box(left + 10, 246, 130, 42, "Pacemaker", "part");
-      drawing.line(left + 140, 267, right + 10, 267);
+        language.format("talk.drawing.fenced"),
+        Part.SERVING,
+        new Part(Optional.of(language.format("talk.drawing.off", spec.act().name())), false));
+    drawing.arrow(left + 170, 392, left + 290, 392);
+    return drawing.scaled();
+  }
+
+  private void scene(Drawing drawing, double left, String heading, Part first, Part second) {
+    drawing.box(left, 0, SCENE_WIDTH, 40, heading, "heading");
+    drawing.box(left + 105, 52, 180, 50, language.format("diagram.clients"), "part");
+    node(drawing, left, left + SCENE_WIDTH / 2, spec.act().name(), first);
+    node(drawing, left + 210, left + SCENE_WIDTH / 2, spec.sby().name(), second);
+  }
+
+  private void node(Drawing drawing, double x, double clientsX, String name, Part part) {
+    drawing.box(x, 156, 180, HEIGHT - 156, name, part.isOn() ? "alive" : "dead", "host");
+    if (part.remark().isPresent()) {
+      drawing.box(x + 10, 226, 160, 100, part.remark().get(), "remark");
+    } else {
+      drawing.arrow(clientsX, 102, x + 90, 156);
+      drawing.box(x + 10, 212, 160, 62, language.format("diagram.address"), "new");
+      drawing.box(x + 10, 284, 160, 62, "PostgreSQL", "new");
+    }
+    if (part.isOn()) {
+      drawing.box(x + 10, 360, 160, 64, "Pacemaker", "part");
     }
   }
 
   /// Draws the path of a commit through DRBD.
   Region replication() {
-    var drawing = new Drawing(760, 300);
-    drawing.box(0, 0, 240, 300, spec.act().name(), "host");
-    drawing.box(520, 0, 240, 300, spec.sby().name(), "host");
-    drawing.box(20, 40, 200, 48, "PostgreSQL", "part");
-    drawing.arrow(120, 88, 120, 130);
-    drawing.box(126, 94, 110, 28, language.format("talk.drawing.commit"), "remark");
-    for (double left : new double[] {20, 540}) {
-      drawing.box(left, 130, 200, 64, "DRBD", "new");
-      drawing.arrow(left + 100, 194, left + 100, 236);
-      drawing.box(left, 236, 200, 48, language.format("talk.drawing.disk"), "part");
+    var drawing = new Drawing(WIDTH, HEIGHT);
+    drawing.box(0, 0, 270, HEIGHT, spec.act().name(), "host");
+    drawing.box(610, 0, 270, HEIGHT, spec.sby().name(), "host");
+    drawing.box(20, 58, 230, 70, "PostgreSQL", "part");
+    drawing.arrow(100, 128, 100, 190);
+    drawing.box(110, 140, 140, 38, language.format("talk.drawing.commit"), "remark");
+    for (double left : new double[] {20, 630}) {
+      drawing.box(left, 190, 230, 94, "DRBD", "new");
+      drawing.arrow(left + 115, 284, left + 115, 346);
+      drawing.box(left, 346, 230, 72, language.format("talk.drawing.disk"), "part");
     }
-    drawing.box(250, 114, 260, 28, language.format("talk.drawing.send"), "remark");
-    drawing.arrow(220, 148, 540, 148);
-    drawing.arrow(540, 176, 220, 176);
-    drawing.box(250, 182, 260, 28, language.format("talk.drawing.confirm"), "remark");
+    drawing.box(275, 170, 330, 38, language.format("talk.drawing.send"), "remark");
+    drawing.arrow(250, 216, 630, 216);
+    drawing.arrow(630, 258, 250, 258);
+    drawing.box(275, 266, 330, 38, language.format("talk.drawing.confirm"), "remark");
     return drawing.scaled();
   }
 }

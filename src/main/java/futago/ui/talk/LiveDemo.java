@@ -1,179 +1,182 @@
 package futago.ui.talk;
 
-import futago.practice.workshop.GuestBookState;
-import futago.practice.workshop.NetworkCut;
 import futago.practice.workshop.Situation;
-import futago.spec.NodeSpec;
 import futago.text.Message;
-import futago.ui.cluster.PracticeControls;
-import futago.ui.cluster.RepairShortcut;
-import futago.ui.probe.AvailabilityTimeline;
+import futago.ui.cluster.DiagramModel;
+import futago.ui.diagram.Diagram;
 import futago.ui.probe.ProbeModel;
 import futago.ui.talk.TalkPage.Live;
 import futago.ui.theme.Language;
 import futago.ui.theme.Value;
+import futago.ui.workshop.Recovery;
 import futago.ui.workshop.Workshop;
-import java.util.EnumSet;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
-import javafx.beans.value.ObservableValue;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.beans.property.ReadOnlyObjectProperty;
 
-/// The live part of the talk on a practice cluster. Each slide injects one fault as soon as the
-/// cluster is ready for it, and is finished when the guest book shows the result. Use on the JavaFX
-/// thread only.
+/// Runs the moves of one slide at a time on a practice cluster. Use on the JavaFX thread only.
 public final class LiveDemo {
-  private static final int REPAIR_ATTEMPTS = 3;
-  private static final int READS_BETWEEN_REPAIRS = 8;
-
   private final Workshop workshop;
   private final ProbeModel probe;
-  private final RepairShortcut repair;
-  private final Language language;
-  private final Value<Set<Live>> finished = new Value<>(Set.of());
-  private final Value<Optional<Live>> current = new Value<>(Optional.empty());
+  private final DiagramModel diagram;
+  private final LiveScript script;
+  private final Value<Message> waitingFor = new Value<>(Message.of("workshop.recovery.checking"));
+  private Optional<Run> current = Optional.empty();
 
-  /// The situation in which the current slide last acted.
-  private Optional<Situation> acted = Optional.empty();
+  /// The moves are chosen at the first observation after the click.
+  private static final class Run {
+    private final Function<Situation, List<Move>> choice;
+    private final Consumer<Situation> done;
+    private final Consumer<List<Message>> failed;
+    private Optional<Deque<Move>> moves = Optional.empty();
 
-  private int attempts;
+    Run(
+        Function<Situation, List<Move>> choice,
+        Consumer<Situation> done,
+        Consumer<List<Message>> failed) {
+      this.choice = choice;
+      this.done = done;
+      this.failed = failed;
+    }
+  }
 
-  public LiveDemo(Workshop workshop, ProbeModel probe, RepairShortcut repair, Language language) {
+  public LiveDemo(Workshop workshop, ProbeModel probe, DiagramModel diagram, Language language) {
     this.workshop = workshop;
     this.probe = probe;
-    this.repair = repair;
-    this.language = language;
-    workshop.situation().addListener((_, _, _) -> update());
+    this.diagram = diagram;
+    script = new LiveScript(workshop, probe, language);
+    workshop
+        .situation()
+        .addListener(
+            (_, _, now) ->
+                current.ifPresent(run -> now.ifPresent(situation -> advance(run, situation))));
+    workshop.controls().failure().addListener((_, _, why) -> why.ifPresent(this::fail));
+    workshop.recovery().failure().addListener((_, _, why) -> why.ifPresent(this::fail));
+    workshop
+        .guestBook()
+        .error()
+        .addListener(
+            (_, _, error) -> {
+              if (!error.isEmpty()) {
+                fail(Message.of("workshop.book.failed", error));
+              }
+            });
   }
 
-  ObservableValue<GuestBookState> book() {
-    return workshop.guestBook().state();
+  boolean canProtect() {
+    return workshop.strongestProtection().isPresent();
   }
 
-  /// Whether this slide is in progress.
-  boolean isRunning(Live slide) {
-    return current.get().equals(Optional.of(slide));
+  boolean isChangingProtection() {
+    return workshop.isChangingProtection();
   }
 
-  /// Why the current slide cannot finish, if a command has failed.
-  Optional<Message> problem() {
-    String notCommitted = workshop.guestBook().error().get();
-    return workshop
-        .controls()
-        .failure()
+  DiagramModel diagram() {
+    return diagram;
+  }
+
+  /// The current diagram, without anything that an earlier pass has left.
+  Optional<Diagram> picture() {
+    return diagram
+        .diagram()
         .get()
-        .or(
-            () ->
-                Optional.of(Message.of("workshop.book.failed", notCommitted))
-                    .filter(_ -> !notCommitted.isEmpty()));
+        .map(
+            each ->
+                workshop.recovery().awaitsReset() ? each.withoutHistory() : each.withoutEstimate());
   }
 
-  /// The values on which the progress of a slide depends.
-  Stream<ObservableValue<?>> inputs() {
-    return Stream.of(
-        finished, current, workshop.controls().failure(), workshop.guestBook().error());
+  ReadOnlyObjectProperty<Message> waitingFor() {
+    return waitingFor;
   }
 
-  /// Begins a slide unless it is finished, so that paging back and forth injects no fault twice.
-  void begin(Live slide) {
-    if (!finished.get().contains(slide) && !isRunning(slide)) {
-      repeat(slide);
+  boolean isRunning() {
+    return current.isPresent();
+  }
+
+  void run(Live slide, Consumer<LiveScript.Outcome> done, Consumer<List<Message>> failed) {
+    start(
+        new Run(
+            now -> script.movesOf(slide, now),
+            end -> done.accept(script.outcomeOf(slide, end)),
+            failed));
+  }
+
+  /// Makes the cluster healthy for a slide that inspects it.
+  void prepare(Runnable done, Consumer<List<Message>> failed) {
+    start(new Run(_ -> script.preparation(), _ -> done.run(), failed));
+  }
+
+  /// Stops waiting for the slide. The cluster stays as it is, but a reset continues.
+  void abandon() {
+    if (current.isPresent()) {
+      current = Optional.empty();
+      workshop.recovery().cancel();
+      continueReset();
     }
   }
 
-  /// Begins a slide, whatever happened before.
-  void repeat(Live slide) {
-    current.set(Optional.of(slide));
-    acted = Optional.empty();
-    attempts = 0;
-    update();
-  }
-
-  /// Stops waiting, and ends the measurement so that its result can be shown.
-  void end() {
-    current.set(Optional.empty());
-    probe.stop();
-  }
-
-  /// Allows another pass, as after a rehearsal.
+  /// Begins to restore a clean, healthy cluster in the background.
   void reset() {
-    end();
-    finished.set(Set.of());
+    workshop.recovery().requestReset();
   }
 
-  private void update() {
-    if (current.get().isEmpty() || workshop.situation().get().isEmpty()) {
-      return;
-    }
-    Live slide = current.get().orElseThrow();
-    Situation now = workshop.situation().get().orElseThrow();
-    if (isDue(slide, now)) {
-      attempts++;
-      acted = Optional.of(now);
-      act(slide, now);
-    } else if (acted.filter(then -> isFinished(slide, then, now)).isPresent()) {
-      finished.set(EnumSet.range(Live.WRITE, slide));
-      current.set(Optional.empty());
+  void continueReset() {
+    if (workshop.recovery().awaitsReset()) {
+      reset();
     }
   }
 
-  private boolean isDue(Live slide, Situation now) {
-    return switch (slide) {
-      case WRITE, POWER_OFF, CUT -> attempts == 0 && now.isHealthy();
-      case WRITE_ON_BOTH -> attempts == 0 && now.hasTwoServers();
-      case POWER_ON, RECONNECT -> attempts == 0;
-      // The cluster refuses a repair while it is still reacting to the reconnection.
-      case REPAIR ->
-          attempts < REPAIR_ATTEMPTS
-              && acted.stream()
-                  .allMatch(
-                      then -> now.book().reads() > then.book().reads() + READS_BETWEEN_REPAIRS)
-              && now.server().isPresent()
-              && repair.isPossible();
-    };
+  /// Undoes the last fault in the background.
+  void heal() {
+    if (!workshop.recovery().awaitsReset()) {
+      workshop.recovery().request(Recovery.Goal.HEALTHY);
+    }
   }
 
-  private void act(Live slide, Situation now) {
-    PracticeControls controls = workshop.controls();
-    switch (slide) {
-      case WRITE -> {
-        probe.start();
-        workshop.guestBook().add(now.server().orElseThrow(), language.format("talk.row.first"));
+  /// Stops the test client without a result.
+  void stopClient() {
+    probe.close();
+  }
+
+  /// Removes what would contradict the next slide: lost rows and an earlier measurement.
+  void clearResults() {
+    workshop.guestBook().forgetLost();
+    probe.forget();
+  }
+
+  /// Leaves the cluster to the user.
+  void release() {
+    abandon();
+    workshop.recovery().cancel();
+  }
+
+  private void start(Run run) {
+    waitingFor.set(Message.of("workshop.recovery.checking"));
+    current = Optional.of(run);
+  }
+
+  private void advance(Run run, Situation now) {
+    if (run.moves.isEmpty()) {
+      run.moves = Optional.of(new ArrayDeque<>(run.choice.apply(now)));
+    }
+    for (Deque<Move> moves = run.moves.get(); !moves.isEmpty(); moves.removeFirst()) {
+      Optional<Message> wait = moves.getFirst().advance(now);
+      if (wait.isPresent()) {
+        waitingFor.set(wait.get());
+        return;
       }
-      case POWER_OFF -> controls.power(now.server().orElseThrow(), false);
-      case POWER_ON -> {
-        probe.stop();
-        now.off().forEach(node -> controls.power(node, true));
-      }
-      case CUT -> controls.cut(NetworkCut.ALL);
-      case WRITE_ON_BOTH ->
-          now.book()
-              .answering()
-              .forEach(
-                  node -> workshop.guestBook().add(node, language.format("talk.row.on", node)));
-      case RECONNECT -> controls.cut(NetworkCut.NONE);
-      case REPAIR ->
-          now.spec().nodes().stream()
-              .map(NodeSpec::name)
-              .filter(node -> !now.book().answering().contains(node))
-              .findFirst()
-              .ifPresent(repair::discard);
     }
+    current = Optional.empty();
+    run.done.accept(now);
   }
 
-  private boolean isFinished(Live slide, Situation then, Situation now) {
-    AvailabilityTimeline client = probe.timeline().shown().get();
-    return switch (slide) {
-      case WRITE -> now.returnsRowsSince(then) && (client.acknowledged() > 0 || !probe.isBusy());
-      case POWER_OFF ->
-          now.server().isPresent()
-              && !now.server().equals(then.server())
-              && ((client.outages() > 0 && !client.down()) || !probe.isBusy());
-      case POWER_ON -> now.isHealthy() && !probe.isBusy();
-      case CUT -> now.hasTwoServers();
-      case WRITE_ON_BOTH -> now.book().hasDiverged();
-      case RECONNECT -> now.server().isPresent() && repair.isPossible();
-      case REPAIR -> now.isHealthy();
-    };
+  private void fail(Message why) {
+    Optional<Run> failed = current;
+    current = Optional.empty();
+    failed.ifPresent(run -> run.failed.accept(List.of(why)));
   }
 }

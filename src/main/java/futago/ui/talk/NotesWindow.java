@@ -4,7 +4,6 @@ import futago.ui.theme.Language;
 import futago.ui.theme.Stylesheets;
 import futago.ui.theme.Theme;
 import futago.ui.theme.Widgets;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import javafx.geometry.Rectangle2D;
@@ -31,13 +30,13 @@ public final class NotesWindow {
       TalkModel model, Window slides, Theme theme, Language language, InstantSource clock) {
     this.slides = slides;
     var texts = new TalkTexts(model.work().slides(), language);
-    Instant begun = clock.instant();
+
     Label elapsed = Widgets.noShrink(Widgets.label("", "faint"));
     Label notes =
         Widgets.wrappingLabel(
-            language.bindText(() -> texts.notes(model.page().get()), model.page()),
+            language.bindText(() -> texts.notes(model.page()), model.changes()),
             "#talk-notes",
-            "talk-lead");
+            "talk-notes");
     Label next =
         Widgets.wrappingLabel(
             language.bindText(
@@ -46,7 +45,7 @@ public final class NotesWindow {
                         .next()
                         .map(page -> language.format("talk.click.turn", texts.title(page)))
                         .orElse(""),
-                model.page()),
+                model.changes()),
             "faint");
     var root =
         new VBox(
@@ -54,14 +53,18 @@ public final class NotesWindow {
             Widgets.row(
                 8,
                 Widgets.label(
-                    language.bindText(() -> texts.title(model.page().get()), model.page()),
+                    language.bindText(() -> texts.title(model.page()), model.changes()),
                     "dialog-title"),
                 Widgets.spacer(),
                 elapsed),
             Widgets.growHeight(Widgets.readingPane(notes, language.bind("talk.notes"))),
-            next);
+            next,
+            Widgets.wrappingLabel(language.bind("talk.keys"), "faint"));
     Stylesheets.applyTo(Widgets.styled(root, "talk", theme.styleClass()));
-    Widgets.everySecond(root, () -> elapsed.setText(language.since(begun, clock.instant())));
+    Widgets.everySecond(
+        root,
+        () ->
+            elapsed.setText(language.since(model.progress().begun.orElseThrow(), clock.instant())));
     var scene = new Scene(root, WIDTH, HEIGHT);
     scene.addEventFilter(
         KeyEvent.KEY_PRESSED,
@@ -95,6 +98,10 @@ public final class NotesWindow {
     stage.show();
     // Some desktops lower a full-screen window that loses the focus.
     slides.requestFocus();
+  }
+
+  public boolean isShown() {
+    return stage.isShowing();
   }
 
   public void hide() {

@@ -1,26 +1,32 @@
 package futago.ui.talk;
 
 import futago.cluster.reading.ClusterNodes;
+import futago.text.Message;
 import futago.ui.build.WorkModel;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.talk.TalkPage.Concept;
 import futago.ui.talk.TalkPage.Live;
 import futago.ui.theme.Value;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.value.ObservableValue;
 
 /// The position in the talk, and what a click does there. Use on the JavaFX thread only.
 public final class TalkModel {
+  /// Earlier clicks are ignored, so that pressing twice skips nothing.
+  private static final Duration BEFORE_SKIPPING = Duration.ofSeconds(10);
+
   private final WorkModel work;
   private final TalkScript script;
   private final BuildDemo build;
   private final Optional<LiveDemo> live;
+  private final TalkProgress progress;
+  private final InstantSource clock;
   private final Value<Boolean> brief;
-  private final Value<TalkPage> page = new Value<>(Concept.TITLE);
+  private final Value<Long> changes = new Value<>(0L);
 
   /// What the next click does.
   enum Click {
@@ -28,37 +34,57 @@ public final class TalkModel {
     RUN,
     /// The steps would change real hosts, so a click turns the page and only Enter runs them.
     TURN_WITHOUT_RUNNING,
+    /// The slide has failed, so a click turns the page and Enter tries again.
+    TURN_AFTER_FAILURE,
     WAIT,
+    SKIP,
     END
   }
 
   /// @param live the live demo of a practice cluster; empty for the user's own hosts
+  /// @param clock the speaker's clock
   /// @param fxExecutor schedules a task on the JavaFX thread
   public TalkModel(
-      WorkModel work, ClusterNodes nodes, Optional<LiveDemo> live, Executor fxExecutor) {
+      WorkModel work,
+      ClusterNodes nodes,
+      Optional<LiveDemo> live,
+      TalkProgress progress,
+      InstantSource clock,
+      Executor fxExecutor) {
     this.work = work;
     this.live = live;
-    script = new TalkScript(work.slides().plan(), live.isPresent());
+    this.progress = progress;
+    this.clock = clock;
+    script =
+        new TalkScript(
+            work.slides().plan(), live.isPresent(), live.filter(LiveDemo::canProtect).isPresent());
     build = new BuildDemo(work, nodes, fxExecutor);
-    brief = new Value<>(offersBriefVersion());
+    brief = new Value<>(progress.brief.orElse(offersBriefVersion()));
+    brief.addListener(
+        (_, _, now) -> {
+          progress.brief = Optional.of(now);
+          changed();
+        });
+    progress.page = script.equivalentOf(progress.page, brief.get());
+    live.ifPresent(demo -> demo.waitingFor().addListener((_, _, _) -> changed()));
   }
 
   /// A slide of the ten-minute version runs more steps than it shows, which must not happen on the
   /// user's own hosts.
   boolean offersBriefVersion() {
-    return live.isPresent() || work.run().next().isEmpty();
+    return live.isPresent() || isBuilt();
   }
 
   WorkModel work() {
     return work;
   }
 
-  BuildDemo build() {
-    return build;
-  }
-
   Optional<LiveDemo> live() {
     return live;
+  }
+
+  TalkProgress progress() {
+    return progress;
   }
 
   /// Whether the ten-minute version is selected.
@@ -66,8 +92,13 @@ public final class TalkModel {
     return brief;
   }
 
-  ReadOnlyObjectProperty<TalkPage> page() {
-    return page;
+  /// Changes whenever the page, its progress or the next click does.
+  ReadOnlyObjectProperty<Long> changes() {
+    return changes;
+  }
+
+  TalkPage page() {
+    return progress.page;
   }
 
   List<TalkPage> pages() {
@@ -77,82 +108,159 @@ public final class TalkModel {
   /// The slide after the current one.
   Optional<TalkPage> next() {
     List<TalkPage> pages = pages();
-    return pages.stream().skip(pages.indexOf(page.get()) + 1L).findFirst();
+    return pages.stream().skip(pages.indexOf(page()) + 1L).findFirst();
   }
 
-  /// The values on which [#click] depends.
-  ObservableValue<?>[] inputs() {
-    return Stream.concat(
-            Stream.<ObservableValue<?>>of(page, brief, build.results(), work.run().phase()),
-            live.stream().flatMap(LiveDemo::inputs))
-        .toArray(ObservableValue<?>[]::new);
+  /// What the running slide is waiting for.
+  Message waitingFor() {
+    return live.filter(LiveDemo::isRunning)
+        .map(demo -> demo.waitingFor().get())
+        .orElseGet(() -> Message.of("talk.wait.steps"));
   }
 
   Click click() {
-    return switch (page.get()) {
-      case Concept concept -> concept == Concept.CLOSING ? Click.END : Click.TURN;
-      case Live slide -> live.orElseThrow().isRunning(slide) ? Click.WAIT : Click.TURN;
-      case Build slide ->
-          switch (build.resultOf(slide).orElse(null)) {
-            case BuildDemo.Result.Running _ -> Click.WAIT;
-            case BuildDemo.Result.Output _ -> Click.TURN;
-            case null, default -> clickBeforeRun(slide);
-          };
-    };
-  }
-
-  private Click clickBeforeRun(Build slide) {
-    if (live.isEmpty() && !work.isDoneThrough(slide.last())) {
-      return Click.TURN_WITHOUT_RUNNING;
+    if (progress.runningSince.isPresent()) {
+      return clock.instant().isBefore(progress.runningSince.get().plus(BEFORE_SKIPPING))
+          ? Click.WAIT
+          : Click.SKIP;
     }
-    return work.isBusy() ? Click.WAIT : Click.RUN;
+    if (!progress.failure.isEmpty()) {
+      return Click.TURN_AFTER_FAILURE;
+    }
+    if (progress.isFinished(page())) {
+      return page() == Concept.CLOSING ? Click.END : Click.TURN;
+    }
+    return live.isEmpty() && page() instanceof Build slide && !work.isDoneThrough(slide.last())
+        ? Click.TURN_WITHOUT_RUNNING
+        : Click.RUN;
   }
 
   /// Handles a click of the presentation remote: runs the slide, or turns the page.
   public void advance() {
     switch (click()) {
       case RUN -> run();
-      case TURN, TURN_WITHOUT_RUNNING -> turn(true, true);
+      case TURN, TURN_WITHOUT_RUNNING, TURN_AFTER_FAILURE, SKIP -> turn(true);
       case WAIT, END -> {}
     }
   }
 
   /// Runs the steps of the current slide, also on real hosts, or repeats its fault.
   public void run() {
-    if (page.get() instanceof Build slide) {
-      build.run(slide);
-    } else if (page.get() instanceof Live slide) {
-      builtDemo().ifPresent(demo -> demo.repeat(slide));
+    if (progress.runningSince.isEmpty() && !(page() instanceof Concept)) {
+      progress.forget(page());
+      progress.failure = List.of();
+      progress.runningSince = Optional.of(clock.instant());
+      continueRunning();
     }
+  }
+
+  private void continueRunning() {
+    switch (page()) {
+      case Concept _ -> {}
+      case Live slide ->
+          live.orElseThrow()
+              .run(
+                  slide,
+                  outcome -> finish(() -> progress.outcomes.put(slide, outcome)),
+                  this::fail);
+      case Build slide -> {
+        Runnable steps =
+            () -> {
+              build.run(
+                  slide, output -> finish(() -> progress.outputs.put(slide, output)), this::fail);
+              changed();
+            };
+        live.filter(demo -> isBuilt() || demo.isChangingProtection())
+            .ifPresentOrElse(demo -> demo.prepare(steps, this::fail), steps);
+      }
+    }
+    changed();
+  }
+
+  private void fail(List<Message> why) {
+    finish(() -> progress.failure = why);
+  }
+
+  private void finish(Runnable record) {
+    progress.runningSince = Optional.empty();
+    record.run();
+    changed();
   }
 
   /// Turns the page without running anything.
   public void turn(boolean forward) {
-    turn(forward, false);
-  }
-
-  private void turn(boolean forward, boolean act) {
     List<TalkPage> pages = pages();
     TalkPage wanted =
-        pages.get(
-            Math.clamp(pages.indexOf(page.get()) + (forward ? 1L : -1L), 0, pages.size() - 1));
-    if (act && wanted instanceof Live slide) {
-      builtDemo().ifPresent(demo -> demo.begin(slide));
-    } else if (wanted == Concept.CLOSING) {
-      live.ifPresent(LiveDemo::end);
-    } else if (wanted == Concept.TITLE) {
+        pages.get(Math.clamp(pages.indexOf(page()) + (forward ? 1L : -1L), 0, pages.size() - 1));
+    if (wanted == Concept.TITLE) {
       restart();
+    } else if (!wanted.equals(page())) {
+      leaveSlide(page() == Live.WRITE && wanted == Live.POWER_OFF);
+      progress.page = wanted;
+      enterSlide();
     }
-    page.set(wanted);
   }
 
-  /// Returns to the title slide.
+  /// Returns to the title slide, and restores a practice cluster for the next pass.
   public void restart() {
+    leaveSlide(false);
+    progress.startPass(clock.instant());
     live.ifPresent(LiveDemo::reset);
-    page.set(Concept.TITLE);
+    changed();
   }
 
-  private Optional<LiveDemo> builtDemo() {
-    return live.filter(_ -> work.run().next().isEmpty());
+  /// Continues where the talk was left, or where the model that this one replaces was.
+  public void resume() {
+    if (progress.begun.isEmpty()) {
+      restart();
+    } else if (progress.runningSince.isPresent()) {
+      continueRunning();
+    } else {
+      live.ifPresent(LiveDemo::continueReset);
+      enterSlide();
+    }
+  }
+
+  /// Stops everything that the talk does to the cluster.
+  public void leave() {
+    leaveSlide(false);
+    live.ifPresent(LiveDemo::release);
+  }
+
+  private void enterSlide() {
+    if (page() == Concept.CLOSING) {
+      live.filter(_ -> isBuilt()).ifPresent(LiveDemo::heal);
+    } else if (page() != Live.POWER_ON && !progress.isFinished(page())) {
+      live.ifPresent(LiveDemo::clearResults);
+    }
+    changed();
+  }
+
+  private void leaveSlide(boolean keepClient) {
+    build.abandon();
+    live.ifPresent(
+        demo -> {
+          if (page() instanceof Live slide && progress.isFinished(slide)) {
+            demo.picture()
+                .ifPresent(
+                    picture ->
+                        progress.pictures.putIfAbsent(
+                            slide, picture.stoppedAt(demo.diagram().clock().instant())));
+          }
+          demo.abandon();
+          if (page() instanceof Live && !keepClient) {
+            demo.stopClient();
+          }
+        });
+    progress.runningSince = Optional.empty();
+    progress.failure = List.of();
+  }
+
+  private boolean isBuilt() {
+    return work.run().next().isEmpty();
+  }
+
+  private void changed() {
+    changes.set(changes.get() + 1);
   }
 }

@@ -12,6 +12,7 @@ sealed interface TalkPage {
     AVAILABILITY,
     PACEMAKER,
     DRBD,
+    FENCING,
     CLOSING
   }
 
@@ -26,7 +27,7 @@ sealed interface TalkPage {
       StepId shown, StepId last, Layer layer, boolean chapter, Optional<Inspection> inspection)
       implements TalkPage {}
 
-  /// A slide that injects or repairs a fault in the running cluster.
+  /// A slide whose click injects or repairs a fault in the running cluster.
   enum Live implements TalkPage {
     WRITE,
     POWER_OFF,
@@ -34,7 +35,9 @@ sealed interface TalkPage {
     CUT,
     WRITE_ON_BOTH,
     RECONNECT,
-    REPAIR
+    REPAIR,
+    PROTECT,
+    CUT_PROTECTED
   }
 
   /// A command that shows the state of the cluster.

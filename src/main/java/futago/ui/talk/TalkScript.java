@@ -4,7 +4,6 @@ import futago.command.Run;
 import futago.engine.Plan;
 import futago.engine.Step;
 import futago.engine.StepId;
-import futago.spec.Advice;
 import futago.spec.PlatformName;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.talk.TalkPage.Concept;
@@ -12,6 +11,7 @@ import futago.ui.talk.TalkPage.Inspection;
 import futago.ui.talk.TalkPage.Layer;
 import futago.ui.talk.TalkPage.Live;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 /// Lists the slides of a talk.
 ///
 /// @param live whether faults can be injected, as in a simulation or the lab
-record TalkScript(Plan plan, boolean live) {
+/// @param protectable whether fencing or a witness can be added
+record TalkScript(Plan plan, boolean live, boolean protectable) {
   /// The steps whose commands represent their layer in the ten-minute version.
   private static final Set<StepId> KEY_STEPS =
       Set.of(
@@ -37,14 +38,28 @@ record TalkScript(Plan plan, boolean live) {
             List.of(Concept.TITLE, Concept.AVAILABILITY, Concept.PACEMAKER, Concept.DRBD));
     pages.addAll(brief ? chapters() : steps());
     if (live) {
-      pages.addAll(List.of(Live.WRITE, Live.POWER_OFF, Live.POWER_ON));
+      pages.addAll(EnumSet.range(Live.WRITE, protectable ? Live.CUT_PROTECTED : Live.REPAIR));
     }
-    // A protected cluster has no split brain to show.
-    if (live && !Advice.of(plan.spec()).isSafe()) {
-      pages.addAll(List.of(Live.CUT, Live.WRITE_ON_BOTH, Live.RECONNECT, Live.REPAIR));
+    if (!protectable) {
+      pages.add(Concept.FENCING);
     }
     pages.add(Concept.CLOSING);
     return List.copyOf(pages);
+  }
+
+  /// Returns the slide that stands for one of another plan, which can have other steps.
+  TalkPage equivalentOf(TalkPage page, boolean brief) {
+    List<TalkPage> all = pages(brief);
+    if (all.contains(page) || !(page instanceof Build old)) {
+      return page;
+    }
+    List<Build> layer =
+        (brief ? chapters() : steps())
+            .stream().filter(each -> each.layer() == old.layer()).toList();
+    return layer.stream()
+        .filter(each -> each.shown().equals(old.shown()))
+        .findFirst()
+        .orElse(layer.getFirst());
   }
 
   private List<Build> chapters() {

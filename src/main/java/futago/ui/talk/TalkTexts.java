@@ -19,12 +19,24 @@ record TalkTexts(SlideModel slides, Language language) {
 
   String lead(TalkPage page) {
     return page instanceof Build build && !build.chapter()
-        ? slide(build).why()
+        ? firstSentence(slide(build).why())
         : format(page, "lead");
   }
 
+  /// What the click on a live slide does.
+  String action(Live slide) {
+    return format(slide, "action");
+  }
+
+  private static String firstSentence(String text) {
+    return text.split("(?<=\\.) (?=[A-Z])|(?<=。)", 2)[0];
+  }
+
   String notes(TalkPage page) {
-    return format(page, "notes");
+    String notes = format(page, "notes");
+    return page instanceof Build build && !build.chapter()
+        ? slide(build).why() + "\n\n" + notes
+        : notes;
   }
 
   /// The slide of the step whose commands a page shows.
@@ -33,15 +45,19 @@ record TalkTexts(SlideModel slides, Language language) {
   }
 
   private String format(TalkPage page, String part) {
+    ClusterSpec spec = slides.plan().spec();
+    return language.format(key(page, part), spec.act().name(), spec.sby().name(), membership());
+  }
+
+  /// Returns the message key of a part of a slide.
+  static String key(TalkPage page, String part) {
     String name =
         switch (page) {
           case Concept concept -> concept.name();
           case Live live -> "live." + live.name();
           case Build build -> "build." + build.layer().name();
         };
-    ClusterSpec spec = slides.plan().spec();
-    String key = "talk.page." + name.toLowerCase(Locale.ROOT).replace('_', '-') + "." + part;
-    return language.format(key, spec.act().name(), spec.sby().name(), membership());
+    return "talk.page." + name.toLowerCase(Locale.ROOT).replace('_', '-') + "." + part;
   }
 
   /// The name of the membership layer.

@@ -1,49 +1,57 @@
 package futago.ui.talk;
 
-import futago.ui.probe.ProbeModel;
+import futago.text.Message;
+import futago.ui.cluster.DiagramModel;
+import futago.ui.diagram.Diagram;
+import futago.ui.diagram.DiagramView;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.talk.TalkPage.Concept;
 import futago.ui.talk.TalkPage.Live;
 import futago.ui.theme.Language;
-import futago.ui.theme.ShrinkToFit;
 import futago.ui.theme.Widgets;
-import futago.ui.workshop.GuestBookTables;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /// Shows the current slide of the talk.
 public final class TalkView extends VBox {
-  private static final double BOOK_WIDTH = 270;
-
   private final TalkModel model;
   private final Language language;
   private final TalkTexts texts;
   private final ConceptSlides concepts;
   private final BuildSlide builds;
-  private final Region live;
+  private final Optional<DiagramView> diagram;
   private final Label title = Widgets.wrappingLabel("", "#talk-title", "talk-title");
-  private final Label lead = Widgets.wrappingLabel("", "#talk-lead", "talk-lead");
-  private final Label hint = Widgets.wrappingLabel("", "#talk-hint", "faint");
-  private final Label number = Widgets.noShrink(Widgets.label("", "#talk-number", "faint"));
+  private final Label lead = Widgets.label("", "#talk-lead", "talk-lead");
+  private final Label hint = Widgets.label("", "#talk-hint", "talk-note");
+  private final Label number = Widgets.noShrink(Widgets.label("", "#talk-number", "talk-note"));
   private final StackPane content = Widgets.growHeight(new StackPane());
+  private List<Object> drawnConcept = List.of();
 
-  /// @param diagram the live cluster diagram
-  /// @param probe the test client, whose result the closing slide shows
   /// @param simulated whether the nodes are simulated
+  /// @param reducedMotion whether animations are disabled
   public TalkView(
-      TalkModel model, Region diagram, ProbeModel probe, boolean simulated, Language language) {
-    super(10);
+      TalkModel model,
+      Credits credits,
+      boolean simulated,
+      Language language,
+      BooleanSupplier reducedMotion) {
+    super(6);
     this.model = model;
     this.language = language;
     texts = new TalkTexts(model.work().slides(), language);
     var drawings = new Drawings(model.work().slides().plan().spec(), texts.membership(), language);
-    concepts = new ConceptSlides(model, probe, simulated, drawings, language);
-    builds = new BuildSlide(model, texts, drawings, language);
-    live = liveSlide(diagram);
+    concepts = new ConceptSlides(model, credits, simulated, drawings, language);
+    builds = new BuildSlide(model, drawings, language);
+    diagram =
+        model.live().map(demo -> new DiagramView(language, demo.diagram().clock(), reducedMotion));
+    model.live().map(LiveDemo::diagram).ifPresent(this::follow);
+    lead.setWrapText(true);
     content.setMinSize(0, 0);
     content.setPrefHeight(0);
     Widgets.setChildren(
@@ -53,66 +61,90 @@ public final class TalkView extends VBox {
         content,
         Widgets.row(12, hint, Widgets.spacer(), number));
     setMinSize(0, 0);
-    language.observe(
-        this::draw,
-        model.page(),
-        model.build().results(),
-        model.work().run().completedCount(),
-        probe.state());
-    language.observe(this::drawFooter, model.inputs());
+    Widgets.everySecond(this, this::drawFooter);
+    language.observe(this::draw, model.changes(), model.work().run().completedCount());
   }
 
-  private Region liveSlide(Region diagram) {
-    var row = new HBox(12, Widgets.growWidth(diagram));
-    model
-        .live()
-        .ifPresent(
-            demo -> {
-              var book =
-                  new ShrinkToFit(
-                      new VBox(
-                          6,
-                          Widgets.label(language.bind("workshop.book.title"), "section-title"),
-                          new GuestBookTables(demo.book(), language)));
-              book.setMinWidth(BOOK_WIDTH);
-              row.getChildren().add(book);
-            });
-    return row;
+  private void follow(DiagramModel live) {
+    live.diagram().addListener((_, _, _) -> drawDiagram());
+    live.addWriteListener(
+        node ->
+            diagram.filter(_ -> frozenPicture().isEmpty()).ifPresent(view -> view.showWrite(node)));
+    Widgets.everySecond(this, live::tick);
   }
 
   private void draw() {
-    TalkPage page = model.page().get();
+    TalkPage page = model.page();
     title.setText(texts.title(page));
-    lead.setText(texts.lead(page));
+    drawLead(page);
     Widgets.toggleStyle(this, "opening-slide", page == Concept.TITLE);
-    Widgets.toggleStyle(this, "step-slide", page instanceof Build build && !build.chapter());
-    Region wanted =
-        switch (page) {
-          case Concept concept -> concepts.of(concept);
-          case Build build -> builds.of(build);
-          case Live _ -> live;
-        };
-    if (!content.getChildren().contains(wanted)) {
-      Widgets.setChildren(content, wanted);
+    List<Object> concept =
+        page instanceof Concept ? List.of(page, language.locale().get()) : List.of();
+    // The title slide has controls, which must survive a change that they cause.
+    if (concept.isEmpty() || !concept.equals(drawnConcept)) {
+      Region wanted =
+          switch (page) {
+            case Concept slide -> concepts.of(slide);
+            case Build build -> builds.of(build);
+            case Live _ -> diagram.orElseThrow();
+          };
+      if (!content.getChildren().contains(wanted)) {
+        Widgets.setChildren(content, wanted);
+      }
     }
+    drawnConcept = concept;
+    drawDiagram();
+    drawFooter();
+  }
+
+  private void drawLead(TalkPage page) {
+    List<Message> failure = model.progress().failure;
+    Optional<Message> result =
+        page instanceof Live slide
+            ? Optional.ofNullable(model.progress().outcomes.get(slide))
+                .map(LiveScript.Outcome::sentence)
+            : Optional.empty();
+    lead.setText(
+        failure.isEmpty()
+            ? result.map(language::format).orElseGet(() -> texts.lead(page))
+            : failure.stream().map(language::format).collect(Collectors.joining(" ")));
+    Widgets.toggleStyle(lead, "result", result.isPresent());
+    Widgets.toggleStyle(lead, "failed", !failure.isEmpty());
+  }
+
+  private void drawDiagram() {
+    if (model.page() instanceof Live) {
+      frozenPicture()
+          .or(() -> model.live().flatMap(LiveDemo::picture))
+          .ifPresent(diagram.orElseThrow()::show);
+    }
+  }
+
+  /// The diagram as it was when the speaker left the slide, if that has happened.
+  private Optional<Diagram> frozenPicture() {
+    return model.page() instanceof Live slide
+        ? Optional.ofNullable(model.progress().pictures.get(slide))
+        : Optional.empty();
   }
 
   private void drawFooter() {
     List<TalkPage> pages = model.pages();
-    number.setText((pages.indexOf(model.page().get()) + 1) + " / " + pages.size());
+    number.setText((pages.indexOf(model.page()) + 1) + " / " + pages.size());
     TalkModel.Click click = model.click();
-    Widgets.toggleStyle(hint, "waiting", click == TalkModel.Click.WAIT);
+    Widgets.toggleStyle(
+        hint, "waiting", click == TalkModel.Click.WAIT || click == TalkModel.Click.SKIP);
     hint.setText(
         switch (click) {
           case TURN -> language.format("talk.click.turn", texts.title(model.next().orElseThrow()));
-          case RUN -> language.format("talk.click.run");
+          case RUN ->
+              model.page() instanceof Live slide
+                  ? language.format("talk.click.turn", texts.action(slide))
+                  : language.format("talk.click.run");
           case TURN_WITHOUT_RUNNING -> language.format("talk.click.real-hosts");
-          case WAIT ->
-              model
-                  .live()
-                  .flatMap(LiveDemo::problem)
-                  .map(why -> language.format("talk.click.problem", why))
-                  .orElseGet(() -> language.format("talk.click.wait"));
+          case TURN_AFTER_FAILURE ->
+              language.format("talk.click.failed", texts.title(model.next().orElseThrow()));
+          case WAIT -> language.format(model.waitingFor());
+          case SKIP -> language.format("talk.click.skip", model.waitingFor());
           case END -> language.format("talk.click.end");
         });
   }

@@ -9,7 +9,6 @@ import org.kordamp.ikonli.material2.Material2RoundMZ;
 /// text.
 @SuppressWarnings("ImmutableEnumChecker") // the icons of a font are an enum too
 public enum Icon {
-  ADDRESS(Material2RoundMZ.SWAP_HORIZ),
   BELL(Material2RoundMZ.NOTIFICATIONS_NONE),
   CHECK(Material2RoundAL.CHECK),
   CLOSE(Material2RoundAL.CLOSE),
@@ -20,7 +19,9 @@ public enum Icon {
   DISK(Material2RoundAL.LAYERS),
   DOWN(Material2RoundAL.KEYBOARD_ARROW_DOWN),
   EDIT(Material2RoundAL.EDIT),
+  EXERCISES(Material2RoundMZ.SCHOOL),
   FAILED(Material2RoundMZ.PRIORITY_HIGH),
+  FENCE(Material2RoundAL.FLASH_ON),
   FOLDER(Material2RoundAL.FOLDER),
   HELP(Material2RoundAL.HELP_OUTLINE),
 
@@ -33,7 +34,7 @@ public enum Icon {
   POWER(Material2RoundMZ.POWER_SETTINGS_NEW),
   PREVIOUS(Material2RoundAL.CHEVRON_LEFT),
   REPORT(Material2RoundAL.DESCRIPTION),
-  RESOURCE(Material2RoundAL.EXTENSION),
+
   RETRY(Material2RoundMZ.REPLAY),
   RETURN(Material2RoundAL.KEYBOARD_RETURN),
   SAVE(Material2RoundMZ.SAVE_ALT),
@@ -42,6 +43,7 @@ public enum Icon {
   SKIP(Material2RoundMZ.SKIP_NEXT),
   STOP(Material2RoundMZ.STOP),
   THEME(Material2RoundAL.BRIGHTNESS_MEDIUM),
+  TALK(Material2RoundMZ.SLIDESHOW),
   TIMER(Material2RoundMZ.TIMER),
   UP(Material2RoundAL.KEYBOARD_ARROW_UP),
   WARNING(Material2RoundMZ.WARNING);

@@ -76,7 +76,11 @@ public final class Language {
 
   /// Formats a message.
   public String format(Message message) {
-    return texts.format(message);
+    String text = texts.format(message);
+    // The Japanese font draws an ellipsis at half height, which looks wrong after Latin letters.
+    return locale.get().equals(Locale.ENGLISH) && text.endsWith("…")
+        ? text.substring(0, text.length() - 1) + "..."
+        : text;
   }
 
   /// Formats a duration.

@@ -22,9 +22,14 @@ public final class Scrolling {
     if (hidden * (1 - pane.getVvalue()) < SLIGHT) {
       return false;
     }
-    double page = pane.getViewportBounds().getHeight() * (1 - OVERLAP);
-    pane.setVvalue(Math.min(1, pane.getVvalue() + page / hidden));
+    byPages(pane, 1);
     return true;
+  }
+
+  /// Scrolls down, or up if the number is negative.
+  public static void byPages(ScrollPane pane, int pages) {
+    double page = pane.getViewportBounds().getHeight() * (1 - OVERLAP);
+    pane.setVvalue(Math.clamp(pane.getVvalue() + pages * page / Math.max(1, hidden(pane)), 0, 1));
   }
 
   /// Scrolls a node to the middle of its enclosing scroll pane.

@@ -18,9 +18,11 @@ public final class Stylesheets {
           "work",
           "slide",
           "cluster",
+          "diagram",
           "drill",
           "connect",
-          "workshop");
+          "workshop",
+          "talk");
 
   /// Fonts are set per operating system. JavaFX uses only the first font of a list, and falls back
   /// to a proportional font if that is missing.

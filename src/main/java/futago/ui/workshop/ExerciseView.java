@@ -5,17 +5,20 @@ import futago.practice.workshop.Exercise;
 import futago.practice.workshop.ExerciseTask;
 import futago.practice.workshop.NetworkCut;
 import futago.practice.workshop.Protection;
+import futago.practice.workshop.WrongMoves;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import futago.ui.cluster.PracticeControls;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
+import futago.ui.theme.Value;
 import futago.ui.theme.Widgets;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.value.ChangeListener;
+import javafx.beans.value.ObservableValue;
 import javafx.beans.value.WeakChangeListener;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -30,6 +33,9 @@ public final class ExerciseView extends VBox {
   private final Workshop workshop;
   private final Language language;
   private final VBox card = Widgets.styled(new VBox(6), "#exercise");
+
+  private final Value<String> instruction = new Value<>("");
+  private final ObservableValue<Optional<Message>> wayBack;
 
   /// A strong reference to the listener, which the workshop's state holds only weakly.
   private final ChangeListener<Object> onChange = (_, _, _) -> draw();
@@ -47,23 +53,39 @@ public final class ExerciseView extends VBox {
         Widgets.styled(this, "card", "cluster-side"),
         Widgets.growHeight(Widgets.readingPane(all, language.bind("workshop.exercises"))));
     setMinSize(0, 0);
-    workshop.state().exercise().addListener(new WeakChangeListener<>(onChange));
-    workshop.state().attempt().addListener(new WeakChangeListener<>(onChange));
-    language.observe(this::draw, workshop.built());
+    workshop.state().exercise.addListener(new WeakChangeListener<>(onChange));
+    workshop.state().attempt.addListener(new WeakChangeListener<>(onChange));
+    workshop.state().goal.addListener(new WeakChangeListener<>(onChange));
+    wayBack = workshop.situation().map(now -> now.flatMap(WrongMoves::wayBack));
+    language.observe(
+        this::draw,
+        workshop.built(),
+        wayBack,
+        workshop.recovery().activity(),
+        workshop.recovery().failure());
+  }
+
+  /// What the user has to do now; empty outside a task.
+  public ObservableValue<String> instruction() {
+    return instruction;
   }
 
   private void draw() {
-    Exercise exercise = workshop.state().exercise().get();
+    Exercise exercise = workshop.state().exercise.get();
     if (card.isFocusWithin()) {
       // Otherwise the focus would jump to the top bar when its button is removed.
       card.requestFocus();
     }
     Widgets.setChildren(
         card, header(exercise), text(exercise.title(), "#exercise-title", "section-title"));
-    Optional<Attempt> attempt = workshop.state().attempt().get();
+    Optional<Attempt> attempt = workshop.state().attempt.get();
     Optional<Message> obstacle = workshop.obstacle();
+    instruction.set("");
     if (obstacle.isPresent()) {
       add(text(obstacle.get(), "#exercise-obstacle"));
+      if (exercise != Exercise.PROTECTION) {
+        offer(Recovery.Goal.UNPROTECTED, "workshop.remove", "#exercise-unprotect");
+      }
     } else if (attempt.isEmpty()) {
       prediction(exercise);
     } else {
@@ -122,45 +144,69 @@ public final class ExerciseView extends VBox {
         attempt.firstServer().filter(spec.sby().name()::equals).isPresent()
             ? spec.sby()
             : spec.act();
+    attempt
+        .mistake()
+        .ifPresent(
+            mistake ->
+                add(
+                    text(
+                        Message.of("workshop.mistake", mistake),
+                        "#exercise-mistake",
+                        "check-warn")));
+    boolean needsHealthFirst = task == ExerciseTask.HEALTHY || task == ExerciseTask.PROTECT;
+    Message next =
+        wayBack
+            .getValue()
+            .filter(_ -> needsHealthFirst)
+            .orElse(task.text(active.name(), spec.peerOf(active).name()));
+    instruction.set(language.format(next));
     add(
-        Widgets.label(
-            language.format(
-                "workshop.task-number",
-                attempt.milestones().size() + 1,
-                attempt.exercise().tasks().size()),
-            "faint"),
-        text(
-            task.text(active.name(), spec.peerOf(active).name()),
-            "#exercise-task",
-            "finding-what"));
+        Widgets.label(language.format(position(attempt.exercise(), task)), "faint"),
+        text(next, "#exercise-task", "finding-what"));
     PracticeControls controls = workshop.controls();
     switch (task) {
       case KILL ->
           add(
               Widgets.button(
-                  language.bind("ui.power.kill"),
-                  controls::kill,
-                  "#exercise-do",
-                  "small",
-                  "danger-outline"));
+                  language.bind("ui.power.kill"), controls::kill, "#exercise-do", "small"));
       case SPLIT, CUT_PROTECTED ->
           add(
               Widgets.button(
                   language.bind("workshop.cut-all"),
                   () -> controls.cut(NetworkCut.ALL),
                   "#exercise-do",
-                  "small",
-                  "danger-outline"));
+                  "small"));
       case PROTECT ->
           add(
               new ProtectionButtons(
                   workshop,
                   workshop.missingProtections().stream()
-                      .filter(each -> each != Protection.REPLICATION_NETWORK)
+                      .filter(Protection::preventsSplitBrain)
                       .toList(),
                   language));
       default -> {}
     }
+    if (task.awaitsRecovery() && (task != ExerciseTask.PROTECT || wayBack.getValue().isPresent())) {
+      offer(Recovery.Goal.HEALTHY, "workshop.restore", "#exercise-restore");
+    }
+  }
+
+  private static Message position(Exercise exercise, ExerciseTask task) {
+    List<ExerciseTask> steps =
+        exercise.tasks().stream().filter(each -> !each.isPreparation()).toList();
+    return task.isPreparation()
+        ? Message.of("workshop.preparation")
+        : Message.of("workshop.task-number", steps.indexOf(task) + 1, steps.size());
+  }
+
+  /// Adds a button that restores the cluster, or the progress of that.
+  private void offer(Recovery.Goal goal, String label, String id) {
+    Recovery recovery = workshop.recovery();
+    recovery.failure().get().ifPresent(why -> add(text(why, "field-problem")));
+    add(
+        recovery.isPending()
+            ? text(recovery.activity().get(), "#exercise-restoring", "faint")
+            : Widgets.button(language.bind(label), () -> recovery.request(goal), id, "small"));
   }
 
   private void result(Attempt attempt) {
@@ -168,7 +214,10 @@ public final class ExerciseView extends VBox {
     Message outcome = attempt.exercise().choice(attempt.outcome());
     add(
         text(
-            Message.of(right ? "workshop.right" : "workshop.wrong", outcome),
+            right
+                ? Message.of("workshop.right", outcome)
+                : Message.of(
+                    "workshop.wrong", attempt.exercise().choice(attempt.prediction()), outcome),
             "#exercise-result",
             "finding-what",
             right ? "good" : "check-warn"),

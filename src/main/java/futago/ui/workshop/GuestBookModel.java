@@ -6,9 +6,12 @@ import futago.cluster.model.NodeReport;
 import futago.command.Secret;
 import futago.practice.workshop.GuestBook;
 import futago.practice.workshop.GuestBookState;
+import futago.remote.RemoteException;
+import futago.text.Message;
 import futago.ui.theme.Value;
 import java.sql.SQLException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +33,11 @@ public final class GuestBookModel implements AutoCloseable {
   private final ExecutorService worker =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("guest-book").factory());
   private final Value<String> error = new Value<>("");
-  private final Value<String> readError = new Value<>("");
+  private final Value<Optional<Message>> readError = new Value<>(Optional.empty());
   private final Value<Boolean> needsPassword;
   private final Value<Boolean> running = new Value<>(false);
   private final Value<Optional<SqlOutcome>> outcome = new Value<>(Optional.empty());
+  private final Value<Optional<GuestBook.Entry>> lastAdded = new Value<>(Optional.empty());
   private boolean reading;
   private long lastId;
 
@@ -75,7 +79,7 @@ public final class GuestBookModel implements AutoCloseable {
   }
 
   /// Why the last read failed; empty if it succeeded or no node has the disk.
-  ReadOnlyObjectProperty<String> readError() {
+  ReadOnlyObjectProperty<Optional<Message>> readError() {
     return readError;
   }
 
@@ -99,7 +103,7 @@ public final class GuestBookModel implements AutoCloseable {
 
   void logIn(Secret password) {
     client.ifPresent(each -> each.setPassword(password));
-    readError.set("");
+    readError.set(Optional.empty());
     needsPassword.set(lacksPassword());
   }
 
@@ -118,11 +122,11 @@ public final class GuestBookModel implements AutoCloseable {
     worker.execute(
         () -> {
           var tables = new HashMap<String, List<GuestBook.Entry>>();
-          var failure = new StringBuilder();
+          var failures = new ArrayList<Message>();
           try {
             for (NodeReport node : status.nodes()) {
               if (node.isPrimary()) {
-                readInto(tables, node.node()).ifPresent(failure::append);
+                readInto(tables, node.node()).ifPresent(failures::add);
               }
             }
           } catch (InterruptedException e) {
@@ -132,7 +136,7 @@ public final class GuestBookModel implements AutoCloseable {
           fxExecutor.execute(
               () -> {
                 reading = false;
-                readError.set(tables.isEmpty() ? failure.toString() : "");
+                readError.set(failures.stream().findFirst().filter(_ -> tables.isEmpty()));
                 needsPassword.set(lacksPassword());
                 state.set(state.get().after(tables, status));
                 then.run();
@@ -141,13 +145,16 @@ public final class GuestBookModel implements AutoCloseable {
   }
 
   /// @return the error message, if the read fails
-  private Optional<String> readInto(Map<String, List<GuestBook.Entry>> tables, String node)
+  private Optional<Message> readInto(Map<String, List<GuestBook.Entry>> tables, String node)
       throws InterruptedException {
     try {
       tables.put(node, book.read(node));
       return Optional.empty();
     } catch (SQLException e) {
-      return Optional.of(describe(e));
+      return Optional.of(
+          e.getCause() instanceof RemoteException remote
+              ? Message.of("cluster.now.but", remote.userMessage(), remote.remedy())
+              : Message.of("workshop.book.unreadable", describe(e)));
     }
   }
 
@@ -156,11 +163,40 @@ public final class GuestBookModel implements AutoCloseable {
     lastId = Math.max(lastId + 1, clock.millis());
     var entry = new GuestBook.Entry(lastId, node, message);
     error.set("");
+    lastAdded.set(Optional.of(entry));
     worker.execute(
         () -> {
           try {
             book.add(entry);
             fxExecutor.execute(() -> state.set(state.get().committed(entry)));
+          } catch (SQLException e) {
+            fxExecutor.execute(() -> error.set(describe(e)));
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
+  }
+
+  /// The row that was last sent to the database.
+  ReadOnlyObjectProperty<Optional<GuestBook.Entry>> lastAdded() {
+    return lastAdded;
+  }
+
+  /// Stops showing the rows that were lost so far, and the error of an earlier write.
+  public void forgetLost() {
+    state.set(state.get().withoutLost());
+    error.set("");
+  }
+
+  /// Deletes all rows on a node.
+  void clear(String node) {
+    error.set("");
+    lastAdded.set(Optional.empty());
+    worker.execute(
+        () -> {
+          try {
+            book.clear(node);
+            fxExecutor.execute(() -> state.set(GuestBookState.UNREAD));
           } catch (SQLException e) {
             fxExecutor.execute(() -> error.set(describe(e)));
           } catch (InterruptedException e) {

@@ -9,17 +9,18 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /// The rows of the guest book, newest first. In a split brain it shows both copies side by side,
 /// and after the repair the rows that were lost.
-public final class GuestBookTables extends VBox {
+final class GuestBookTables extends VBox {
   private static final int MOST_ROWS = 30;
 
   private final Language language;
   private List<Object> drawn = List.of();
 
-  public GuestBookTables(ObservableValue<GuestBookState> state, Language language) {
+  GuestBookTables(ObservableValue<GuestBookState> state, Language language) {
     super(8);
     this.language = language;
     Widgets.styled(this, "#guest-book").setMinWidth(0);
@@ -38,7 +39,7 @@ public final class GuestBookTables extends VBox {
     if (!book.lost().isEmpty()) {
       VBox lost =
           table(language.format("workshop.book.lost", book.lost().size()), "#book-lost", "lost");
-      newest(book.lost()).forEach(entry -> lost.getChildren().add(row(entry, "")));
+      newest(book.lost()).forEach(entry -> lost.getChildren().add(row(entry, "", "")));
       getChildren().add(lost);
     }
     Node[] copies =
@@ -62,13 +63,29 @@ public final class GuestBookTables extends VBox {
       table
           .getChildren()
           .add(Widgets.wrappingLabel(language.format("workshop.book.empty"), "faint"));
+    } else if (answers
+        && !book.isSplit()
+        && book.lost().isEmpty()
+        && !rows.getLast().node().equals(node)) {
+      table
+          .getChildren()
+          .add(
+              Widgets.wrappingLabel(
+                  language.format("workshop.book.survived", rows.getLast().node()),
+                  "#book-survived",
+                  "finding-what",
+                  "good"));
     }
     newest(rows)
         .forEach(
             entry ->
                 table
                     .getChildren()
-                    .add(row(entry, book.isOnOneSide(entry) ? "workshop.book.only-here" : "")));
+                    .add(
+                        row(
+                            entry,
+                            (rows.indexOf(entry) + 1) + ".",
+                            book.isOnOneSide(entry) ? "workshop.book.only-here" : "")));
     if (rows.size() > MOST_ROWS) {
       table
           .getChildren()
@@ -90,18 +107,20 @@ public final class GuestBookTables extends VBox {
   }
 
   /// @param remark the message key of a warning that replaces the row's origin; can be empty
-  private Node row(GuestBook.Entry entry, String remark) {
-    String message =
-        entry.message().substring(0, Math.min(entry.message().length(), GuestBook.LONGEST_MESSAGE));
+  private Node row(GuestBook.Entry entry, String number, String remark) {
     String note =
         remark.isEmpty()
             ? language.format("workshop.book.written-on", entry.node())
             : language.format(remark);
-    VBox row =
+    HBox row =
         Widgets.styled(
-            new VBox(
-                Widgets.wrappingLabel(message, "book-message"),
-                Widgets.wrappingLabel(note, "faint")),
+            new HBox(
+                6,
+                Widgets.noShrink(Widgets.label(number, "book-number")),
+                Widgets.growWidth(
+                    new VBox(
+                        Widgets.wrappingLabel(entry.shortMessage(), "book-message"),
+                        Widgets.wrappingLabel(note, "faint")))),
             "book-row");
     Widgets.toggleStyle(row, "one-sided", !remark.isEmpty());
     return row;

@@ -14,7 +14,7 @@ import javafx.scene.layout.VBox;
 /// The SQL tab next to the cluster diagram: the guest book and, on a real database, any SQL.
 public final class SqlPanel extends VBox {
   public SqlPanel(GuestBookModel model, AccessSpec access, Language language) {
-    var loggedIn = new VBox(8, new GuestBookView(model, language));
+    var loggedIn = new VBox(8, new GuestBookView(model, language), statements(model, language));
     if (model.isReal()) {
       ToggleButton own = Widgets.sectionToggle(language.bind("workshop.sql.own"), "#sql-own");
       loggedIn
@@ -26,7 +26,12 @@ public final class SqlPanel extends VBox {
             ? language.bind(
                 "workshop.book.real", access.role(), access.usedDatabase(), GuestBook.TABLE)
             : language.bind("workshop.book.simulated");
-    Label readError = Widgets.wrappingLabel(model.readError(), "#book-read-error", "faint");
+    Label readError =
+        Widgets.wrappingLabel(
+            language.bindText(
+                () -> model.readError().get().map(language::format).orElse(""), model.readError()),
+            "#book-read-error",
+            "check-warn");
     var all =
         new VBox(
             8,
@@ -39,6 +44,19 @@ public final class SqlPanel extends VBox {
         Widgets.styled(this, "#sql-panel", "card", "cluster-side"),
         Widgets.growHeight(Widgets.readingPane(all, language.bind("workshop.book.title"))));
     setMinSize(0, 0);
+  }
+
+  private static VBox statements(GuestBookModel model, Language language) {
+    ObservableValue<String> text =
+        model
+            .lastAdded()
+            .map(
+                entry ->
+                    entry.map(each -> each.asInsert() + ";\n").orElse("") + GuestBook.SELECT + ";");
+    return new VBox(
+        2,
+        Widgets.label(language.bind("workshop.book.statements"), "faint"),
+        Widgets.wrappingLabel(text, "#book-statements", "md-block", "connection"));
   }
 
   private static VBox login(GuestBookModel model, AccessSpec access, Language language) {

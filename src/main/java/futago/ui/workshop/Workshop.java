@@ -10,12 +10,11 @@ import futago.spec.Advice;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.ui.cluster.PracticeControls;
+import futago.ui.cluster.UnattendedActions;
 import futago.ui.theme.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 
 /// An open practice cluster: its observed situation, the current exercise, and the protections that
@@ -27,17 +26,32 @@ public final class Workshop {
   private final GuestBookModel guestBook;
   private final PracticeControls controls;
   private final Host host;
+  private final Recovery recovery;
   private final Value<Optional<Situation>> situation = new Value<>(Optional.empty());
   private final Value<Boolean> built = new Value<>(true);
   private final Value<Boolean> canProtect = new Value<>(false);
 
   /// What the workshop needs from the window.
-  ///
-  /// @param isBusy whether steps, an action, a drill or a measurement are running
-  /// @param isBuilt whether all steps have run
-  /// @param rebuild plans and runs the steps for a changed spec
-  public record Host(
-      BooleanSupplier isBusy, BooleanSupplier isBuilt, Consumer<ClusterSpec> rebuild) {}
+  public interface Host {
+    /// Whether steps, an action or a drill are running.
+    boolean isBusy();
+
+    /// Whether all steps have run.
+    boolean isBuilt();
+
+    /// Runs the remaining steps.
+    void build();
+
+    /// Plans and runs the steps for a changed spec.
+    ///
+    /// @param failed runs if the steps could not be planned
+    void rebuild(ClusterSpec changed, Runnable failed);
+
+    UnattendedActions actions();
+
+    /// Clears the events, the outages, the last measurement and the result of the last action.
+    void forgetHistory();
+  }
 
   public Workshop(
       ClusterSpec spec,
@@ -52,6 +66,7 @@ public final class Workshop {
     this.guestBook = guestBook;
     this.controls = controls;
     this.host = host;
+    recovery = new Recovery(this, state, host);
   }
 
   /// Reads the guest book, and then evaluates the situation together with this status.
@@ -61,6 +76,9 @@ public final class Workshop {
   }
 
   private void observe(ClusterStatus status) {
+    if (!controls.isReflectedIn(status)) {
+      return;
+    }
     var now =
         new Situation(
             spec,
@@ -69,11 +87,12 @@ public final class Workshop {
             controls.off().get(),
             controls.cut().get(),
             controls.kills().get(),
-            host.isBuilt().getAsBoolean());
+            host.isBuilt());
     built.set(now.built());
+    canProtect.set(now.built() && now.isHealthy() && !isBusy());
+    state.attempt.set(state.attempt.get().map(attempt -> attempt.after(now)));
+    recovery.observe(now);
     situation.set(Optional.of(now));
-    canProtect.set(now.built() && now.isHealthy() && !host.isBusy().getAsBoolean());
-    state.attempt().set(state.attempt().get().map(attempt -> attempt.after(now)));
   }
 
   /// The latest observation; empty before the first.
@@ -83,6 +102,18 @@ public final class Workshop {
 
   public GuestBookModel guestBook() {
     return guestBook;
+  }
+
+  public Recovery recovery() {
+    return recovery;
+  }
+
+  public boolean isChangingProtection() {
+    return state.change().get().isPresent();
+  }
+
+  private boolean isBusy() {
+    return host.isBusy() || isChangingProtection();
   }
 
   public PracticeControls controls() {
@@ -99,22 +130,23 @@ public final class Workshop {
 
   /// Whether the user is in the middle of an exercise.
   public boolean hasAttempt() {
-    return state.attempt().get().isPresent();
+    return state.attempt.get().isPresent();
   }
 
   void select(Exercise exercise) {
-    state.attempt().set(Optional.empty());
-    state.exercise().set(exercise);
+    guestBook.forgetLost();
+    state.attempt.set(Optional.empty());
+    state.exercise.set(exercise);
   }
 
   void predict(int choice) {
-    Attempt attempt = Attempt.begin(state.exercise().get(), choice);
-    state.attempt().set(Optional.of(situation.get().map(attempt::after).orElse(attempt)));
+    Attempt attempt = Attempt.begin(state.exercise.get(), choice);
+    state.attempt.set(Optional.of(situation.get().map(attempt::after).orElse(attempt)));
   }
 
   Optional<Message> obstacle() {
     return state
-        .exercise()
+        .exercise
         .get()
         .obstacle(built.get() && Advice.of(spec).isSafe(), hosts.equippedSpec());
   }
@@ -142,12 +174,36 @@ public final class Workshop {
     return canProtect;
   }
 
+  /// Fencing if the hosts are equipped for it, or else the witness; empty if they have neither.
+  public Optional<Protection> strongestProtection() {
+    return Protection.in(hosts.equippedSpec()).stream()
+        .filter(Protection::preventsSplitBrain)
+        .findFirst();
+  }
+
   void add(Protection protection) {
-    if (host.isBusy().getAsBoolean()) {
-      return;
-    }
     Set<Protection> wanted = Protection.in(spec);
     wanted.add(protection);
-    host.rebuild().accept(Protection.only(hosts.equippedSpec(), wanted));
+    change(wanted, protection.addition());
+  }
+
+  /// Removes fencing and the witness.
+  void removeProtection() {
+    Set<Protection> wanted = Protection.in(spec);
+    wanted.removeIf(Protection::preventsSplitBrain);
+    change(wanted, Protection.Change.REMOVAL);
+  }
+
+  private void change(Set<Protection> wanted, Protection.Change change) {
+    if (isBusy()) {
+      return;
+    }
+    state.change().set(Optional.of(change));
+    host.rebuild(
+        Protection.only(hosts.equippedSpec(), wanted),
+        () -> {
+          state.change().set(Optional.empty());
+          recovery.fail(Message.of("workshop.recovery.change-failed"));
+        });
   }
 }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.cluster.health.History;
 import futago.cluster.health.Incident;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
 import futago.cluster.model.OutageCause;
 import futago.cluster.model.Tone;
 import futago.cluster.reading.CapturedCluster;
 import futago.text.Message;
 import futago.text.Texts;
+import futago.ui.diagram.Observation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,7 +34,7 @@ class ClusterModelTest {
     model.tick();
 
     assertThat(model.phase().get()).isEqualTo(ClusterModel.Phase.LOADING);
-    assertThat(model.diagram().get()).isEmpty();
+    assertThat(model.latest().get()).isEmpty();
   }
 
   @Test
@@ -47,13 +49,13 @@ class ClusterModelTest {
   void whatIsOldIsStaleAndKeepsItsPictureAndSaysItsAge() {
     model.update(CapturedCluster.status("healthy"));
     assertThat(model.phase().get()).isEqualTo(ClusterModel.Phase.LIVE);
-    Diagram before = model.diagram().get().orElseThrow();
+    Observation before = model.latest().get().orElseThrow();
 
     clock.turn(12);
     model.update(NOBODY);
 
     assertThat(model.phase().get()).isEqualTo(ClusterModel.Phase.STALE);
-    assertThat(model.diagram().get()).contains(before);
+    assertThat(model.latest().get()).contains(before);
     assertThat(model.age().get()).contains(Duration.ofSeconds(12));
     assertThat(model.headline().get().orElseThrow().rest()).hasSize(2);
   }
@@ -116,5 +118,27 @@ class ClusterModelTest {
     assertThat(model.events()).hasSize(2);
     assertThat(Texts.in(Locale.ENGLISH).format(model.events().getLast().what()))
         .startsWith("alice failed. Down for 6 s.");
+  }
+
+  @Test
+  void aFailoverIsRedAndItsEndIsNot() {
+    model.update(CapturedCluster.status("healthy"));
+    model.update(CapturedCluster.status("moving-demoted"));
+    assertThat(model.tone()).isEqualTo(Tone.BAD);
+
+    model.update(new CapturedCluster("offline-bob").dies("bob").status());
+    assertThat(model.tone()).isEqualTo(Tone.BUSY);
+  }
+
+  @Test
+  void aBuildIsNoOutageButDoesNotHideOne() {
+    var progress = Finding.of("ui.cluster.action.building");
+    model.setBuild(Optional.of(new ClusterModel.Build(progress, true)));
+    model.update(CapturedCluster.status("moving-demoted"));
+    assertThat(model.headline().get().orElseThrow().summary()).isEqualTo(progress);
+
+    model.update(CapturedCluster.status("healthy"));
+    model.update(CapturedCluster.status("moving-demoted"));
+    assertThat(model.tone()).isEqualTo(Tone.BAD);
   }
 }

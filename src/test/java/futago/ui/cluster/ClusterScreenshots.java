@@ -55,8 +55,19 @@ class ClusterScreenshots {
           new ClusterView(
               model,
               actions,
+              new DiagramModel(model, probe, Optional.empty(), clock, 1),
               probe,
-              new ClusterView.Callbacks(() -> {}, () -> {}, Optional.empty()),
+              new ClusterView.Callbacks(
+                  () -> {},
+                  () -> {},
+                  Optional.empty(),
+                  new IncidentLogs(
+                      CapturedCluster.spec(),
+                      cluster.connections(),
+                      true,
+                      (_, _) -> {},
+                      language,
+                      Platform::runLater)),
               language,
               () -> true,
               clock);

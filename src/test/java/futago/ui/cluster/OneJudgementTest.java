@@ -2,7 +2,6 @@ package futago.ui.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.health.PollMemory;
 import futago.cluster.health.StatusText;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.reading.CapturedCluster;
@@ -10,6 +9,8 @@ import futago.cluster.reading.Situation;
 import futago.report.Report;
 import futago.report.ReportSource;
 import futago.text.Texts;
+import futago.ui.diagram.DiagramBuilderTest;
+import futago.ui.diagram.Host;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,14 +101,14 @@ class OneJudgementTest {
   @Test
   void aResourceThatHasFailed() throws Exception {
     ClusterStatus status = CapturedCluster.status("stop-failed-blocked");
-    Diagram picture = new DiagramBuilder(CapturedCluster.spec()).of(status, PollMemory.NONE);
     String troubles = ", FAILED, blocked";
 
     assertThat(new StatusText(ENGLISH::format, ZoneOffset.UTC).lines(status))
         .contains("    ipaddr (ocf:heartbeat:IPaddr2): Started bob" + troubles);
-    assertThat(ENGLISH.format(picture.virtualIp().detail())).endsWith("Started" + troubles);
+    assertThat(DiagramBuilderTest.of(status).hosts().getLast().address())
+        .isEqualTo(Host.Resource.FAILED);
     assertThat(Report.of(source(status), ENGLISH, ZoneOffset.UTC).html())
-        .contains(ENGLISH.format(picture.virtualIp().detail()));
+        .contains("Started" + troubles);
   }
 
   /// If no node responds, there is no diagram or table, but the advice is still shown.
@@ -159,12 +161,18 @@ class OneJudgementTest {
     return words.get(1) + " · " + (primary ? words.getFirst() : words.getLast());
   }
 
+  /// The diagram shows Pacemaker's and DRBD's states in each node's tooltip.
   private static Said window(ClusterStatus status) {
-    Diagram picture = new DiagramBuilder(CapturedCluster.spec()).of(status, PollMemory.NONE);
+    var model = new ClusterModel(CapturedCluster.spec(), CLOCK, 1);
+    model.update(status);
+    String tooltips =
+        DiagramBuilderTest.of(status).hosts().stream()
+            .map(host -> ENGLISH.format(host.details()))
+            .collect(Collectors.joining("\n"));
     return new Said(
-        ENGLISH.format(picture.health().headline().summary().what()),
-        picture.nodes().stream().map(node -> ENGLISH.format(node.health().label())).toList(),
-        picture.nodes().stream().map(node -> ENGLISH.format(node.disk().detail())).toList(),
+        ENGLISH.format(model.headline().get().orElseThrow().summary().what()),
+        all("Pacemaker: (.*)", tooltips),
+        all("DRBD: (.*)", tooltips),
         attention(status));
   }
 

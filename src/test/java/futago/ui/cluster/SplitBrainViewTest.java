@@ -2,7 +2,6 @@ package futago.ui.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cluster.health.PollMemory;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.SplitBrainSide;
 import futago.cluster.model.Tone;
@@ -11,6 +10,9 @@ import futago.cluster.reading.Situation;
 import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.text.Texts;
+import futago.ui.diagram.Diagram;
+import futago.ui.diagram.DiagramBuilderTest;
+import futago.ui.diagram.Host;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,22 +39,16 @@ class SplitBrainViewTest {
 
   @Test
   void bothDatabasesAndBothAddressesAreDrawn() {
-    Diagram picture = new DiagramBuilder(CapturedCluster.spec()).of(partitioned(), PollMemory.NONE);
+    Diagram diagram = DiagramBuilderTest.of(partitioned());
 
-    assertThat(picture.nodes())
+    assertThat(diagram.hosts())
         .allSatisfy(
-            node ->
-                assertThat(node.blocks())
-                    .anyMatch(
-                        block ->
-                            block.kind() == ResourceBlock.Kind.DATABASE
-                                && block.tone() == Tone.BAD));
-    assertThat(picture.nodes().getFirst().health().hasAddress()).isTrue();
-    assertThat(picture.nodes().getLast().blocks())
-        .map(ResourceBlock::title)
-        .contains("192.168.137.201");
-    assertThat(ENGLISH.format(picture.nodes().getLast().health().label()))
-        .isEqualTo("cut off from its peer");
+            host -> {
+              assertThat(host.address()).isEqualTo(Host.Resource.RUNNING);
+              assertThat(host.takesWrites()).isTrue();
+              assertThat(host.disk()).isEqualTo(Host.Disk.DIVERGED);
+            });
+    assertThat(diagram.tally()).map(Diagram.Tally::tone).contains(Tone.BAD);
   }
 
   @Test

@@ -149,13 +149,10 @@ class AccessibilityTest extends WindowFixture {
     watchUntil("#action-switchover");
 
     assertThat(
-            Stream.of("#node-alice", "#node-bob", "#drbd-link", "#virtual-ip")
+            Stream.of("#node-alice", "#node-bob", "#drbd-link")
                 .map(part -> window.part(Node.class, part).getAccessibleText()))
         .containsExactly(
-            "alice, PRIMARY, online",
-            "bob, SECONDARY, online",
-            "DRBD: Connected, 0 KiB behind",
-            "192.168.137.201, ipaddr · clients connect here");
+            "alice, Active, Disk: in use", "bob, Standby, Disk: exact copy", "DRBD: mirroring");
   }
 
   @Test
@@ -201,7 +198,6 @@ class AccessibilityTest extends WindowFixture {
     assertThat(way.stream().map(Node::getId).filter(Objects::nonNull))
         .containsSubsequence(
             "action-switchover",
-            "action-standby-bob",
             "action-more",
             "cluster-report",
             "probe-begin",

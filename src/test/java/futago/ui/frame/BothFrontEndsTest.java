@@ -73,6 +73,7 @@ class BothFrontEndsTest {
       window.on(() -> window.frame().open(file));
       window.await(window::isReady);
       window.turnTo(ClusterPage.CARE);
+      window.fire("#care-remove");
       window.draw();
       use(window, "remove-start");
       window.await(() -> window.has("#remove-yes"));
@@ -146,6 +147,10 @@ class BothFrontEndsTest {
       window.act(clicks.getFirst().substring("action-".length()));
       clicks.stream().skip(1).forEach(click -> use(window, click));
     } else {
+      window.on(
+          () ->
+              List.of("backups", "updates", "disk", "import", "replace", "remove")
+                  .forEach(controller.checklist()::open));
       window.turnTo(ClusterPage.CARE);
       window.draw();
       clicks.forEach(click -> use(window, click));

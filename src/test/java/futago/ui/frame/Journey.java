@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -230,7 +231,14 @@ final class Journey {
   List<String> operate(String card) throws Exception {
     String id = "#" + card;
     window.turnTo(ClusterPage.CARE);
-    await(() -> window.has(id + "-start"));
+    window.draw();
+    if (!window.has(id + "-start")) {
+      window.fire(
+          "#care-"
+              + Map.of("update", "updates", "grow", "disk", "verify", "disk")
+                  .getOrDefault(card, card));
+    }
+    await(() -> window.has(id + "-start") && window.isOn(id + "-start"));
     window.click(id + "-start");
     await(() -> window.has(id + "-yes") || window.has(id + "-close"));
     picture(card + "-asked");
@@ -251,7 +259,7 @@ final class Journey {
 
   /// Returns whether the virtual IP is drawn inside the node's card.
   boolean isOn(String node) {
-    return window.isInside("#virtual-ip", "#node-" + node);
+    return window.has("#node-" + node + " .virtual-ip");
   }
 
   /// Waits for the condition, accepting unknown host keys as a user would on first connection.

@@ -63,7 +63,7 @@ class SimulationLauncherTest extends WindowFixture {
   /// Returns the node whose card holds the virtual IP, or an empty string while it is moving.
   private String virtualIpOn() {
     return Stream.of("alice", "bob")
-        .filter(node -> window.isInside("#virtual-ip", "#node-" + node))
+        .filter(node -> window.has("#node-" + node + " .virtual-ip"))
         .findFirst()
         .orElse("");
   }

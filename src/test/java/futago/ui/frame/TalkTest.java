@@ -8,13 +8,15 @@ import futago.ui.build.StepStatus;
 import futago.ui.theme.Language;
 import futago.ui.theme.Theme;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import javafx.scene.Parent;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
@@ -22,9 +24,11 @@ import org.testfx.api.FxRobot;
 /// Gives the talk with a presentation remote.
 class TalkTest extends WindowFixture {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final int CLICKS_TO_THE_FAILOVER = 15;
+  private static final double SMALLEST_PIXELS = 20;
   private static final List<int[]> PROJECTORS =
       List.of(new int[] {1920, 1080}, new int[] {1024, 768});
+
+  private final SoftAssertions softly = new SoftAssertions();
 
   private void startTalk(PlatformName platform) throws Exception {
     SimulatedPair.openEquipped(window, platform);
@@ -33,13 +37,7 @@ class TalkTest extends WindowFixture {
   }
 
   private void click() {
-    window.press(KeyCode.PAGE_DOWN);
-    try {
-      window.await(TIMEOUT, () -> !window.has("#talk-hint.waiting"));
-    } catch (AssertionError e) {
-      throw new AssertionError("the slide shows " + window.words("#talk"), e);
-    }
-    assertThat(window.has("#talk-failure")).as(() -> window.words("#talk").toString()).isFalse();
+    new TalkSteps(window, TIMEOUT, () -> {}).click();
   }
 
   /// Checks the slide on both projectors in both languages.
@@ -53,7 +51,7 @@ class TalkTest extends WindowFixture {
                   .theme()
                   .set(language.equals(Locale.JAPANESE) ? Theme.DARK : Theme.LIGHT));
       for (int[] size : PROJECTORS) {
-        List<String> cutOff =
+        List<String> unreadable =
             window.ask(
                 () -> {
                   Parent root = window.frame().node();
@@ -61,14 +59,33 @@ class TalkTest extends WindowFixture {
                   root.applyCss();
                   root.layout();
                   root.layout();
-                  return CutOff.in(root);
+                  return Stream.concat(CutOff.in(root).stream(), tooSmall()).toList();
                 });
         pictures.accept(language + "-" + size[0]);
-        assertThat(cutOff).as("%s at %d", window.text("#talk-title"), size[0]).isEmpty();
+        softly.assertThat(unreadable).as("%s at %d", window.text("#talk-title"), size[0]).isEmpty();
         assertThat(window.words("#talk"))
-            .noneMatch(text -> text.matches("(talk|workshop)\\.\\S+.*"));
+            .noneMatch(text -> text.matches("(talk|workshop|diagram)\\.\\S+.*"));
       }
     }
+    if (window.has("#talk-output")) {
+      assertThat(window.visibleWords("#talk-output").stream().filter(line -> !line.contains("# ")))
+          .hasSizeBetween(1, 6);
+      assertThat(window.has("#talk-output .marked")).isTrue();
+    }
+  }
+
+  private Stream<String> tooSmall() {
+    return window.visibleLabels("#talk").stream()
+        .filter(
+            label ->
+                label.getFont().getSize() * label.getLocalToSceneTransform().getMxx()
+                    < SMALLEST_PIXELS)
+        .map(label -> "too small: " + label.getText());
+  }
+
+  @AfterEach
+  void everySlideWasReadable() {
+    softly.assertAll();
   }
 
   @Test
@@ -86,42 +103,63 @@ class TalkTest extends WindowFixture {
   private void giveTheTalk(PlatformName platform) throws Exception {
     startTalk(platform);
     var pictures = new PictureSeries(window, "talk-" + platform);
-    var screens = new ArrayList<String>();
-    while (!window.has("#talk-downtime") && screens.size() < 2 * CLICKS_TO_THE_FAILOVER) {
-      inspect(pictures);
-      click();
-      screens.add(String.join("\n", window.words("#talk")));
-    }
-    inspect(pictures);
+    var steps = new TalkSteps(window, TIMEOUT, () -> inspect(pictures));
 
-    assertThat(screens.subList(0, CLICKS_TO_THE_FAILOVER))
-        .anySatisfy(
-            screen ->
-                assertThat(screen)
-                    .contains("We cut the power", "Read from bob", "Hello, audience!"))
-        .anySatisfy(
-            screen ->
-                assertThat(screen).contains("1. Let the nodes", "alice# crm_mon", "Online: ["))
-        .anySatisfy(screen -> assertThat(screen).contains("alice# crm_mon -1 -r", "Started alice"));
+    List<String> screens = steps.wholePass(platform.hasCorosync());
+
     assertThat(screens)
         .anySatisfy(
             screen ->
-                assertThat(screen)
-                    .contains("Read from alice", "Read from bob", "only in this copy"))
-        .anySatisfy(screen -> assertThat(screen).contains("1 guest book row was lost"));
-    assertThat(Double.parseDouble(window.text("#talk-downtime").replace(" s", "")))
-        .isGreaterThan(1);
-    assertThat(window.text("#talk-lost")).isEqualTo("0");
+                assertThat(screen).contains("1. Let the nodes", "alice# crm_mon", "Online: ["))
+        .anySatisfy(
+            screen ->
+                assertThat(screen).contains("alice# crm_mon -1 -r", "colocation", "Started alice"));
+    assertThat(screens.get(TalkSteps.indexOf(screens, "We cut the power")))
+        .doesNotContain("Powered off");
 
-    // After a rehearsal, the talk injects its faults again.
-    window.press(KeyCode.HOME);
-    while (!window.text("#talk-title").equals("We commit a row")) {
+    // Page Up shows a slide as it was left, and F5 returns to it.
+    while (!window.text("#talk-title").startsWith("We cut the power")) {
+      window.press(KeyCode.PAGE_UP);
+    }
+    window.press(KeyCode.ESCAPE);
+    assertThat(window.text("#present")).startsWith("Resume the talk");
+    window.press(KeyCode.F5);
+    assertThat(steps.screen())
+        .contains("bob took over", "Powered off", "0 rows lost")
+        .doesNotContain("An order");
+  }
+
+  @Test
+  @Tag("slow")
+  void aLongWaitNamesItsCauseAndCanBeSkipped() throws Exception {
+    // At this speed, the first slide's steps take minutes.
+    SimulatedPair.open(window, PlatformName.DEBIAN_COROSYNC, 1);
+    window.press(KeyCode.F5);
+    while (!window.text("#talk-title").startsWith("1. ")) {
       click();
     }
-    assertThat(window.words("#guest-book")).filteredOn("Hello, audience!"::equals).hasSize(2);
 
-    window.press(KeyCode.ESCAPE);
-    assertThat(window.has("#cluster-actions")).isTrue();
+    window.press(KeyCode.PAGE_DOWN);
+    window.press(KeyCode.PAGE_DOWN);
+    assertThat(window.text("#talk-hint")).isEqualTo("Running the commands");
+
+    window.await(() -> window.text("#talk-hint").endsWith("Next: skip"));
+    window.press(KeyCode.PAGE_DOWN);
+    assertThat(window.text("#talk-title")).startsWith("2. ");
+  }
+
+  @Test
+  @Tag("slow")
+  void theSpeakersNameIsShownAndKept() {
+    begin();
+    window.press(KeyCode.SHIFT, KeyCode.F5);
+    assertThat(window.has("#talk-controls")).isFalse();
+
+    window.write("#talk-speaker-field", "PostgreSQL user group, spring meeting");
+
+    assertThat(window.text("#talk-speaker")).isEqualTo("PostgreSQL user group, spring meeting");
+    assertThat(SettingsFile.of(window.frame().context()).read().speaker())
+        .contains("PostgreSQL user group, spring meeting");
   }
 
   @Test

@@ -80,6 +80,26 @@ class WindowParts {
         () -> part.lookupAll(".label").stream().map(label -> ((Labeled) label).getText()).toList());
   }
 
+  /// Returns the text of the labels inside a control that are visible.
+  final List<String> visibleWords(String selector) {
+    return ask(() -> visibleLabels(selector).stream().map(Labeled::getText).toList());
+  }
+
+  /// Returns the visible labels inside a control that have a text, in drawing order.
+  final List<Labeled> visibleLabels(String selector) {
+    return ask(() -> visibleLabels(part(Node.class, selector)).toList());
+  }
+
+  private static Stream<Labeled> visibleLabels(Node part) {
+    return switch (part) {
+      case Node hidden when !hidden.isVisible() -> Stream.empty();
+      case Labeled label -> Stream.of(label).filter(_ -> !label.getText().isEmpty());
+      case Parent parent ->
+          parent.getChildrenUnmodifiable().stream().flatMap(WindowParts::visibleLabels);
+      default -> Stream.empty();
+    };
+  }
+
   /// Returns whether any label inside a control contains the text.
   final boolean says(String selector, String words) {
     return words(selector).stream().anyMatch(each -> each.contains(words));

@@ -74,7 +74,9 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
     assertThat(reads(peerOf(active), "before the power loss")).isTrue();
     picture.accept("failed-over");
     window.click("#power-" + active);
-    finish("The result differs from your prediction: The row survives on the other node.");
+    finish(
+        "You predicted: The row is lost with the node.\n"
+            + "What happened: The row survives on the other node.");
   }
 
   void killedServer() {
@@ -130,6 +132,13 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
     window.click("#exercise-do");
     awaitTask("Reconnect the network");
     picture.accept("protected-cut");
+    assertThat(window.has("#book-lost")).isFalse();
+    assertThat(window.has("#now.tone-bad")).isFalse();
+    if (button.equals("#add-fencing")) {
+      await(() -> window.says("#now", " fenced ") && window.has("#fencing"));
+    } else {
+      assertThat(window.has("#witness")).isTrue();
+    }
     window.click("#power-line");
     finish("Your prediction was right: Only one node keeps running, and no row is lost.");
   }
@@ -138,8 +147,10 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
   void add(String button) {
     await(() -> window.has(button) && window.isOn(button));
     window.fire(button);
-    await(() -> window.has("#slide-title"));
-    awaitBuild();
+    await(() -> window.has("#now") && window.text(".now-what").startsWith("Adding "));
+    picture.accept("adding");
+    await(() -> !window.text(".now-what").startsWith("Adding ") && !window.work().isBusy());
+    assertThat(window.work().run().next()).isEmpty();
   }
 
   void next() {
@@ -185,7 +196,9 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
     await(() -> window.has("#action-repair"));
     window.click("#action-repair");
     window.write("#repair-name", "bob");
-    await(() -> window.isOn("#action-yes"));
+    await(() -> window.isOn("#action-yes") && window.says("#repair-sides", "only on bob"));
+    assertThat(window.text("#side-reminder")).contains("Repair split brain");
+    picture.accept("repair");
     confirm();
   }
 
@@ -200,6 +213,7 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
   }
 
   private void closeAfterSuccess() {
+    assertThat(window.text("#action-panel .notice-title")).doesNotContain("Duration: 0\u00a0s");
     assertThat(window.has("#action-panel.good"))
         .as(() -> window.words("#action-panel").toString())
         .isTrue();

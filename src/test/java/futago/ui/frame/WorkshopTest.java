@@ -2,6 +2,7 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.engine.StepId;
 import futago.practice.workshop.Exercise;
 import futago.spec.PlatformName;
 import java.nio.file.Files;
@@ -28,10 +29,12 @@ class WorkshopTest extends WindowFixture {
     steps.allExercises();
 
     window.click("#exercise-previous");
-    assertThat(window.text("#exercise-obstacle")).contains("is protected against split brain");
+    assertThat(window.text("#exercise-obstacle")).contains("cannot have a split brain");
     window.fire("#cluster-report");
     window.await(() -> Files.exists(home.resolve("shown")));
-    assertThat(home.resolve("pgha.html")).content().contains("(simulation)", "You cut the network");
+    assertThat(home.resolve("pgha.html"))
+        .content()
+        .contains("(simulation)", "You cut the network", "1 guest book row was lost", " fenced ");
   }
 
   @Test
@@ -40,7 +43,14 @@ class WorkshopTest extends WindowFixture {
     SimulatedPair.openEquipped(window, PlatformName.EL6_HEARTBEAT);
     steps.build();
     steps.ownRowSurvives("It's mine, (really); 双子 %41 \\ \"ok\"");
-    assertThat(window.text("#book-about")).contains("only this guest book");
+    assertThat(window.text("#book-survived")).contains("written on alice");
+    assertThat(window.text("#book-statements"))
+        .contains("INSERT INTO futago_guestbook", "'It''s mine");
+    window.write("#book-message", "select * from futago_guestbook;");
+    window.fire("#book-insert");
+    assertThat(window.has("#book-sql-hint")).isTrue();
+    steps.insert("Select a seat, everyone");
+    assertThat(window.says("#guest-book", "select *")).isFalse();
 
     window.click("#tab-exercises");
     for (int skipped = 1; skipped < Exercise.values().length; skipped++) {
@@ -59,13 +69,15 @@ class WorkshopTest extends WindowFixture {
     SimulatedPair.openEquipped(window, PlatformName.DEBIAN_COROSYNC);
     steps.build();
     window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
-    assertThat(window.has("#care-lab")).isTrue();
+    assertThat(window.words("#row-backups")).contains("Not simulated");
+    window.fire("#care-protection");
     steps.picture().accept("operations");
     steps.add("#add-replication-network");
 
     window.click("#tab-sql");
     window.click("#power-line");
-    window.await(TIMEOUT, () -> window.has(".link-cut") || window.has(".link-waiting"));
+    window.await(
+        TIMEOUT, () -> window.has("#drbd-link.interrupted") && window.has("#replication-network"));
     assertThat(steps.insert("while replication is cut")).isEqualTo("alice");
     assertThat(window.has("#book-bob")).isFalse();
     window.click("#power-line");
@@ -75,5 +87,46 @@ class WorkshopTest extends WindowFixture {
       window.fire("#exercise-skip");
     }
     steps.protectedCut("#add-witness");
+  }
+
+  @Test
+  void aWrongMoveIsNamedWithTheWayBack() throws Exception {
+    WorkshopSteps steps = steps("mistake");
+    SimulatedPair.openEquipped(window, PlatformName.DEBIAN_COROSYNC);
+    steps.build();
+    var participant = new Participant(window, TIMEOUT);
+    participant.select(Exercise.POWER_LOSS);
+    window.fire("#predict-0");
+    window.await(TIMEOUT, () -> window.says("#exercise", "Step 1 of 4"));
+    steps.insert("before the mistake");
+    window.await(TIMEOUT, () -> window.says("#exercise", "Power off alice"));
+
+    window.fire("#power-bob");
+    window.await(() -> window.has("#exercise-mistake"));
+    assertThat(window.text("#exercise-mistake")).startsWith("That was the standby");
+    assertThat(window.text("#exercise-task")).isEqualTo("Click \"Power on bob\" first.");
+
+    window.fire("#power-alice");
+    window.await(() -> window.has("#writes-blocked") && window.says("#node-alice", "Powered off"));
+    assertThat(window.text("#outage-words")).startsWith("Down for");
+    steps.picture().accept("both-off");
+
+    participant.finish();
+    assertThat(window.text("#exercise-result")).contains("The row survives");
+  }
+
+  @Test
+  void theClusterPageShowsABuildAsProgress() throws Exception {
+    SimulatedPair.openEquipped(window, PlatformName.DEBIAN_COROSYNC);
+    window.on(() -> window.work().runThrough(StepId.of("drbd.initial-sync")));
+    window.await(TIMEOUT, window::isReady);
+
+    window.turnTo(ClusterPage.CLUSTER);
+    window.await(() -> window.has("#node-alice"));
+
+    assertThat(window.text(".now-what")).startsWith("Being built");
+    assertThat(window.has("#action-switchover.unavailable")).isTrue();
+    assertThat(window.has("#writes-blocked")).isFalse();
+    assertThat(window.isOn("#power-alice")).isFalse();
   }
 }

@@ -7,7 +7,6 @@ import futago.stage.alert.AlertExample;
 import futago.text.Message;
 import futago.ui.Picturing;
 import futago.ui.theme.Language;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,10 +38,14 @@ class AlertScreenshots {
               new AlertSendResult(List.of(), List.of(), Optional.of(question))));
       view = Optional.of(new AlertView(model, language));
     }
-    var cared =
-        new OperationsView.Context(
-            spec, Optional.of(Path.of("cluster.json")), false, () -> {}, _ -> {});
+
     return new Picturing.Shown(
-        new OperationsView(cared, Optional.empty(), view, language), language);
+        new OperationsView(
+            OperationsPages.context(spec),
+            OperationsPages.opened(spec, "alerts"),
+            Optional.empty(),
+            view,
+            language),
+        language);
   }
 }

@@ -68,10 +68,15 @@ class BackupScreenshots {
     ((TextField) view.lookup("#restore-moment")).setText("2026-12-24 10:15");
     ((TextField) view.lookup("#restore-tables")).setText("orders, sales.*");
     start.accept(model);
-    var context =
-        new OperationsView.Context(
-            spec, Optional.of(Path.of("cluster.json")), false, () -> {}, _ -> {});
+    ChecklistModel checklist = OperationsPages.opened(spec, "backups");
+    checklist.update(cluster.status());
     return new Picturing.Shown(
-        new OperationsView(context, Optional.of(view), Optional.empty(), language), language);
+        new OperationsView(
+            OperationsPages.context(spec),
+            checklist,
+            Optional.of(view),
+            Optional.empty(),
+            language),
+        language);
   }
 }

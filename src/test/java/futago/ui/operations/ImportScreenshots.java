@@ -36,15 +36,13 @@ class ImportScreenshots {
             () -> page(Optional.of(Mode.MOVE), true)));
   }
 
-  private static OperationsView.Context context(ScriptedHosts hosts) {
-    return new OperationsView.Context(hosts.spec(), Optional.empty(), false, () -> {}, _ -> {});
-  }
-
   private static Picturing.Shown offer() {
     var language = new Language(Locale.ENGLISH);
     var view =
         new NextStepsView(
-            context(ScriptedHosts.besideOldServer()), Optional.of(() -> {}), language);
+            OperationsPages.context(ScriptedHosts.besideOldServer().spec()),
+            Optional.of(() -> {}),
+            language);
     return new Picturing.Shown(view, language, () -> {});
   }
 
@@ -53,7 +51,13 @@ class ImportScreenshots {
     ImportModel model = ImportViewTest.model(hosts);
     var language = new Language(Locale.ENGLISH);
     var view = new ImportView(model, FileDialogs.nativeDialogs(), language);
-    var page = new OperationsView(context(hosts), Optional.empty(), Optional.empty(), language);
+    var page =
+        new OperationsView(
+            OperationsPages.context(hosts.spec()),
+            OperationsPages.opened(hosts.spec(), "import"),
+            Optional.empty(),
+            Optional.empty(),
+            language);
     page.addImport(view);
     ((TextField) view.lookup("#import-source")).setText("postgresql://postgres:secret@old-server");
     ((ToggleButton) view.lookup("#import-options")).setSelected(mode.isEmpty());

@@ -137,8 +137,8 @@ class UpkeepScreenshots {
     var language = new Language(Locale.ENGLISH);
     var view =
         new OperationsView(
-            new OperationsView.Context(
-                SPEC, Optional.of(Path.of("cluster.json")), false, () -> {}, _ -> {}),
+            OperationsPages.context(SPEC),
+            OperationsPages.opened(SPEC, "updates", "remove"),
             Optional.empty(),
             Optional.empty(),
             language);

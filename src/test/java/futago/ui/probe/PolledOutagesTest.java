@@ -13,7 +13,8 @@ class PolledOutagesTest {
 
   /// @param looks one poll per second: the active node, `-` for none, `2` for both, `?` for
   ///   unknown, `_` for no poll
-  /// @param drawn the seconds between polls: `G` for green, `R` for red, `.` for a gap
+  /// @param drawn the seconds between polls: `G` for green, `R` for red, `S` for split brain, `.`
+  ///   for a gap
   @ParameterizedTest
   @CsvSource({
     "aaaa, GGG, 0",
@@ -21,7 +22,8 @@ class PolledOutagesTest {
     "aa??--bb, GRRRRRG, 5",
     "aa??aa, G...G, 0",
     "aabb, GRG, 1",
-    "aa2bb, G..G, 0",
+    "aa2bb, GSGG, 0",
+    "a22-bb, SSRRG, 2",
     "aa____aa, G.....G, 0",
     "a---aa-aa, RRRRGRRG, 2",
     "aa--, GRR, 2"
@@ -48,9 +50,16 @@ class PolledOutagesTest {
                     seconds,
                     (int) (each.fromMillis() / 1000),
                     (int) (each.untilMillis() / 1000),
-                    each.available() ? 'G' : 'R'));
+                    colorOf(each)));
     assertThat(new String(seconds)).isEqualTo(drawn);
     assertThat(strip.lastOutageMillis()).isEqualTo(last * 1000);
     assertThat(strip.down()).isEqualTo(looks.endsWith("-"));
+  }
+
+  private static char colorOf(AvailabilityTimeline.Interval interval) {
+    if (interval.splitBrain()) {
+      return 'S';
+    }
+    return interval.available() ? 'G' : 'R';
   }
 }

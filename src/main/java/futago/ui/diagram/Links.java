@@ -1,0 +1,71 @@
+package futago.ui.diagram;
+
+import futago.cluster.health.Replication;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.NetworkLink;
+import futago.cluster.model.WitnessVote;
+import futago.practice.workshop.NetworkCut;
+import futago.spec.ClusterSpec;
+import futago.text.Message;
+import java.util.List;
+import java.util.Optional;
+
+/// What connects the two nodes, as the diagram draws it.
+///
+/// @param replication the state of DRBD's connection
+/// @param label that state in words
+/// @param isCut whether DRBD's network is known to be cut
+/// @param clientNetwork whether the client network works; empty unless DRBD has a network of its
+///   own
+/// @param votes the nodes that have the witness's vote; empty without a witness
+public record Links(
+    Replication.State replication,
+    Replication.Direction direction,
+    Message label,
+    boolean isCut,
+    Optional<Boolean> clientNetwork,
+    Optional<List<String>> votes) {
+
+  static Links of(ClusterSpec spec, Observation seen, Faults faults) {
+    Replication drbd = seen.health().replication();
+    boolean cut = faults.cut() != NetworkCut.NONE;
+    boolean interrupted = cut || !faults.off().isEmpty();
+    Replication.State state =
+        interrupted && !seen.status().splitBrain() ? Replication.State.WAITING : drbd.state();
+    return new Links(
+        state,
+        interrupted ? Replication.Direction.NONE : drbd.direction(),
+        cut ? Message.of("diagram.link.cut") : label(state, drbd, seen.status()),
+        cut,
+        Optional.of(
+                faults.cut() != NetworkCut.ALL
+                    && faults.off().isEmpty()
+                    && clientNetworkWorks(seen.status()))
+            .filter(_ -> spec.hasReplicationNetwork()),
+        spec.witness()
+            .map(
+                _ ->
+                    seen.status().witness().map(WitnessVote::givenTo).orElse(List.of()).stream()
+                        .filter(node -> !faults.off().contains(node))
+                        .toList()));
+  }
+
+  private static boolean clientNetworkWorks(ClusterStatus status) {
+    return status.nodes().stream()
+        .flatMap(report -> report.links().stream().limit(1))
+        .allMatch(NetworkLink::connected);
+  }
+
+  private static Message label(Replication.State state, Replication drbd, ClusterStatus status) {
+    return switch (state) {
+      case CONNECTED -> Message.of("diagram.link.mirroring");
+      case SYNCING ->
+          drbd.percent()
+              .map(done -> Message.of("diagram.link.syncing-percent", done.intValue()))
+              .orElseGet(() -> Message.of("diagram.link.syncing"));
+      case WAITING, CUT ->
+          Message.of(status.splitBrain() ? "diagram.link.split-brain" : "diagram.link.waiting");
+      case UNKNOWN -> Message.of("diagram.link.unknown");
+    };
+  }
+}

@@ -1,0 +1,149 @@
+package futago.ui.operations;
+
+import futago.cluster.health.AlertMessages;
+import futago.cluster.health.BackupFindings;
+import futago.cluster.health.BackupMessages;
+import futago.cluster.health.ProtectionFindings;
+import futago.cluster.health.StorageFindings;
+import futago.cluster.health.StorageMessages;
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.cluster.model.PacemakerView;
+import futago.operation.update.NodeUpdates;
+import futago.operation.update.PendingUpdates;
+import futago.spec.Advice;
+import futago.spec.ClusterSpec;
+import futago.text.Message;
+import futago.ui.operations.Check.Badge;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Judges each item of the checklist.
+///
+/// @param status the current status; empty while no node responds
+/// @param pending the result of the user's last check for updates
+record Checklist(
+    ClusterSpec spec, Optional<ClusterStatus> status, Optional<PendingUpdates> pending) {
+  /// The share of free space below which the disk needs attention.
+  private static final double LOW_SPACE = 0.1;
+
+  /// The findings of `futago-alert` about updates.
+  private static final Set<String> ABOUT_UPDATES =
+      Set.of("alerts.updates", "alerts.reboot", "alerts.fetch", "alerts.key");
+
+  Check protection() {
+    if (!Advice.of(spec).isSafe()) {
+      return new Check(Badge.OFF, Message.of("checklist.protection.off"));
+    }
+    return status
+        .filter(now -> now.currentView().isPresent())
+        .map(
+            now -> {
+              boolean fences = now.currentView().flatMap(PacemakerView::fencingDelay).isPresent();
+              boolean votes =
+                  now.witness()
+                      .filter(vote -> !vote.givenTo().isEmpty() || !vote.missedBy().isEmpty())
+                      .isPresent();
+              return fences || votes
+                  ? Check.of(
+                      ProtectionFindings.of(now),
+                      Message.of("checklist.protection.on", inEffect(fences, votes)))
+                  : new Check(Badge.OFF, Message.of("checklist.protection.off"));
+            })
+        .orElse(Check.WAITING);
+  }
+
+  private Message inEffect(boolean fences, boolean votes) {
+    var all = new ArrayList<Message>();
+    if (fences) {
+      all.add(Message.of("checklist.protection.fencing"));
+    }
+    if (votes) {
+      all.add(Message.of("checklist.protection.witness"));
+    }
+    if (spec.hasReplicationNetwork()) {
+      all.add(Message.of("checklist.protection.network"));
+    }
+    return all.stream()
+        .reduce((first, second) -> Message.of("checklist.list", first, second))
+        .orElseThrow();
+  }
+
+  Check backups() {
+    if (spec.backup().isEmpty()) {
+      return new Check(Badge.OFF, Message.of("backups.none"));
+    }
+    return status
+        .flatMap(
+            now ->
+                now.backups()
+                    .map(
+                        backups -> {
+                          if (backups.lacking().size() == spec.nodes().size()) {
+                            return new Check(Badge.OFF, Message.of("checklist.backups.off"));
+                          }
+                          List<Finding> findings = BackupFindings.of(backups, now.taken());
+                          return findings.isEmpty() && backups.activeNode().isEmpty()
+                              ? Check.WAITING
+                              : Check.of(findings, BackupMessages.last(Optional.of(backups)));
+                        }))
+        .orElse(Check.WAITING);
+  }
+
+  Check alerts() {
+    if (spec.alerts().channels().isEmpty()) {
+      return new Check(Badge.OFF, Message.of("alerts.none"));
+    }
+    return status
+        .flatMap(ClusterStatus::alerts)
+        .map(
+            alerts ->
+                alerts.lacking().size() == spec.nodes().size()
+                    ? new Check(Badge.OFF, Message.of("checklist.alerts.off"))
+                    : Check.of(
+                        AlertMessages.deliveryProblems(alerts), AlertMessages.channelSummary(spec)))
+        .orElse(Check.WAITING);
+  }
+
+  Check updates() {
+    if (pending.isPresent()) {
+      return pending.get().nodes().stream()
+          .filter(NodeUpdates::needsMaintenance)
+          .findFirst()
+          .map(node -> new Check(Badge.PENDING, node.summary()))
+          .orElse(new Check(Badge.OK, Message.of("checklist.updates.current")));
+    }
+    return status.flatMap(ClusterStatus::alerts).stream()
+        .flatMap(alerts -> alerts.findings().stream())
+        .map(Finding::what)
+        .filter(what -> ABOUT_UPDATES.contains(what.key()))
+        .findFirst()
+        .map(what -> new Check(Badge.PENDING, what))
+        .orElse(new Check(Badge.UNCHECKED, Message.of("checklist.updates.unchecked")));
+  }
+
+  Check disk() {
+    return status.map(Checklist::diskOf).orElse(Check.WAITING);
+  }
+
+  private static Check diskOf(ClusterStatus now) {
+    List<Finding> findings = StorageFindings.of(now);
+    if (!findings.isEmpty()) {
+      return new Check(
+          StorageFindings.isFull(now) ? Badge.CRITICAL : Badge.ATTENTION,
+          findings.getFirst().what());
+    }
+    return now.dataDisk()
+        .map(
+            disk -> {
+              Message free = StorageMessages.size(disk.availableBytes());
+              Message size = StorageMessages.size(disk.sizeBytes());
+              return disk.availableBytes() < disk.sizeBytes() * LOW_SPACE
+                  ? new Check(Badge.ATTENTION, Message.of("checklist.disk.low", free, size))
+                  : new Check(Badge.OK, Message.of("checklist.disk.free", free, size));
+            })
+        .orElse(new Check(Badge.UNKNOWN, Message.of("checklist.disk.unknown")));
+  }
+}

@@ -1,0 +1,90 @@
+package futago.ui.probe;
+
+import futago.ui.theme.Value;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+
+/// The current or the last outage: measured by the test client if it was writing, and otherwise
+/// estimated from polling. Use on the JavaFX thread only.
+public final class Downtime {
+  /// A write that hangs is reported only when it times out, so silence counts as an outage too.
+  private static final Duration LONGEST_SILENCE = Duration.ofMillis(1500);
+
+  private final ProbeModel probe;
+  private final PolledOutages polled;
+  private final InstantSource clock;
+  private final Duration longestSilence;
+  private final Value<Reading> reading = new Value<>(Reading.NONE);
+  private long acknowledged;
+  private Instant lastWrite = Instant.MIN;
+  private int polledWhenMeasured;
+
+  /// @param millis the duration of the last outage that is over; 0 for none
+  /// @param since the start of the outage that is in progress
+  /// @param measured whether the figure is the test client's, and not an upper bound
+  public record Reading(long millis, Optional<Instant> since, boolean measured) {
+    public static final Reading NONE = new Reading(0, Optional.empty(), false);
+
+    /// Returns a reading that no longer counts.
+    public Reading stoppedAt(Instant now) {
+      return since
+          .map(
+              start ->
+                  new Reading(Duration.between(start, now).toMillis(), Optional.empty(), measured))
+          .orElse(this);
+    }
+  }
+
+  /// @param clock the nodes' clock
+  /// @param speed the nodes' seconds per real second
+  public Downtime(ProbeModel probe, PolledOutages polled, InstantSource clock, double speed) {
+    this.probe = probe;
+    this.polled = polled;
+    this.clock = clock;
+    longestSilence =
+        Duration.ofMillis((long) (LONGEST_SILENCE.toMillis() * Math.max(1, speed / 2)));
+    Stream.of(probe.state(), probe.timeline().shown(), polled.shown())
+        .forEach(source -> source.addListener((_, _, _) -> update()));
+  }
+
+  public ReadOnlyObjectProperty<Reading> reading() {
+    return reading;
+  }
+
+  /// Whether the test client is running and has committed rows.
+  public boolean isMeasuring() {
+    return probe.state().get() instanceof ProbeModel.State.Running && acknowledged > 0;
+  }
+
+  private void update() {
+    AvailabilityTimeline client = probe.timeline().shown().get();
+    AvailabilityTimeline polls = polled.shown().get();
+    Instant now = clock.instant();
+    if (client.acknowledged() != acknowledged) {
+      acknowledged = client.acknowledged();
+      lastWrite = now;
+    }
+    if (probe.isBusy()) {
+      polledWhenMeasured = polls.outages();
+    }
+    var measured = new Reading(client.lastOutageMillis(), Optional.empty(), true);
+    if (isMeasuring()) {
+      boolean stalled = client.down() || lastWrite.plus(longestSilence).isBefore(now);
+      reading.set(stalled ? new Reading(0, Optional.of(lastWrite), true) : measured);
+    } else if (acknowledged > 0
+        && !client.down()
+        && polls.outages() == polledWhenMeasured
+        && (probe.isBusy() || !polls.down())) {
+      reading.set(measured);
+    } else if (polls.down()) {
+      Instant since = reading.get().since().orElse(now.minusMillis(polls.lastOutageMillis()));
+      reading.set(new Reading(0, Optional.of(since), false));
+    } else {
+      reading.set(new Reading(polls.lastOutageMillis(), Optional.empty(), false));
+    }
+  }
+}

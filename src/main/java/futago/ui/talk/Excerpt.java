@@ -1,0 +1,107 @@
+package futago.ui.talk;
+
+import futago.slide.Gist;
+import futago.slide.Slide;
+import futago.text.Texts;
+import futago.ui.talk.TalkPage.Build;
+import futago.ui.talk.TalkPage.Layer;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The few lines of a slide's commands or output that the back row can read.
+///
+/// @param marked the index of the line that matters
+/// @param omitted the number of lines that did not fit
+record Excerpt(List<String> lines, OptionalInt marked, int omitted) {
+  static final int MOST_LINES = 6;
+  private static final int MOST_COMMANDS = 3;
+  private static final int LONGEST_LINE = 150;
+
+  /// Which lines a chapter shows.
+  ///
+  /// @param steps the steps whose commands are searched
+  private record Rule(String steps, String commands, String output, String marked) {}
+
+  private static Rule ruleOf(Layer layer) {
+    return switch (layer) {
+      case HOSTS, MEMBERSHIP ->
+          new Rule(
+              "(messaging|heartbeat)\\.start",
+              "^systemctl enable|^service ",
+              "(?i)(nodes|resource.*) configured|Online:|No resources",
+              "Online:");
+      case DRBD ->
+          new Rule(
+              "drbd\\.(start|initial-sync)",
+              "^drbdadm (create-md|up|primary)",
+              "^version|cs:|role:|disk:",
+              "UpToDate/UpToDate|peer-disk:UpToDate");
+      case POSTGRESQL ->
+          new Rule(
+              "postgresql\\.initdb",
+              "/initdb ",
+              "checksums|^creating (subdir|config)|^syncing|^Success",
+              "^Success");
+      case PACEMAKER ->
+          new Rule(
+              "pacemaker\\.(slides-)?configuration",
+              "^(group|colocation|order) |group add|constraint (colocation|order)",
+              "Online:|Promoted:|Masters:|^(filesystem|ipaddr|pgsql) ",
+              "^pgsql ");
+    };
+  }
+
+  /// Returns the key commands of a slide, from its steps.
+  static Excerpt ofCommands(Build slide, List<Slide> steps, Texts texts) {
+    Rule rule = ruleOf(slide.layer());
+    Stream<Gist.Point> points =
+        steps.stream()
+            .filter(
+                step ->
+                    slide.chapter()
+                        ? step.id().value().matches(rule.steps())
+                        : step.id().equals(slide.shown()))
+            .flatMap(step -> Gist.of(step, texts).points());
+    // Only the clipboard text has a file's continuation lines.
+    Function<Gist.Point, String> text =
+        slide.chapter() && slide.layer() == Layer.PACEMAKER
+            ? Gist.Point::clipboardText
+            : Gist.Point::text;
+    List<String> lines =
+        tidy(points.map(text).flatMap(each -> each.replace("\\\n", " ").lines()))
+            .filter(slide.chapter() ? Pattern.compile(rule.commands()).asPredicate() : _ -> true)
+            .distinct()
+            .toList();
+    List<String> shown = lines.stream().limit(MOST_COMMANDS).toList();
+    return new Excerpt(shown, OptionalInt.empty(), lines.size() - shown.size());
+  }
+
+  /// Returns the output lines that matter. If none is recognized, it returns the last ones.
+  static Excerpt ofOutput(Layer layer, List<String> output) {
+    Rule rule = ruleOf(layer);
+    List<String> all = tidy(output.stream()).toList();
+    Predicate<String> matters = Pattern.compile(rule.marked()).asPredicate();
+    List<String> wanted =
+        all.stream().anyMatch(matters)
+            ? all.stream().filter(Pattern.compile(rule.output()).asPredicate()).toList()
+            : all;
+    List<String> shown = wanted.subList(Math.max(0, wanted.size() - MOST_LINES), wanted.size());
+    return new Excerpt(
+        shown,
+        IntStream.range(0, shown.size()).filter(i -> matters.test(shown.get(i))).findFirst(),
+        0);
+  }
+
+  private static Stream<String> tidy(Stream<String> lines) {
+    return lines
+        .map(line -> line.strip().replaceFirst("^\\* ", "").replaceAll("\\s+", " "))
+        .filter(line -> !line.isEmpty())
+        .map(
+            line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + " ..." : line);
+  }
+}

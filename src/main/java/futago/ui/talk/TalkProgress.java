@@ -1,0 +1,62 @@
+package futago.ui.talk;
+
+import futago.text.Message;
+import futago.ui.diagram.Diagram;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// How far the talk has come in the current pass. On a practice cluster it outlives the talk's
+/// model, which is replaced when the protection changes.
+public final class TalkProgress {
+  TalkPage page = TalkPage.Concept.TITLE;
+  Optional<Boolean> brief = Optional.empty();
+
+  /// When the current pass began; empty before the first.
+  Optional<Instant> begun = Optional.empty();
+
+  /// Since when the current slide has been running; empty while it is not.
+  Optional<Instant> runningSince = Optional.empty();
+
+  /// Why the current slide has stopped running, if it has failed.
+  List<Message> failure = List.of();
+
+  final Map<TalkPage.Build, BuildDemo.Output> outputs = new HashMap<>();
+  final Map<TalkPage.Live, LiveScript.Outcome> outcomes = new EnumMap<>(TalkPage.Live.class);
+
+  /// The diagram of each finished slide at the moment that it was left.
+  final Map<TalkPage.Live, Diagram> pictures = new EnumMap<>(TalkPage.Live.class);
+
+  /// Whether the talk was started and has not reached its last slide.
+  public boolean isInProgress() {
+    return begun.isPresent() && page != TalkPage.Concept.CLOSING;
+  }
+
+  void startPass(Instant now) {
+    page = TalkPage.Concept.TITLE;
+    begun = Optional.of(now);
+    outputs.clear();
+    outcomes.clear();
+    pictures.clear();
+  }
+
+  boolean isFinished(TalkPage slide) {
+    return switch (slide) {
+      case TalkPage.Concept _ -> true;
+      case TalkPage.Build build -> outputs.containsKey(build);
+      case TalkPage.Live live -> outcomes.containsKey(live);
+    };
+  }
+
+  void forget(TalkPage slide) {
+    if (slide instanceof TalkPage.Build build) {
+      outputs.remove(build);
+    } else if (slide instanceof TalkPage.Live live) {
+      outcomes.remove(live);
+      pictures.remove(live);
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package futago.cluster.health;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.reading.Situation;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Statuses of a cluster with fence devices, in which alice runs the database and bob is offline.
+public final class FencedCluster {
+  private static final String OFFLINE = "pacemaker-2.1.5 offline-bob";
+  private static final String ENABLED =
+      "alice: stonith-enabled=\"false\" -> stonith-enabled=\"true\"";
+
+  private FencedCluster() {}
+
+  /// bob was fenced this long ago, and has not come back.
+  public static ClusterStatus fenced(Duration ago) {
+    return withEvent("reboot", "success", ago);
+  }
+
+  static ClusterStatus withEvent(String action, String result, Duration ago) {
+    return Situation.of(
+            List.of(OFFLINE, ENABLED, event("alice", action, result, ago), "bob: silent"))
+        .status();
+  }
+
+  /// Both nodes are healthy again after bob was fenced this long ago.
+  static ClusterStatus recovered(Duration ago) {
+    return Situation.of(List.of("pacemaker-2.1.5 healthy", event("both", "reboot", "success", ago)))
+        .status();
+  }
+
+  /// bob has restarted, but the network is still cut, so its client check fails.
+  ///
+  /// @param fencing whether fencing is enabled, and bob has therefore no quorum
+  static ClusterStatus stillCutOff(boolean fencing) {
+    var lines =
+        new ArrayList<>(
+            List.of(
+                OFFLINE,
+                "bob: mirrored",
+                "bob: ro:Primary -> ro:Secondary",
+                "bob: with_quorum=\"true\" -> with_quorum=\"false\"",
+                "alice: health = uptime 9\\tstate ok true ok\\tchecked 9\\nnow 9",
+                "bob: health = uptime 9\\tstate no-answer false ok\\tchecked 9\\nnow 9"));
+    if (fencing) {
+      lines.addAll(List.of(ENABLED, event("alice", "reboot", "success", Duration.ofSeconds(40))));
+    }
+    return Situation.of(lines).status();
+  }
+
+  private static String event(String node, String action, String result, Duration ago) {
+    Instant taken = Situation.of(List.of("pacemaker-2.1.5 healthy")).status().taken();
+    String completed =
+        DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSS xxx")
+            .format(taken.minus(ago).atOffset(ZoneOffset.ofHours(9)));
+    return "%s: <status -> <fence_history><fence_event action=\"%s\" target=\"bob\" status=\"%s\" completed=\"%s\"/></fence_history><status"
+        .formatted(node, action, result, completed);
+  }
+}
