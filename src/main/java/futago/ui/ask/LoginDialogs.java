@@ -37,16 +37,17 @@ public final class LoginDialogs implements Credentials, HostKeyPolicy {
 
   @Override
   public Optional<Secret> supply(SecretRequest request) {
-    return supply(request, Optional.empty());
+    return supply(request, Optional.empty(), 0);
   }
 
   /// @param refused why the previous answer was rejected
-  Optional<Secret> supply(SecretRequest request, Optional<Message> refused) {
+  /// @param position the host's position in the cluster
+  Optional<Secret> supply(SecretRequest request, Optional<Message> refused, int position) {
     String group = request.about().isEmpty() ? request.kind().name() : "";
     return ask(
             List.of(
                 new SecretsForm.SecretField(
-                    request.prompt(), group, false, refused, _ -> Optional.empty())))
+                    request.prompt(), group, false, refused, position, _ -> Optional.empty())))
         .stream()
         .findFirst();
   }

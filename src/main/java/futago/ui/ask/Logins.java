@@ -49,8 +49,15 @@ public final class Logins {
 
   /// Connects, prompting for passwords and unknown host keys.
   public RemoteNode connect(NodeSpec node) throws RemoteException {
+    return connect(node, 0);
+  }
+
+  /// Connects to one of several hosts that might prompt at the same time.
+  ///
+  /// @param position the host's position in the cluster, which orders the password dialog
+  public RemoteNode connect(NodeSpec node, int position) throws RemoteException {
     Stream.generate(pendingNotices::poll).takeWhile(Objects::nonNull).forEach(dialogs::onWarning);
-    var attempt = new Attempt(node);
+    var attempt = new Attempt(node, position);
     while (true) {
       try {
         return connector.connect(node, attempt, dialogs);
@@ -114,13 +121,15 @@ public final class Logins {
   /// One login, retried until it succeeds or the user cancels.
   private final class Attempt implements Credentials {
     private final NodeSpec node;
+    private final int position;
     private Optional<RemoteException> refused = Optional.empty();
 
     /// Evicts the last secret supplied from the cache; empty if the user did not type that secret.
     private Optional<Runnable> last = Optional.empty();
 
-    Attempt(NodeSpec node) {
+    Attempt(NodeSpec node, int position) {
       this.node = node;
+      this.position = position;
     }
 
     @Override
@@ -137,7 +146,10 @@ public final class Logins {
       if (earlier.isEmpty()) {
         own.complete(
             sshPasswordForSudo(request)
-                .or(() -> dialogs.supply(request, refused.map(RemoteException::userMessage))));
+                .or(
+                    () ->
+                        dialogs.supply(
+                            request, refused.map(RemoteException::userMessage), position)));
         refused = refused.filter(_ -> own.join().isEmpty());
       }
       if (answer.join().isEmpty() || request.isOneTime()) {

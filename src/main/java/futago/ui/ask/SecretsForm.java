@@ -30,13 +30,25 @@ public final class SecretsForm {
   ///   password; empty for no group
   /// @param twice whether to ask twice, because a new password cannot be checked otherwise
   /// @param refused why the previous answer was rejected
+  /// @param position the host's position in the cluster, which orders the fields
   /// @param validator validates the input and returns the problem, if any
   public record SecretField(
       Message prompt,
       String group,
       boolean twice,
       Optional<Message> refused,
+      int position,
       Function<Secret, Optional<Message>> validator) {
+
+    /// Creates a request that keeps the order in which it is made.
+    public SecretField(
+        Message prompt,
+        String group,
+        boolean twice,
+        Optional<Message> refused,
+        Function<Secret, Optional<Message>> validator) {
+      this(prompt, group, twice, refused, 0, validator);
+    }
 
     /// Creates a first-time request that belongs to no group.
     public static SecretField of(
@@ -49,22 +61,7 @@ public final class SecretsForm {
       SecretField wanted,
       List<PasswordField> fields,
       Label problem,
-      Optional<Row> groupLeader,
-      Consumer<Optional<Secret>> answer) {
-    Secret typed() {
-      String text = fields.getFirst().getText();
-      return groupLeader
-          .filter(_ -> text.isEmpty())
-          .map(Row::typed)
-          .orElseGet(() -> Secret.of(text));
-    }
-
-    Optional<Message> validate() {
-      return fields.getFirst().getText().equals(fields.getLast().getText())
-          ? wanted.validator().apply(typed())
-          : Optional.of(Message.of("ui.open.password-differs"));
-    }
-  }
+      Consumer<Optional<Secret>> answer) {}
 
   SecretsForm(Dialogs dialogs) {
     this.dialogs = dialogs;
@@ -75,22 +72,14 @@ public final class SecretsForm {
   /// @param answer receives the password, or empty if the user cancels
   void ask(Message title, SecretField wanted, Consumer<Optional<Secret>> answer) {
     Language language = dialogs.language();
-    Optional<Row> groupLeader =
-        rows.stream()
-            .filter(row -> !wanted.group().isEmpty() && row.wanted().group().equals(wanted.group()))
-            .findFirst();
     var fields = new ArrayList<>(List.of(field(language.format(wanted.prompt()))));
-    groupLeader.ifPresent(_ -> fields.getFirst().setPromptText(language.format("ui.login.same")));
     if (wanted.twice()) {
       fields.add(field(language.format("ui.open.password-again")));
     }
-    var row =
-        new Row(wanted, fields, Widgets.wrappingLabel("", "field-problem"), groupLeader, answer);
-    list.getChildren().add(row.problem());
+    var row = new Row(wanted, fields, Widgets.wrappingLabel("", "field-problem"), answer);
     showProblem(row, wanted.refused());
-    rows.add(row);
+    add(row);
     if (rows.size() == 1) {
-      fields.getFirst().setId("dialog-secret");
       Button go = Widgets.button(language.bind("ui.ok"), this::submit, "#secrets-ok", "primary");
       Button cancel =
           Widgets.button(
@@ -109,6 +98,55 @@ public final class SecretsForm {
     }
   }
 
+  /// Hosts answer in any order, so the rows are sorted, but never once the user has begun to type.
+  private void add(Row row) {
+    boolean untouched =
+        rows.stream().flatMap(each -> each.fields().stream()).allMatch(it -> it.getLength() == 0);
+    List<Row> above =
+        rows.stream()
+            .takeWhile(each -> !untouched || each.wanted().position() <= row.wanted().position())
+            .toList();
+    var parts = new ArrayList<Node>();
+    row.fields()
+        .forEach(it -> parts.add(new VBox(3, Widgets.wrappingLabel(it.getAccessibleText()), it)));
+    parts.add(row.problem());
+    int index = above.isEmpty() ? 0 : list.getChildren().indexOf(above.getLast().problem()) + 1;
+    list.getChildren().addAll(index, parts);
+    rows.add(above.size(), row);
+    for (Row each : rows) {
+      PasswordField field = each.fields().getFirst();
+      field.setId(each.equals(rows.getFirst()) ? "dialog-secret" : null);
+      field.setPromptText(
+          groupLeader(each).isPresent() ? dialogs.language().format("ui.login.same") : "");
+    }
+    if (above.isEmpty()) {
+      row.fields().getFirst().requestFocus();
+    }
+  }
+
+  /// Returns the earlier row whose password applies if this row is left blank.
+  private Optional<Row> groupLeader(Row row) {
+    String group = row.wanted().group();
+    return rows.stream()
+        .takeWhile(each -> !each.equals(row))
+        .filter(each -> !group.isEmpty() && each.wanted().group().equals(group))
+        .findFirst();
+  }
+
+  private Secret typed(Row row) {
+    String text = row.fields().getFirst().getText();
+    return groupLeader(row)
+        .filter(_ -> text.isEmpty())
+        .map(this::typed)
+        .orElseGet(() -> Secret.of(text));
+  }
+
+  private Optional<Message> validate(Row row) {
+    return row.fields().getFirst().getText().equals(row.fields().getLast().getText())
+        ? row.wanted().validator().apply(typed(row))
+        : Optional.of(Message.of("ui.open.password-differs"));
+  }
+
   private PasswordField field(String name) {
     var field = new PasswordField();
     field.setAccessibleText(name);
@@ -121,7 +159,6 @@ public final class SecretsForm {
                 .filter(each -> each.getText().isEmpty())
                 .findFirst()
                 .ifPresentOrElse(Node::requestFocus, this::submit));
-    list.getChildren().add(new VBox(3, Widgets.wrappingLabel(name), field));
     return field;
   }
 
@@ -131,7 +168,7 @@ public final class SecretsForm {
   }
 
   private void submit() {
-    rows.forEach(row -> showProblem(row, row.validate()));
+    rows.forEach(row -> showProblem(row, validate(row)));
     List<Row> wrong = rows.stream().filter(row -> row.problem().isVisible()).toList();
     if (wrong.isEmpty()) {
       dialogs.overlay().close();
@@ -143,7 +180,7 @@ public final class SecretsForm {
   }
 
   private void end(boolean submitted) {
-    rows.forEach(row -> row.answer().accept(Optional.of(row.typed()).filter(_ -> submitted)));
+    rows.forEach(row -> row.answer().accept(Optional.of(typed(row)).filter(_ -> submitted)));
     rows.forEach(row -> row.fields().forEach(PasswordField::clear));
     rows.clear();
     list.getChildren().clear();

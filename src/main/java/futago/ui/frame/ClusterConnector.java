@@ -10,9 +10,11 @@ import futago.operation.build.BuildSecrets;
 import futago.operation.build.ConnectFailedException;
 import futago.operation.build.Site;
 import futago.remote.RemoteException;
+import futago.remote.RemoteNode;
 import futago.remote.ssh.Credentials;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
+import futago.spec.NodeSpec;
 import futago.spec.SpecReader;
 import futago.text.Message;
 import futago.ui.ask.LoginDialogs;
@@ -110,8 +112,12 @@ record ClusterConnector(
   /// Connects to the hosts of a spec and surveys them.
   Site site(ClusterSpec spec) throws NotOpenedException, InterruptedException {
     return site(
-        () -> Site.open((node, _, _) -> logins.connect(node), spec, Credentials.NONE, _ -> false),
+        () -> Site.open((node, _, _) -> connect(spec, node), spec, Credentials.NONE, _ -> false),
         spec);
+  }
+
+  private RemoteNode connect(ClusterSpec spec, NodeSpec host) throws RemoteException {
+    return logins.connect(host, spec.hosts().indexOf(host));
   }
 
   /// Connects to hosts and surveys them.
@@ -141,7 +147,7 @@ record ClusterConnector(
   /// Returns the connections of a monitored cluster. Each node is connected on demand, and
   /// reconnected after an outage.
   ClusterNodes connections(ClusterSpec spec) {
-    return new ClusterNodes(spec, node -> new LockoutGuard(() -> logins.connect(node)));
+    return new ClusterNodes(spec, node -> new LockoutGuard(() -> connect(spec, node)));
   }
 
   /// Returns on-demand connections that never prompt the user.

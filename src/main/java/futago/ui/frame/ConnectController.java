@@ -71,8 +71,9 @@ final class ConnectController {
     view.focus();
   }
 
-  private HostReport inspect(NodeSpec node) throws RemoteException, InterruptedException {
-    try (RemoteNode host = connectTask.connector().logins().connect(node)) {
+  private HostReport inspect(NodeSpec node, int position)
+      throws RemoteException, InterruptedException {
+    try (RemoteNode host = connectTask.connector().logins().connect(node, position)) {
       return HostInspector.inspect(host, frame.context().clock());
     }
   }

@@ -92,7 +92,7 @@ record SampleViews(
             _ -> {});
     var tester =
         new HostTester(
-            node -> {
+            (node, _) -> {
               throw sampled(node);
             },
             fxExecutor);

@@ -16,9 +16,10 @@ public record HostTester(Inspector inspector, Executor fxExecutor) {
   public interface Inspector {
     /// Inspects the host.
     ///
+    /// @param position the host's position in the form
     /// @throws RemoteException if connecting or querying fails
     /// @throws InterruptedException if the calling thread was interrupted
-    HostReport inspect(NodeSpec node) throws RemoteException, InterruptedException;
+    HostReport inspect(NodeSpec node, int position) throws RemoteException, InterruptedException;
   }
 
   /// Tests each node whose login fields are complete.
@@ -33,14 +34,14 @@ public record HostTester(Inspector inspector, Executor fxExecutor) {
         .name("futago-test " + login.name())
         .start(
             () -> {
-              NodeCheck check = check(login);
+              NodeCheck check = check(login, node);
               fxExecutor.execute(() -> model.checked(node, check));
             });
   }
 
-  private NodeCheck check(NodeSpec login) {
+  private NodeCheck check(NodeSpec login, int node) {
     try {
-      return new NodeCheck.Found(inspector.inspect(login));
+      return new NodeCheck.Found(inspector.inspect(login, node));
     } catch (RemoteException e) {
       return new NodeCheck.Failed(List.of(e.userMessage(), e.remedy()));
     } catch (InterruptedException e) {

@@ -97,8 +97,13 @@ class PasswordsTest extends WindowFixture {
   @Test
   void bothHostsAskInOneFormAndOnlyTheMistypedOneAgain() throws Exception {
     var logins = new Logins(context().connector(), Map.of(), dialogs());
-    List<Future<RemoteNode>> both =
-        plan.spec().nodes().stream().map(node -> begun(() -> logins.connect(node))).toList();
+    Future<RemoteNode> bob = begun(() -> logins.connect(plan.sby(), 1));
+    window.await(() -> fields().size() == 1);
+    List<Future<RemoteNode>> both = List.of(begun(() -> logins.connect(plan.act(), 0)), bob);
+    window.await(() -> fields().size() == 2);
+    assertThat(fields().getFirst().getAccessibleText()).contains("alice");
+    assertThat(window.ask(() -> fields().getFirst().getScene().getFocusOwner()))
+        .isEqualTo(fields().getFirst());
     answer("alice", "");
     window.await(
         () ->
@@ -112,6 +117,18 @@ class PasswordsTest extends WindowFixture {
     assertThat(begun(() -> logins.connect(plan.act())).get(60, TimeUnit.SECONDS).name())
         .isEqualTo("alice");
     assertThat(logins.connectWithoutPrompts(plan.sby()).name()).isEqualTo("bob");
+  }
+
+  @Test
+  void aHostThatAnswersLateDoesNotDisplaceWhatIsBeingTyped() throws Exception {
+    var logins = new Logins(context().connector(), Map.of(), dialogs());
+    Future<RemoteNode> bob = begun(() -> logins.connect(plan.sby(), 1));
+    window.await(() -> fields().size() == 1);
+    window.write("#dialog-secret", "b");
+    Future<RemoteNode> alice = begun(() -> logins.connect(plan.act(), 0));
+    answer("bob", "alice");
+    assertThat(bob.get(60, TimeUnit.SECONDS).name()).isEqualTo("bob");
+    assertThat(alice.get(60, TimeUnit.SECONDS).name()).isEqualTo("alice");
   }
 
   @Test

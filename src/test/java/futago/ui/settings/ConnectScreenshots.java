@@ -36,7 +36,7 @@ class ConnectScreenshots {
           var model = new ConnectModel();
           var tester =
               new HostTester(
-                  _ -> {
+                  (_, _) -> {
                     throw new AssertionError("nobody tests");
                   },
                   Platform::runLater);
