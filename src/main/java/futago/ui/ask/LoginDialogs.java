@@ -92,7 +92,14 @@ public final class LoginDialogs implements Credentials, HostKeyPolicy {
 
   @Override
   public void onWarning(Message note) {
-    fxExecutor.execute(() -> dialogs.showMessage("ui.login.note", language.format(note)));
+    warn("ui.login.warning", note);
+  }
+
+  /// Shows a warning without waiting for the user.
+  ///
+  /// @param title the message key of the title
+  public void warn(String title, Message warning) {
+    fxExecutor.execute(() -> dialogs.showMessage(title, language.format(warning)));
   }
 
   /// Shows a new backup key, waits, and returns whether the user typed it back. The key is masked

@@ -88,6 +88,12 @@ final class BackupDialogs implements BackupAccess.UserPrompt {
         this);
   }
 
+  /// Shows a warning of the build plan: backups are postponed, or they require a restart.
+  void warn(BackupInput input, Message warning) {
+    boolean postponed = input.repositoryCheck() instanceof RepositoryCheck.Failed;
+    dialogs.warn(postponed ? "ui.backup.postponed.title" : "ui.backup.restart.title", warning);
+  }
+
   @Override
   public Optional<Secret> secret(Message question) {
     return dialogs

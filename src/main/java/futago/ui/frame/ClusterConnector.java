@@ -104,7 +104,7 @@ record ClusterConnector(
         new BuildSecrets(
             given.postgres(), given.fencingSecrets(), alertSecrets.fresh(), backups.resolve(site));
     Proposal.Ready proposal = new Apply(RunOptions.defaults(), all).propose(site);
-    proposal.warnings().forEach(dialogs::onWarning);
+    proposal.warnings().forEach(warning -> backups.warn(all.backups(), warning));
     return PlannedCluster.of(proposal, site, file, Optional.empty())
         .with(all.backups().repositoryCheck());
   }
