@@ -54,7 +54,10 @@ final class FieldView extends VBox {
             });
     input.accessibleTextProperty().bind(name);
     if (!field.prompt().isEmpty()) {
-      input.promptTextProperty().bind(form.language().bind(field.prompt()));
+      // Gray alone does not set a placeholder apart from a value at the required contrast.
+      input
+          .promptTextProperty()
+          .bind(form.language().bind("ui.connect.placeholder", Message.of(field.prompt())));
     }
     input
         .focusedProperty()
