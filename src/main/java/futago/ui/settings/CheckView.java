@@ -5,17 +5,11 @@ import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.stream.Collectors;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/// Shows the result of a host's connection test, with its disks and interfaces to pick from.
+/// Shows the result of a host's connection test.
 final class CheckView extends VBox {
-  private static final long MIB = 1024 * 1024;
-
   private final int node;
   private final ConnectModel model;
   private final Language language;
@@ -26,12 +20,7 @@ final class CheckView extends VBox {
     this.model = form.model();
     this.language = form.language();
     Widgets.styled(this, "#check-" + node, "check");
-    language.observe(
-        this::update,
-        model.check(node),
-        model.text(FormField.nodeDisk(node)),
-        model.text(FormField.nodeInterface(node)),
-        model.diskKind());
+    language.observe(this::update, model.check(node), model.diskKind());
   }
 
   private void update() {
@@ -71,66 +60,9 @@ final class CheckView extends VBox {
         report.installed().isEmpty()
             ? language.format("ui.connect.nothing-installed")
             : language.format("ui.connect.installed", String.join(", ", report.installed())));
-    interfaces(report.interfaces());
-    if (model.diskKind().get() == ConnectModel.DiskKind.DEVICE) {
-      disks(report.disks());
-    }
-  }
-
-  private void interfaces(List<HostReport.Interface> interfaces) {
-    if (interfaces.isEmpty()) {
-      return;
-    }
-    group("ui.connect.interfaces");
-    interfaces.stream()
-        .collect(
-            Collectors.groupingBy(
-                HostReport.Interface::name,
-                LinkedHashMap::new,
-                Collectors.mapping(HostReport.Interface::address, Collectors.joining(", "))))
-        .forEach((name, addresses) -> pick(FormField.nodeInterface(node), name, addresses, true));
-  }
-
-  private void disks(List<HostReport.Disk> disks) {
-    group("ui.connect.disks");
-    if (disks.isEmpty()) {
-      addNote(language.format("ui.connect.no-disks"));
-    }
-    for (HostReport.Disk disk : disks) {
-      String size = language.kib(disk.bytes() / 1024);
-      pick(
-          FormField.nodeDisk(node),
-          disk.path(),
-          language.format("ui.connect.disk-row", size, content(disk)),
-          disk.mount().isEmpty() && !disk.partitioned() && disk.bytes() >= 256 * MIB);
-    }
-  }
-
-  private String content(HostReport.Disk disk) {
-    if (disk.mount().isPresent()) {
-      return language.format(
-          "ui.connect.disk-mounted", disk.content().orElse("?"), disk.mount().get());
-    }
-    if (disk.partitioned()) {
-      return language.format("ui.connect.disk-divided");
-    }
-    return disk.content()
-        .map(content -> language.format("ui.connect.disk-holds", content))
-        .orElseGet(() -> language.format("ui.connect.disk-empty"));
-  }
-
-  /// Adds a choice. A disk that is in use is disabled but still listed, so that it does not seem to
-  /// be missing.
-  private void pick(FormField field, String value, String detail, boolean possible) {
-    boolean chosen = model.text(field).get().strip().equals(value);
-    Button button =
-        PickButton.of("pick-" + node, value, detail, chosen, () -> model.text(field).set(value));
-    button.setDisable(!possible);
-    getChildren().add(button);
-  }
-
-  private void group(String key) {
-    getChildren().add(Widgets.label(language.format(key), "field-group"));
+    warn(
+        report.disks().isEmpty() && model.diskKind().get() == ConnectModel.DiskKind.DEVICE,
+        "ui.connect.no-disks");
   }
 
   private void warn(boolean holds, String key, Object... arguments) {

@@ -5,6 +5,7 @@ import futago.ui.theme.Scrolling;
 import futago.ui.theme.Widgets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
@@ -101,6 +102,15 @@ final class FieldView extends VBox {
     hint = Optional.of(why);
     update();
     focus();
+  }
+
+  /// Adds a drop-down list.
+  ///
+  /// @param sources the values on which the choices depend
+  void addChoices(Supplier<List<Choice>> choices, ObservableValue<?>... sources) {
+    int index = getChildren().indexOf(input);
+    getChildren().remove(index);
+    getChildren().add(index, new ChoiceField(input, form.language(), choices, sources));
   }
 
   /// Detaches the validation message label so that the caller can place it elsewhere.

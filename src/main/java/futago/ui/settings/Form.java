@@ -100,11 +100,9 @@ record Form(ConnectModel model, Language language, List<FieldView> fields) {
     return row;
   }
 
-  /// Shows a field only while the condition is true.
-  void showWhen(FormField field, ObservableValue<Boolean> when) {
-    fields.stream()
-        .filter(view -> view.field().equals(field))
-        .forEach(it -> Widgets.showWhen(it, when));
+  /// Returns the view of a field that has already been created.
+  FieldView view(FormField field) {
+    return fields.stream().filter(view -> view.field().equals(field)).findFirst().orElseThrow();
   }
 
   void focus(FormField field) {

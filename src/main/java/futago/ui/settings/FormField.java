@@ -133,7 +133,7 @@ record FormField(String path, Kind kind, String preset, String name, String prom
 
   static FormField linkInterface(int node) {
     return text(of(node, "replication.interface"), "ui.connect.interface")
-        .withPrompt("ui.connect.disk.prompt");
+        .withPrompt("ui.connect.link.interface.prompt");
   }
 
   static FormField linkAddress(int node) {

@@ -27,7 +27,11 @@ final class HostCard {
             Widgets.label(form.language().bind("ui.connect.login"), "field-group"),
             form.login(FormField.login(node)),
             new CheckView(node, form));
-    form.showWhen(disk, form.model().diskKind().isEqualTo(ConnectModel.DiskKind.DEVICE));
+    var detected = new DetectedChoices(node, form);
+    detected.offer(FormField.nodeInterface(node), detected::interfaces);
+    detected.offer(disk, detected::disks);
+    Widgets.showWhen(
+        form.view(disk), form.model().diskKind().isEqualTo(ConnectModel.DiskKind.DEVICE));
     card.setMinWidth(0);
     return card;
   }

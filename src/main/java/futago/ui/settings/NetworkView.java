@@ -65,14 +65,14 @@ final class NetworkView extends Region {
     Widgets.setChildren(
         box,
         label(name.isEmpty() ? language.format(otherwise) : name, "network-name"),
-        label(place.isEmpty() ? "–" : place, "pick-detail"),
-        label(typed(FormField.nodeInterface(node)), "pick-detail"),
+        label(place.isEmpty() ? "–" : place, "network-detail"),
+        label(typed(FormField.nodeInterface(node)), "network-detail"),
         label(
             disk.isEmpty() ? language.format("ui.connect.network.no-disk") : disk, "network-disk"));
     String second = typed(FormField.linkAddress(node));
     if (!second.isEmpty()) {
       String card = typed(FormField.linkInterface(node));
-      box.getChildren().add(label(second + (card.isEmpty() ? "" : " · " + card), "pick-detail"));
+      box.getChildren().add(label(second + (card.isEmpty() ? "" : " · " + card), "network-detail"));
     }
     box.getStyleClass().setAll("network-host", node == 0 ? "serves" : "waits");
     Widgets.toggleStyle(box, "missing", name.isEmpty() || place.isEmpty());

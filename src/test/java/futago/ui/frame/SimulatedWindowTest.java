@@ -66,9 +66,11 @@ class SimulatedWindowTest {
   }
 
   private static void pickTheDisk(TestWindow window) {
-    assertThat(window.words("#check-0")).contains("eth0", "192.168.137.101", "/dev/sdb1");
+    window.write("#field-nodes-0-interface", "x");
+    window.choose("#field-nodes-0-interface-choices", "#choice-eth0");
+    assertThat(window.text("#field-nodes-0-interface")).isEqualTo("eth0");
     window.write("#field-nodes-0-disk-device", "/dev/x");
-    window.fire("#pick-0-dev-sdb1");
+    window.choose("#field-nodes-0-disk-device-choices", "#choice-dev-sdb1");
     assertThat(window.text("#field-nodes-0-disk-device")).isEqualTo("/dev/sdb1");
   }
 }
