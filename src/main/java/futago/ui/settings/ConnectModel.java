@@ -34,6 +34,7 @@ public final class ConnectModel {
   private final Set<FormField> touched = new HashSet<>();
   private final Value<ObjectNode> draftJson = new Value<>(Draft.empty().withoutSecrets());
   private final AlertFields alerts = new AlertFields();
+  private final SubnetCheck subnet = new SubnetCheck();
   private Draft base = Draft.empty();
   private boolean strict;
   private boolean loading;
@@ -64,6 +65,8 @@ public final class ConnectModel {
     fenceDevices =
         List.of(new FenceDeviceInput(0, typed::get), new FenceDeviceInput(1, typed::get));
     diskKind.addListener((_, _, _) -> check());
+    text(FormField.ADDRESS).addListener((_, _, _) -> subnet.overruled().set(false));
+    subnet.overruled().addListener((_, _, _) -> check());
     check();
   }
 
@@ -117,6 +120,10 @@ public final class ConnectModel {
 
   ObjectProperty<DiskKind> diskKind() {
     return diskKind;
+  }
+
+  SubnetCheck subnet() {
+    return subnet;
   }
 
   /// The kind of a node's fence device.
@@ -254,6 +261,14 @@ public final class ConnectModel {
     spec.set(reading.spec());
     draftJson.set(draft().withoutSecrets());
     var shown = new LinkedHashMap<>(new FieldProblems(this, fenceDevices).of(reading.problems()));
+    // A malformed address is not compared with the hosts' subnets.
+    boolean wellFormed = !shown.containsKey(FormField.ADDRESS.path());
+    List<Message> outside =
+        subnet.check(
+            text(FormField.ADDRESS).get(), checks.stream().filter(_ -> wellFormed).map(Value::get));
+    if (!outside.isEmpty()) {
+      shown.put(FormField.ADDRESS.path(), outside);
+    }
     shown.keySet().removeIf(path -> !shouldShow(path));
     problems.set(Map.copyOf(shown));
   }

@@ -145,11 +145,7 @@ public final class ConnectView extends Columns {
         Widgets.button(language.bind("ui.connect.test"), () -> test(tester), "#connect-test");
     test.setMaxWidth(Double.MAX_VALUE);
     Button go =
-        Widgets.button(
-            language.bind("ui.connect.go"),
-            () -> submit(callbacks.proceed()),
-            "#connect-go",
-            "primary");
+        Widgets.button(language.bind("ui.connect.go"), this::proceed, "#connect-go", "primary");
     go.setMaxWidth(Double.MAX_VALUE);
     go.setDefaultButton(true);
     Button preview =
@@ -261,6 +257,11 @@ public final class ConnectView extends Columns {
     int wrong = form.model().problems().get().size();
     count.setText(wrong == 0 ? "" : language.format("ui.connect.problems", wrong));
     Widgets.setShown(count, wrong > 0);
+  }
+
+  /// Continues only if no field is flagged. A valid spec can still contradict the tested hosts.
+  private void proceed() {
+    form.model().validateAll().ifPresentOrElse(form::focus, () -> submit(callbacks.proceed()));
   }
 
   /// Passes the spec on if it is valid; otherwise focuses the first invalid field.

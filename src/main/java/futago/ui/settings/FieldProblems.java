@@ -1,16 +1,12 @@
 package futago.ui.settings;
 
-import futago.operation.build.HostReport;
 import futago.spec.Problem;
-import futago.spec.VirtualIp;
-import futago.text.AsciiNormalizer;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Maps each validation problem to the form field where the user expects it, and adapts its
@@ -27,12 +23,6 @@ record FieldProblems(ConnectModel model, List<FenceDeviceInput> fenceDevices) {
     for (Problem problem : problems) {
       for (String path : fieldsOf(problem.path())) {
         found.computeIfAbsent(path, _ -> new ArrayList<>()).add(messageFor(problem, path));
-      }
-    }
-    if (!found.containsKey(FormField.ADDRESS.path())) {
-      List<Message> outsideSubnet = subnetProblems();
-      if (!outsideSubnet.isEmpty()) {
-        found.put(FormField.ADDRESS.path(), outsideSubnet);
       }
     }
     return found;
@@ -82,29 +72,5 @@ record FieldProblems(ConnectModel model, List<FenceDeviceInput> fenceDevices) {
             .filter(field -> model.text(field).get().isBlank())
             .map(FormField::path)
             .toList();
-  }
-
-  /// Reports each tested host that has no interface in the virtual IP's subnet.
-  private List<Message> subnetProblems() {
-    String address = AsciiNormalizer.text(model.text(FormField.ADDRESS).get());
-    var virtualIp = new VirtualIp(address, 0);
-    var messages = new ArrayList<Message>();
-    for (int node = 0; node < 2; node++) {
-      if (!address.isEmpty() && model.check(node).get() instanceof NodeCheck.Found found) {
-        List<HostReport.Interface> joined = found.report().interfaces();
-        if (!joined.isEmpty()
-            && joined.stream().noneMatch(it -> virtualIp.isInSubnetOf(it.address(), it.prefix()))) {
-          messages.add(
-              Message.of(
-                  "ui.connect.virtual-ip.nowhere",
-                  address,
-                  found.report().node(),
-                  joined.stream()
-                      .map(it -> it.name() + " " + it.address() + "/" + it.prefix())
-                      .collect(Collectors.joining(", "))));
-        }
-      }
-    }
-    return messages;
   }
 }

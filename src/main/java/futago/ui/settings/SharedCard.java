@@ -7,6 +7,7 @@ import futago.ui.theme.Widgets;
 import java.util.List;
 import javafx.beans.property.ObjectProperty;
 import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.layout.VBox;
 
 /// The form section for cluster-wide settings: virtual IP, disk type, PostgreSQL and DRBD.
@@ -22,6 +23,7 @@ final class SharedCard {
     return Form.card(
         Widgets.label(language.bind("ui.connect.shared"), "section-title"),
         form.grid(List.of(34, 44, 22), FormField.NAME, FormField.ADDRESS, FormField.PREFIX),
+        overruleSubnet(form),
         form.grid(
             List.of(16, 14, 26, 44),
             FormField.VERSION,
@@ -41,6 +43,15 @@ final class SharedCard {
             "ui.connect.drbd",
             path -> path.matches("drbd\\.(?!disk).*"),
             drbd(form)));
+  }
+
+  private static CheckBox overruleSubnet(Form form) {
+    SubnetCheck subnet = form.model().subnet();
+    CheckBox box = Widgets.styled(new CheckBox(), "#virtual-ip-anyway");
+    box.textProperty().bind(form.language().bind("ui.connect.virtual-ip.anyway"));
+    box.setWrapText(true);
+    box.selectedProperty().bindBidirectional(subnet.overruled());
+    return Widgets.showWhen(box, subnet.failed());
   }
 
   private static VBox drbd(Form form) {
