@@ -1,14 +1,12 @@
 package futago.ui.frame;
 
 import futago.local.Folders;
-import futago.log.DebugLog;
-import futago.operation.build.Site;
-import futago.remote.RemoteException;
 import futago.remote.ssh.SshKeys;
 import futago.spec.ClusterSpec;
 import futago.stage.backup.RepositoryCheck;
 import futago.text.Message;
 import futago.ui.settings.BackupAssistant;
+import futago.ui.settings.TestResult;
 import futago.ui.theme.FileDialogs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,29 +43,8 @@ record BackupSetup(Frame frame, ConnectTask connectTask) implements BackupAssist
 
   @Override
   public void test(ClusterSpec spec, Consumer<TestResult> done) {
-    Thread.ofPlatform()
-        .daemon()
-        .name("futago-test-repository")
-        .start(
-            () -> {
-              TestResult result = resultOf(spec);
-              connectTask.fxExecutor().execute(() -> done.accept(result));
-            });
-  }
-
-  private TestResult resultOf(ClusterSpec spec) {
-    try (Site site = connectTask.connector().site(spec.withoutWitness())) {
-      return describe(connectTask.connector().backups().test(site));
-    } catch (ClusterConnector.NotOpenedException e) {
-      return new TestResult(false, e.messages());
-    } catch (RemoteException e) {
-      return new TestResult(false, List.of(e.userMessage(), e.remedy()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new TestResult(false, List.of());
-    } catch (RuntimeException e) {
-      return new TestResult(false, List.of(DebugLog.internalError(e)));
-    }
+    new SiteTester(connectTask)
+        .start(spec, site -> describe(connectTask.connector().backups().test(site)), done);
   }
 
   private static TestResult describe(RepositoryCheck check) {

@@ -1,10 +1,8 @@
 package futago.ui.settings;
 
 import futago.spec.ClusterSpec;
-import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -14,9 +12,6 @@ public interface BackupAssistant {
   ///
   /// @param publicKey the line to add to `authorized_keys` on the server
   record Key(Path file, String publicKey) {}
-
-  /// The result of testing a repository.
-  record TestResult(boolean usable, List<Message> messages) {}
 
   /// Creates the cluster's key, or returns the one that was created earlier.
   Key createKey(String cluster) throws IOException;

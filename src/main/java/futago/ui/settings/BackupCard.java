@@ -6,18 +6,14 @@ import futago.text.Message;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Segments;
-import futago.ui.theme.Value;
 import futago.ui.theme.Widgets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
@@ -32,13 +28,14 @@ final class BackupCard {
   private final Language language;
   private final BackupAssistant assistant;
   private final RepositoryInput input;
-  private final Value<Optional<BackupAssistant.TestResult>> result = new Value<>(Optional.empty());
+  private final TestRow test;
 
   private BackupCard(Form form, BackupAssistant assistant) {
     this.form = form;
     this.language = form.language();
     this.assistant = assistant;
     this.input = new RepositoryInput(form.model().text(FormField.BACKUP));
+    this.test = new TestRow(form, "#backup-test", "ui.backup.test", this::test);
   }
 
   static VBox of(Form form, BackupAssistant assistant) {
@@ -75,7 +72,7 @@ final class BackupCard {
         form.grid(
             List.of(60, 20, 20), FormField.BACKUP, FormField.BACKUP_DAYS, FormField.BACKUP_AT),
         Widgets.wrappingLabel(language.bind("ui.backup.form"), "remedy"),
-        test());
+        test);
   }
 
   private static String key(Kind kind, String part) {
@@ -149,55 +146,15 @@ final class BackupCard {
       file.set(key.file().toString());
       publicKey.setText(key.publicKey());
     } catch (IOException e) {
-      fail(Message.of("ui.backup.key.not-created", e.toString()));
+      test.show(TestResult.failed(Message.of("ui.backup.key.not-created", e.toString())));
     }
   }
 
-  private HBox test() {
-    Button button =
-        Widgets.button(language.bind("ui.backup.test"), () -> {}, "#backup-test", "small");
-    button.setOnAction(_ -> test(button));
-    Label outcome = Widgets.growWidth(Widgets.wrappingLabel("", "#backup-test-result"));
-    language.observe(
-        () -> {
-          Stream<Message> messages =
-              button.isDisable()
-                  ? Stream.of(Message.of("ui.backup.testing"))
-                  : result.get().stream().flatMap(each -> each.messages().stream());
-          outcome.setText(messages.map(language::format).collect(Collectors.joining("\n")));
-          Widgets.toggleStyle(
-              outcome,
-              "check-good",
-              result.get().filter(BackupAssistant.TestResult::usable).isPresent());
-          Widgets.toggleStyle(
-              outcome, "check-bad", result.get().filter(each -> !each.usable()).isPresent());
-        },
-        result,
-        button.disableProperty());
-    form.model().draftJson().addListener((_, _, _) -> result.set(Optional.empty()));
-    return new HBox(10, button, outcome);
-  }
-
-  private void test(Button button) {
-    form.model().validateAll();
-    Optional<ClusterSpec> spec =
-        form.model().spec().get().filter(each -> each.backup().isPresent());
-    if (spec.isEmpty()) {
-      fail(Message.of("ui.backup.test.incomplete"));
-      return;
+  private void test(ClusterSpec spec, Consumer<TestResult> done) {
+    if (spec.backup().isPresent()) {
+      assistant.test(spec, done);
+    } else {
+      done.accept(TestResult.failed(Message.of("ui.backup.test.incomplete")));
     }
-    result.set(Optional.empty());
-    button.setDisable(true);
-    assistant.test(
-        spec.get(),
-        tested -> {
-          button.setDisable(false);
-          // The result says nothing about settings that were changed during the test.
-          result.set(Optional.of(tested).filter(_ -> form.model().spec().get().equals(spec)));
-        });
-  }
-
-  private void fail(Message why) {
-    result.set(Optional.of(new BackupAssistant.TestResult(false, List.of(why))));
   }
 }

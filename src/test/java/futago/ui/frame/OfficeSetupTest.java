@@ -54,9 +54,11 @@ class OfficeSetupTest extends WindowFixture {
     window.fire("#backup-create-key");
     assertThat(window.text("#backup-public-key")).isEqualTo(publicKey);
 
-    window.fire("#backup-test");
+    window.on(() -> Scrolling.to(window.part(Node.class, "#backup-test")));
+    window.click("#backup-test");
     window.await(() -> window.has("#backup-test-result.check-bad"));
     assertThat(window.text("#backup-test-result")).contains("alice", "bob");
+    assertThat(window.isFocused("#backup-test")).isTrue();
     window.on(() -> Scrolling.to(window.part(Node.class, "#backup-create-key")));
     new PictureSeries(window, "backup").accept("nas");
   }
