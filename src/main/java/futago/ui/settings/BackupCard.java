@@ -3,7 +3,6 @@ package futago.ui.settings;
 import futago.spec.BackupRepository.Kind;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
-import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Segments;
 import futago.ui.theme.Widgets;
@@ -12,10 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.control.Label;
-import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
@@ -56,21 +54,34 @@ final class BackupCard {
     KINDS.forEach(
         kind -> kinds.getButtons().get(KINDS.indexOf(kind)).setId("backup-kind-" + kind.id()));
     ObservableValue<Boolean> remote = input.kind().map(kind -> kind != Kind.SHARE);
-    return new VBox(
-        10,
-        kinds,
-        Widgets.wrappingLabel(textOfKind("about"), "remedy"),
+    var parts =
         new HBox(
             12,
             Widgets.showWhen(part("server", input.server()), remote),
             Widgets.showWhen(part("user", input.user()), remote),
-            part("path", input.path())),
+            part("path", input.path()));
+    // The location is invalid until its last part is typed, which must not unfold it.
+    parts
+        .focusWithinProperty()
+        .addListener((_, _, typing) -> form.model().deferProblems(FormField.BACKUP, typing));
+    return new VBox(
+        10,
+        kinds,
+        Widgets.wrappingLabel(textOfKind("about"), "remedy"),
+        parts,
+        Widgets.showWhen(
+            new ShareMountView(form, input.path()), input.kind().isEqualTo(Kind.SHARE)),
         Widgets.showWhen(identity(), isNeeded(FormField.BACKUP_IDENTITY, Kind::usesSsh)),
         Widgets.showWhen(
             form.field(FormField.BACKUP_REGION),
             isNeeded(FormField.BACKUP_REGION, kind -> kind == Kind.S3)),
-        form.grid(
-            List.of(60, 20, 20), FormField.BACKUP, FormField.BACKUP_DAYS, FormField.BACKUP_AT),
+        form.grid(List.of(33, 33, 34), FormField.BACKUP_DAYS, FormField.BACKUP_AT),
+        new CollapsibleSection(
+            form,
+            "#more-backup-url",
+            "ui.backup.url",
+            FormField.BACKUP.path()::equals,
+            form.field(FormField.BACKUP)),
         Widgets.wrappingLabel(language.bind("ui.backup.form"), "remedy"),
         test);
   }
@@ -84,16 +95,11 @@ final class BackupCard {
   }
 
   private VBox part(String name, StringProperty text) {
-    TextField field = Widgets.styled(new TextField(), "#backup-" + name);
-    field.textProperty().bindBidirectional(text);
     // A share has only a path, and a repository host has the same parts as a NAS.
     ObservableValue<String> label =
         language.bindKey(
             () -> key(input.kind().get() == Kind.S3 ? Kind.S3 : Kind.SFTP, name), input.kind());
-    field.accessibleTextProperty().bind(label);
-    VBox box = Widgets.growWidth(new VBox(3, Widgets.label(label, "field-name"), field));
-    box.setPrefWidth(0);
-    return box;
+    return Form.part("#backup-" + name, label, text);
   }
 
   /// A field that has a value stays visible, so that it can be cleared.
@@ -106,18 +112,10 @@ final class BackupCard {
 
   private VBox identity() {
     StringProperty file = form.model().text(FormField.BACKUP_IDENTITY);
-    Label publicKey = Widgets.wrappingLabel("", "#backup-public-key", "md-block");
+    var publicKey = new SimpleStringProperty("");
     var created =
-        new VBox(
-            4,
-            Widgets.wrappingLabel(language.bind("ui.backup.key.authorize")),
-            publicKey,
-            Widgets.button(
-                Icon.COPY.of(14),
-                language.bind("ui.copy"),
-                () -> Widgets.copy(publicKey.getText()),
-                "link"));
-    file.addListener((_, _, _) -> publicKey.setText(""));
+        new CopyBlock(language, "ui.backup.key.authorize", "#backup-public-key", publicKey);
+    file.addListener((_, _, _) -> publicKey.set(""));
     return new VBox(
         6,
         form.field(FormField.BACKUP_IDENTITY),
@@ -137,14 +135,14 @@ final class BackupCard {
                 () -> assistant.chooseKey().map(Path::toString).ifPresent(file::set),
                 "#backup-browse",
                 "small")),
-        Widgets.showWhen(created, publicKey.textProperty().isNotEmpty()));
+        Widgets.showWhen(created, publicKey.isNotEmpty()));
   }
 
-  private void createKey(StringProperty file, Label publicKey) {
+  private void createKey(StringProperty file, StringProperty publicKey) {
     try {
       BackupAssistant.Key key = assistant.createKey(form.model().text(FormField.NAME).get());
       file.set(key.file().toString());
-      publicKey.setText(key.publicKey());
+      publicKey.set(key.publicKey());
     } catch (IOException e) {
       test.show(TestResult.failed(Message.of("ui.backup.key.not-created", e.toString())));
     }

@@ -32,6 +32,7 @@ public final class ConnectModel {
       List.of(new Value<>(new NodeCheck.None()), new Value<>(new NodeCheck.None()));
   private final List<FenceDeviceInput> fenceDevices;
   private final Set<FormField> touched = new HashSet<>();
+  private final Set<String> deferred = new HashSet<>();
   private final Value<ObjectNode> draftJson = new Value<>(Draft.empty().withoutSecrets());
   private final AlertFields alerts = new AlertFields();
   private final SubnetCheck subnet = new SubnetCheck();
@@ -188,11 +189,21 @@ public final class ConnectModel {
     }
   }
 
+  /// Holds back a field's new problems while its value is being composed in other controls.
+  void deferProblems(FormField field, boolean composing) {
+    if (composing && !problems.get().containsKey(field.path())) {
+      deferred.add(field.path());
+    } else if (deferred.remove(field.path())) {
+      check();
+    }
+  }
+
   /// Displays all problems from now on, including those of unvisited fields.
   ///
   /// @return the first field with a problem
   Optional<FormField> validateAll() {
     strict = true;
+    deferred.clear();
     check();
     return typed.keySet().stream()
         .filter(field -> problems.get().containsKey(field.path()))
@@ -269,7 +280,7 @@ public final class ConnectModel {
     if (!outside.isEmpty()) {
       shown.put(FormField.ADDRESS.path(), outside);
     }
-    shown.keySet().removeIf(path -> !shouldShow(path));
+    shown.keySet().removeIf(path -> deferred.contains(path) || !shouldShow(path));
     problems.set(Map.copyOf(shown));
   }
 

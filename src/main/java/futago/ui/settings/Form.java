@@ -6,11 +6,13 @@ import futago.ui.theme.Widgets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
@@ -34,6 +36,16 @@ record Form(ConnectModel model, Language language, List<FieldView> fields) {
     var view = new FieldView(this, field, name);
     fields.add(view);
     return view;
+  }
+
+  /// Creates a text field that has no path in the spec. The parts in a row have equal widths.
+  static VBox part(String id, ObservableValue<String> name, StringProperty text) {
+    TextField input = Widgets.styled(new TextField(), id);
+    input.textProperty().bindBidirectional(text);
+    input.accessibleTextProperty().bind(name);
+    VBox box = Widgets.growWidth(new VBox(3, Widgets.label(name, "field-name"), input));
+    box.setPrefWidth(0);
+    return box;
   }
 
   /// Creates a check box for a boolean field.

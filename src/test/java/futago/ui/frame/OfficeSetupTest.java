@@ -64,6 +64,40 @@ class OfficeSetupTest extends WindowFixture {
   }
 
   @Test
+  void theRepositoryUrlUnfoldsOnlyIfItsPartsAreLeftIncomplete() throws Exception {
+    fillIn();
+    window.fire("#more-backup");
+    window.on(window.part(Node.class, "#backup-server")::requestFocus);
+    window.write("#backup-server", "nas");
+    window.press(KeyCode.TAB);
+    window.write("#backup-user", "backup");
+    assertThat(window.has("#field-backup-to")).isFalse();
+
+    window.on(window.part(Node.class, "#backup-create-key")::requestFocus);
+    assertThat(window.has("#field-backup-to-problem")).isTrue();
+  }
+
+  @Test
+  void aShareGetsTheLineAndTheCommandsThatMountIt() throws Exception {
+    fillIn();
+    window.fire("#more-backup");
+    window.draw();
+    window.fire("#backup-kind-share");
+    window.write("#backup-path", "/mnt/backup");
+    window.write("#share-server", "nas");
+    assertThat(window.has("#share-fstab")).isFalse();
+    window.write("#share-export", "/volume1/pg");
+    assertThat(window.text("#share-fstab")).startsWith("nas:/volume1/pg /mnt/backup nfs ");
+    assertThat(window.has("#share-commands")).isTrue();
+    assertThat(window.has("#field-backup-to")).isFalse();
+    window.on(() -> Scrolling.to(window.part(Node.class, "#share-fstab")));
+    new PictureSeries(window, "backup").accept("share");
+
+    window.write("#backup-path", "/mnt/pgsql-data/backup");
+    assertThat(window.has("#share-commands")).isFalse();
+  }
+
+  @Test
   void theConnectionTestReportsBesideItsButton() throws Exception {
     fillIn();
     window.write("#field-nodes-1-address", "not an address");

@@ -1,0 +1,48 @@
+package futago.ui.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.ui.settings.ShareMount.Protocol;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ShareMountTest {
+  @ParameterizedTest
+  @CsvSource({
+    "NFS, ｎａｓ, volume1/pg, /mnt/backup/, nas:/volume1/pg /mnt/backup nfs",
+    "NFS, [fd00::9], /, /srv/pg, [fd00::9]:/ /srv/pg nfs",
+    "SMB, \\\\nas, My Backups\\pg, /mnt/backup, //nas/My\\040Backups/pg /mnt/backup cifs"
+  })
+  void theFstabLineHasSixColumnsAndCannotBlockTheBoot(
+      Protocol protocol, String server, String export, String directory, String start) {
+    String line = ShareMount.of(protocol, server, export, directory).orElseThrow().fstabLine();
+    assertThat(line).startsWith(start + " ");
+    assertThat(line.split(" ")).hasSize(6);
+    assertThat(line.split(" ")[3].split(",")).contains("nofail", "_netdev", "x-systemd.automount");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', pg, /mnt/backup",
+    "my nas, pg, /mnt/backup",
+    "nas, '', /mnt/backup",
+    "nas, pg, /var/lib",
+    "nas, pg, /mnt",
+    "nas, pg, /mnt/../etc"
+  })
+  void incompleteInputAndSystemDirectoriesGetNoCommands(
+      String server, String export, String directory) {
+    for (Protocol protocol : Protocol.values()) {
+      assertThat(ShareMount.of(protocol, server, export, directory)).isEmpty();
+    }
+  }
+
+  @Test
+  void theCommandsWriteTheCredentialsFileThatTheFstabLineNames() {
+    ShareMount mount = ShareMount.of(Protocol.SMB, "nas", "pg", "/mnt/backup").orElseThrow();
+    String file = mount.fstabLine().replaceFirst(".*credentials=([^,]+),.*", "$1");
+    assertThat(mount.commands())
+        .containsSubsequence("install -m 600 /dev/null " + file, ">" + file);
+  }
+}
