@@ -78,6 +78,24 @@ public record ClusterSpec(
     return withHosts(nodes, Optional.empty());
   }
 
+  /// Returns a copy with other notification channels.
+  public ClusterSpec withChannels(List<AlertChannel> channels) {
+    var other = new AlertsSpec(channels, alerts.language(), alerts.prometheus(), alerts.muted());
+    return new ClusterSpec(
+        name,
+        nodes,
+        virtualIp,
+        drbd,
+        postgresql,
+        pacemaker,
+        platform,
+        el6,
+        witness,
+        backup,
+        other,
+        failover);
+  }
+
   /// Returns a copy with other nodes and another witness.
   public ClusterSpec withHosts(List<NodeSpec> otherNodes, Optional<WitnessSpec> otherWitness) {
     return new ClusterSpec(

@@ -35,6 +35,7 @@ public final class AlertSecrets {
           + AlertProgram.STATE;
 
   private final Map<String, Secret> fresh = new HashMap<>();
+  private final Map<String, Secret> found = new HashMap<>();
   private final List<Question> questions = new ArrayList<>();
 
   /// A secret that the user must be prompted for.
@@ -113,6 +114,7 @@ public final class AlertSecrets {
     Optional<Secret> own =
         given.isPresent() ? normalize(channel, given.get()) : channel.secretUrl();
     Optional<Secret> wanted = Stream.concat(own.stream(), held.stream()).findFirst();
+    wanted.ifPresent(it -> found.put(channel.id(), it));
     wanted.filter(it -> !held.equals(List.of(it, it))).ifPresent(it -> fresh.put(channel.id(), it));
     boolean refused =
         outputs.stream()
@@ -168,6 +170,13 @@ public final class AlertSecrets {
   public void answer(Question question, Secret typed) {
     normalize(question.channel(), typed)
         .ifPresent(secret -> fresh.put(question.channel().id(), secret));
+  }
+
+  /// Returns all known secrets by channel ID, including those that the nodes already have.
+  public Map<String, Secret> known() {
+    var all = new HashMap<>(found);
+    all.putAll(fresh);
+    return Map.copyOf(all);
   }
 
   /// Returns the secrets to deploy to the nodes, by channel ID.

@@ -68,16 +68,33 @@ public record AlertFiles(ClusterSpec spec) {
 
   List<WriteFile> files() {
     Map<String, Object> values = new AlertSettings(spec).values();
-    values.put("words", List.of());
-    values.put(
-        "words",
-        messages(ALL.stream().map(path -> filled(path, values)).collect(Collectors.joining())));
+    addWords(ALL, values);
     return ALL.stream()
         .map(
             path ->
                 WriteFile.text(path, filled(path, values))
                     .with(path.equals(AlertProgram.PATH) ? FileMode.EXECUTABLE : FileMode.PUBLIC))
         .toList();
+  }
+
+  /// Returns the parts that send alerts as one script, which keeps all of its files in the current
+  /// directory.
+  String sendingParts() {
+    Map<String, Object> values = new AlertSettings(spec).values();
+    values.putAll(Map.of("run", ".", "state", ".", "secrets", "secrets"));
+    List<String> parts =
+        parts("settings", "words", "common", "formats", "transport", "outbox", "channels");
+    addWords(parts, values);
+    return joined(parts, values);
+  }
+
+  private void addWords(List<String> paths, Map<String, Object> values) {
+    values.put("words", List.of());
+    values.put("words", messages(joined(paths, values)));
+  }
+
+  private static String joined(List<String> paths, Map<String, Object> values) {
+    return paths.stream().map(path -> filled(path, values)).collect(Collectors.joining());
   }
 
   private static String filled(String path, Map<String, Object> values) {

@@ -27,7 +27,9 @@ import java.util.stream.Stream;
 
 /// The final installation stage, which sets up alerts.
 public record AlertSteps(PlanInput input) {
-  private static final Probe CURL =
+  /// Prints the protocols that curl supports, or `absent` if curl or the CA certificates are
+  /// missing.
+  static final Probe CURL =
       Probe.text(
           "curl",
           "absent|Protocols: .*",

@@ -16,22 +16,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /// A mail server on loopback whose replies a test chooses.
-final class ScriptedMailServer implements AutoCloseable {
+public final class ScriptedMailServer implements AutoCloseable {
   private final ServerSocket socket = new ServerSocket(0, 10, InetAddress.ofLiteral("127.0.0.1"));
   private final List<String> commands = new CopyOnWriteArrayList<>();
   private final List<String> accepted = new CopyOnWriteArrayList<>();
   private final Map<String, String> replies = new ConcurrentHashMap<>();
 
-  ScriptedMailServer() throws IOException {
+  public ScriptedMailServer() throws IOException {
     Thread.ofVirtual().start(this::serve);
   }
 
-  int port() {
+  public int port() {
     return socket.getLocalPort();
   }
 
   /// Gives that reply to every command, or decoded mail, that contains the text.
-  void reply(String text, String reply) {
+  public void reply(String text, String reply) {
     replies.put(text, reply);
   }
 
@@ -40,7 +40,7 @@ final class ScriptedMailServer implements AutoCloseable {
   }
 
   /// The recipient and the decoded body of each accepted mail.
-  List<String> accepted() {
+  public List<String> accepted() {
     return accepted;
   }
 
