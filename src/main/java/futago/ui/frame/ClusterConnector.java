@@ -41,7 +41,7 @@ record ClusterConnector(
         new Logins(context.connector(), context.environment(), dialogs),
         new PlanSecrets(context.environment(), dialogs),
         new BackupDialogs(context, dialogs),
-        new AlertDialogs(context.environment()));
+        new AlertDialogs(context.environment(), dialogs));
   }
 
   /// Thrown if a cluster cannot be opened.

@@ -55,6 +55,7 @@ final class ConnectController {
             frame.language().branch(),
             new HostTester(this::inspect, connectTask.fxExecutor()),
             new BackupSetup(frame, connectTask),
+            new AlertSetup(connectTask),
             new ConnectView.Callbacks(
                 frame.settings().files().limit(RECENT).toList(),
                 this::choose,

@@ -96,7 +96,8 @@ record SampleViews(
               throw sampled(node);
             },
             fxExecutor);
-    return new ConnectView(new ConnectModel(), language, tester, backups, callbacks);
+    return new ConnectView(
+        new ConnectModel(), language, tester, backups, (_, _, _) -> {}, callbacks);
   }
 
   private ClusterController controller(Plan plan, Language language) {

@@ -1,93 +1,112 @@
 package futago.ui.settings;
 
 import futago.spec.AlertsSpec;
+import futago.ui.theme.Icon;
 import futago.ui.theme.Segments;
+import futago.ui.theme.Value;
 import futago.ui.theme.Widgets;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.controlsfx.control.SegmentedButton;
 
-/// The alert section of the form, collapsed unless the spec configures alerts.
+/// The alert section of the form, collapsed unless the spec configures alerts. It shows one type of
+/// channel at a time.
 final class AlertCard {
-  private static final Map<String, String> NAMES =
-      Map.of(
-          "slack",
-          "Slack",
-          "teams",
-          "Teams",
-          "mattermost",
-          "Mattermost",
-          "discord",
-          "Discord",
-          "json",
-          "JSON",
-          "en",
-          "English",
-          "ja",
-          "日本語");
+  private static final List<ChannelType> TYPES = List.of(ChannelType.values());
 
-  private AlertCard() {}
+  private final Form form;
+  private final ConnectModel model;
+  private final Value<ChannelType> chosen = new Value<>(ChannelType.MAIL);
 
-  static VBox of(Form form) {
-    ConnectModel model = form.model();
-    Function<FormField, ObservableValue<Boolean>> typed =
-        field -> model.text(field).map(text -> !text.isBlank());
-    StringProperty language = model.text(AlertFields.LANGUAGE);
-    // A different URL might be a different service, so reset the explicit kind.
-    model
-        .text(AlertFields.WEBHOOK)
-        .addListener(
-            (_, before, _) -> {
-              if (!before.isBlank()) {
-                model.text(AlertFields.KIND).set("");
-              }
-            });
-    var fields =
+  private AlertCard(Form form) {
+    this.form = form;
+    this.model = form.model();
+  }
+
+  static VBox of(Form form, AlertTester tester) {
+    return Form.card(
+        new CollapsibleSection(
+                form,
+                "#more-alerts",
+                "stage.alert.title",
+                path -> path.startsWith("alerts") || path.startsWith("prometheus"),
+                new AlertCard(form).content(tester))
+            .openWhen(form.model().spec(), spec -> !spec.alerts().equals(AlertsSpec.NONE)));
+  }
+
+  private VBox content(AlertTester tester) {
+    var content =
         new VBox(
             10,
             Widgets.wrappingLabel(form.language().bind("ui.alert.form"), "remedy"),
-            form.grid(List.of(50, 50), AlertFields.MAIL, AlertFields.BY),
-            Widgets.showWhen(
-                form.grid(List.of(50, 50), AlertFields.USER, AlertFields.FROM),
-                typed.apply(AlertFields.MAIL)),
-            form.grid(List.of(50, 50), AlertFields.WEBHOOK, AlertFields.NTFY),
-            Widgets.showWhen(
-                choice(
-                    form,
-                    AlertFields.KIND,
-                    List.of("slack", "teams", "mattermost", "discord", "json"),
-                    model
-                        .spec()
-                        .flatMap(
-                            spec ->
-                                model
-                                    .text(AlertFields.KIND)
-                                    .map(
-                                        kind ->
-                                            spec.stream()
-                                                .flatMap(it -> it.alerts().channels().stream())
-                                                .filter(
-                                                    channel ->
-                                                        channel.kind().field().equals("webhook"))
-                                                .map(channel -> channel.kind().id())
-                                                .findFirst()
-                                                .orElse(kind)))),
-                typed.apply(AlertFields.WEBHOOK)),
-            choice(
-                form,
-                AlertFields.LANGUAGE,
-                List.of("en", "ja"),
-                language.map(it -> it.isEmpty() ? "en" : it)),
-            Widgets.wrappingLabel(form.language().bind("ui.alert.outside"), "remedy"),
-            form.grid(List.of(50, 50), AlertFields.ALIVE, AlertFields.WATCH),
-            form.field(AlertFields.PROMETHEUS));
-    // When the user enters the first channel, default the alert language to the GUI's.
+            new HBox(12, form.labeled("ui.alert.channel", types()), Widgets.spacer(), language()));
+    TYPES.forEach(type -> content.getChildren().add(new ChannelPage(form, type, chosen, tester)));
+    defaultToGuiLanguage(content);
+    return content;
+  }
+
+  private SegmentedButton types() {
+    SegmentedButton types =
+        Segments.of(
+            TYPES,
+            type -> form.language().bind("ui.alert.type." + type.id() + ".name"),
+            chosen,
+            chosen::set);
+    for (ChannelType type : TYPES) {
+      ToggleButton button =
+          Widgets.styled(
+              types.getButtons().get(TYPES.indexOf(type)), "#alert-type-" + type.id(), "channel");
+      form.language().observe(() -> mark(button, type), model.problems());
+      for (FormField field : type.fields()) {
+        model
+            .text(field)
+            .addListener(
+                (_, _, _) -> {
+                  mark(button, type);
+                  // An opened file might use only channels whose pages are hidden.
+                  if (type.isFilledIn(model) && !chosen.get().isFilledIn(model)) {
+                    chosen.set(type);
+                  }
+                });
+      }
+    }
+    return types;
+  }
+
+  private void mark(ToggleButton button, ChannelType type) {
+    if (type.hasProblem(model)) {
+      button.setGraphic(Widgets.styled(Icon.WARNING.of(15), "wrong"));
+      button.setAccessibleHelp(form.language().format("ui.alert.wrong"));
+    } else if (type.isFilledIn(model)) {
+      button.setGraphic(Widgets.styled(Icon.CHECK.of(15), "filled"));
+      button.setAccessibleHelp(form.language().format("ui.alert.filled"));
+    } else {
+      button.setGraphic(null);
+      button.setAccessibleHelp(null);
+    }
+  }
+
+  private Node language() {
+    StringProperty language = model.text(AlertFields.LANGUAGE);
+    Node choice =
+        Segments.of(
+            List.of("en", "ja"),
+            id -> new SimpleStringProperty(id.equals("ja") ? "日本語" : "English"),
+            language.map(id -> id.isEmpty() ? "en" : id),
+            language::set);
+    return form.labeled(
+        AlertFields.LANGUAGE.name(), Widgets.styled(choice, AlertFields.LANGUAGE.id()));
+  }
+
+  /// Sets the alert language to the GUI's when the user enters the first channel.
+  private void defaultToGuiLanguage(Node content) {
+    StringProperty language = model.text(AlertFields.LANGUAGE);
     List<StringProperty> channels =
         Stream.of(AlertFields.MAIL, AlertFields.WEBHOOK, AlertFields.NTFY)
             .map(model::text)
@@ -98,32 +117,10 @@ final class AlertCard {
             boolean first =
                 before.isEmpty()
                     && channels.stream().filter(it -> !it.get().isEmpty()).count() == 1;
-            if (first && fields.isFocusWithin() && language.get().isEmpty()) {
+            if (first && content.isFocusWithin() && language.get().isEmpty()) {
               language.set(form.language().texts().locale().getLanguage().equals("ja") ? "ja" : "");
             }
           });
     }
-    return Form.card(
-        new CollapsibleSection(
-                form,
-                "#more-alerts",
-                "stage.alert.title",
-                path -> path.startsWith("alerts") || path.startsWith("prometheus"),
-                fields)
-            .openWhen(model.spec(), spec -> !spec.alerts().equals(AlertsSpec.NONE)));
-  }
-
-  private static Node choice(
-      Form form, FormField field, List<String> values, ObservableValue<String> chosen) {
-    return new VBox(
-        3,
-        Widgets.label(form.language().bind(field.name()), "field-name"),
-        Widgets.styled(
-            Segments.of(
-                values,
-                value -> new SimpleStringProperty(NAMES.get(value)),
-                chosen,
-                form.model().text(field)::set),
-            field.id()));
   }
 }

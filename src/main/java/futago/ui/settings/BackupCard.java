@@ -76,13 +76,13 @@ final class BackupCard {
             form.field(FormField.BACKUP_REGION),
             isNeeded(FormField.BACKUP_REGION, kind -> kind == Kind.S3)),
         form.grid(List.of(33, 33, 34), FormField.BACKUP_DAYS, FormField.BACKUP_AT),
+        Widgets.wrappingLabel(language.bind("ui.backup.form"), "remedy"),
         new CollapsibleSection(
             form,
             "#more-backup-url",
             "ui.backup.url",
             FormField.BACKUP.path()::equals,
             form.field(FormField.BACKUP)),
-        Widgets.wrappingLabel(language.bind("ui.backup.form"), "remedy"),
         test);
   }
 

@@ -46,7 +46,7 @@ final class ChoiceField extends StackPane {
             choice.detail(),
             choice.choose(),
             ("#choice-" + choice.value()).replaceAll("[^#A-Za-z0-9]+", "-"),
-            "choice");
+            choice.available() ? "choice" : "unavailable");
     item.setDisable(!choice.available());
     return item;
   }

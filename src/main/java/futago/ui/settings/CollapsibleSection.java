@@ -11,7 +11,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /// A collapsible section for rarely needed fields.
-final class CollapsibleSection extends VBox {
+final class CollapsibleSection extends VBox implements Hideable {
   private final ToggleButton line;
 
   /// @param id the id of the toggle, for tests
@@ -46,7 +46,8 @@ final class CollapsibleSection extends VBox {
     return this;
   }
 
-  void open() {
+  @Override
+  public void reveal() {
     line.setSelected(true);
   }
 }

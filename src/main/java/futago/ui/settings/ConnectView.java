@@ -63,6 +63,7 @@ public final class ConnectView extends Columns {
       Language language,
       HostTester tester,
       BackupAssistant backups,
+      AlertTester alerts,
       Callbacks callbacks) {
     super(282);
     this.form = new Form(model, language);
@@ -75,7 +76,7 @@ public final class ConnectView extends Columns {
             SharedCard.of(form),
             ProtectionCard.of(form),
             BackupCard.of(form, backups),
-            AlertCard.of(form));
+            AlertCard.of(form, alerts));
     ScrollPane pane = Widgets.scroll(Widgets.styled(all, "form"));
     pane.setMinWidth(0);
     fill(pane, side(tester));

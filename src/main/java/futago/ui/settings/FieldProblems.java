@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /// @param fenceDevices the input for each node's fence device
 record FieldProblems(ConnectModel model, List<FenceDeviceInput> fenceDevices) {
   private static final Set<String> MISSING = Set.of("spec.field.missing", "spec.text.empty");
+  private static final Set<String> MAIL_SERVER = Set.of("spec.alert.by", "spec.alert.login");
 
   /// Returns the messages by field path.
   Map<String, List<Message>> of(List<Problem> problems) {
@@ -36,6 +37,10 @@ record FieldProblems(ConnectModel model, List<FenceDeviceInput> fenceDevices) {
       // Several options share this field, so name the option.
       String option = problem.path().substring(options.length());
       return Message.of("spec.located", option, problem.message());
+    }
+    if (MAIL_SERVER.contains(problem.message().key())) {
+      // The parser describes the URL, which the form composes.
+      return Message.of("ui.alert.by.invalid");
     }
     return MISSING.contains(problem.message().key())
         ? Message.of("ui.connect.missing")

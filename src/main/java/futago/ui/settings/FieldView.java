@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -27,7 +28,8 @@ final class FieldView extends VBox {
   private Optional<Message> hint = Optional.empty();
 
   /// @param name the label
-  FieldView(Form form, FormField field, ObservableValue<String> name) {
+  /// @param text the text to edit, which is the field's value or a part of it
+  FieldView(Form form, FormField field, ObservableValue<String> name, StringProperty text) {
     super(3);
     this.form = form;
     this.field = field;
@@ -37,7 +39,7 @@ final class FieldView extends VBox {
     Label title = Widgets.label(name, "field-name");
     title.setLabelFor(input);
     title.setMinWidth(0);
-    input.textProperty().bindBidirectional(model.text(field));
+    input.textProperty().bindBidirectional(text);
     if (field.kind() == FormField.Kind.NUMBER) {
       input.setTextFormatter(
           new TextFormatter<>(
@@ -89,8 +91,8 @@ final class FieldView extends VBox {
   /// Expands the enclosing sections, focuses the field and scrolls to it.
   void focus() {
     for (Node above = this; above != null; above = above.getParent()) {
-      if (above instanceof CollapsibleSection fold) {
-        fold.open();
+      if (above instanceof Hideable part) {
+        part.reveal();
       }
     }
     input.requestFocus();

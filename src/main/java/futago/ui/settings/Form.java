@@ -33,7 +33,12 @@ record Form(ConnectModel model, Language language, List<FieldView> fields) {
 
   /// Creates a text field with a changing label.
   FieldView field(FormField field, ObservableValue<String> name) {
-    var view = new FieldView(this, field, name);
+    return field(field, name, model.text(field));
+  }
+
+  /// Creates a text field that edits a part of a value, and shows the problems of the whole value.
+  FieldView field(FormField field, ObservableValue<String> name, StringProperty part) {
+    var view = new FieldView(this, field, name, part);
     fields.add(view);
     return view;
   }
@@ -76,6 +81,13 @@ record Form(ConnectModel model, Language language, List<FieldView> fields) {
         language.bindText(
             () -> typed.get().isBlank() ? language.format(otherwise) : typed.get().strip(), typed),
         style);
+  }
+
+  /// Puts a label above a control that is not a text field.
+  ///
+  /// @param name the message key of the label
+  VBox labeled(String name, Node control) {
+    return new VBox(3, Widgets.label(language.bind(name), "field-name"), control);
   }
 
   static VBox card(Node... parts) {

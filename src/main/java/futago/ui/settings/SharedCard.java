@@ -30,10 +30,7 @@ final class SharedCard {
             FormField.PORT,
             FormField.DATABASE,
             FormField.CLIENTS),
-        new VBox(
-            3,
-            Widgets.label(language.bind("ui.connect.disk.kind"), "field-name"),
-            Widgets.styled(kinds, "#disk-kind")),
+        form.labeled("ui.connect.disk.kind", Widgets.styled(kinds, "#disk-kind")),
         Widgets.showWhen(
             form.grid(List.of(70, 30), FormField.IMAGE, FormField.IMAGE_SIZE),
             disk.isEqualTo(DiskKind.IMAGE)),

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.Map;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.PasswordField;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.testfx.api.FxRobot;
 
 /// Tests the form after its connection test has reached two simulated hosts.
 @Tag("slow")
@@ -50,6 +52,26 @@ class TestedHostsWindowTest extends WindowFixture {
     assertThat(menu.getItems()).map(MenuItem::isDisable).contains(true, false);
     new PictureSeries(window, "form")
         .of(menu.getItems().getFirst().getParentPopup().getScene().getRoot(), "disks");
+
+    new FxRobot().clickOn("#choice-dev-sda1");
+    assertThat(window.text("#field-nodes-0-disk-device")).isEqualTo("/dev/sdb1");
+  }
+
+  @Test
+  void aRepositoryThatDoesNotWorkIsAnnouncedByTheDialogsTitle() {
+    window.write("#field-backup-to", "/mnt/missing");
+    window.click("#connect-go");
+    window.await(LONG, () -> window.has("#dialog-secret"));
+    window.on(
+        () ->
+            window
+                .frame()
+                .node()
+                .lookupAll("#dialog .password-field")
+                .forEach(field -> ((PasswordField) field).setText("a long password")));
+    window.fire("#secrets-ok");
+    window.await(LONG, () -> window.has("#dialog") && window.says("#dialog", "/mnt/missing"));
+    assertThat(window.text(".dialog-title")).isEqualTo("Backups will not be set up");
   }
 
   @Test

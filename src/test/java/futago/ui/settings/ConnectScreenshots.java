@@ -51,9 +51,10 @@ class ConnectScreenshots {
                   () -> {},
                   new Value<>(Message.of("ui.connect.kept")),
                   _ -> {});
-          var view = new ConnectView(model, language, tester, new StubAssistant(), ways);
+          var view =
+              new ConnectView(model, language, tester, new StubAssistant(), (_, _, _) -> {}, ways);
           fill.accept(model);
-          boolean below = name.matches("protected.*|alerts");
+          boolean below = name.matches("protected.*|alerts.*|share");
           return new Picturing.Shown(view, language, () -> scroll(view, below));
         });
   }
@@ -109,7 +110,16 @@ class ConnectScreenshots {
           model.text(AlertFields.BY).set("smtp://mail.example.com:587");
           model.text(AlertFields.WEBHOOK).set("https://hooks.slack.com/...");
         });
+    view("alerts-webhook", model -> channel(model, AlertFields.WEBHOOK));
+    view("alerts-outside", model -> channel(model, AlertFields.ALIVE));
+    ClusterSpec shared = BackupExample.spec("{\"to\": \"/mnt/backup\"}");
+    view("share", model -> model.load(shared));
     Picturing.of(views);
+  }
+
+  private static void channel(ConnectModel model, FormField url) {
+    model.load(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
+    model.text(url).set("https://hooks.example.com/...");
   }
 
   private static void protect(ConnectModel model) {

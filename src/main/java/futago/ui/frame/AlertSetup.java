@@ -1,0 +1,37 @@
+package futago.ui.frame;
+
+import futago.operation.build.AlertTrial;
+import futago.spec.AlertChannel;
+import futago.spec.ClusterSpec;
+import futago.text.Message;
+import futago.ui.settings.AlertTester;
+import futago.ui.settings.TestResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Sends test alerts for the alert section of the form.
+record AlertSetup(ConnectTask connectTask) implements AlertTester {
+  @Override
+  public void test(ClusterSpec spec, List<AlertChannel> channels, Consumer<TestResult> done) {
+    AlertDialogs alerts = connectTask.connector().alerts();
+    new SiteTester(connectTask)
+        .start(
+            spec,
+            site ->
+                alerts
+                    .test(site, channels)
+                    .map(trial -> describe(trial, channels))
+                    .orElseGet(() -> TestResult.failed(Message.of("ui.alert.trial.canceled"))),
+            done);
+  }
+
+  private static TestResult describe(AlertTrial trial, List<AlertChannel> channels) {
+    var messages = new ArrayList<>(trial.messages());
+    if (trial.passed()) {
+      boolean toPeople = channels.stream().anyMatch(AlertChannel::notifiesPeople);
+      messages.add(Message.of(toPeople ? "ui.alert.trial.sent" : "ui.alert.trial.pinged"));
+    }
+    return new TestResult(trial.passed(), messages);
+  }
+}
