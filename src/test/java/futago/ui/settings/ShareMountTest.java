@@ -18,8 +18,9 @@ class ShareMountTest {
       Protocol protocol, String server, String export, String directory, String start) {
     String line = ShareMount.of(protocol, server, export, directory).orElseThrow().fstabLine();
     assertThat(line).startsWith(start + " ");
-    assertThat(line.split(" ")).hasSize(6);
-    assertThat(line.split(" ")[3].split(",")).contains("nofail", "_netdev", "x-systemd.automount");
+    assertThat(line.split(" ", -1)).hasSize(6);
+    assertThat(line.split(" ", -1)[3].split(","))
+        .contains("nofail", "_netdev", "x-systemd.automount");
   }
 
   @ParameterizedTest
