@@ -12,15 +12,22 @@ add_news() {
   is_muted "$NEWS_PROBLEM" || printf '%s\t%s\n' "$now" "${1//[[:cntrl:]]/ }" >>news
 }
 
-# Only the survivor reports it. The first run only notes the latest event. Pacemaker lists that one first.
-collect_fencing() {
-  local tag value latest='' known='' previous='' key="alerts.fenced"
+# Prints when this node last fenced its peer; Pacemaker lists the latest event first. After a reboot, the node gets
+# older events back from its peer, and they are no news.
+last_fencing() {
+  local tag value completed
   for tag in "${fence_events[@]}"; do
     has "$tag" target "$PEER" && has "$tag" status success && ! has "$tag" action on || continue
     read_attribute "$tag" completed
-    latest=$value
-    break
+    completed=$(date -d "$value" +%s 2>/dev/null) && ((completed > now - uptime)) && echo "$completed"
+    return
   done
+}
+
+# The first run only notes what is there.
+collect_fencing() {
+  local latest known previous='' key="alerts.fenced"
+  latest=$(last_fencing)
   if [ -e known-fencing ]; then
     read -r known <known-fencing
     [[ -n $latest && $latest != "$known" ]] || return 0

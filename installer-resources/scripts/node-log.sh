@@ -10,6 +10,7 @@ without_statements() {
 journal() {
   journalctl --no-pager --quiet --output short-iso --since "@$1" --until "@$2" |
     grep -E '^[^ ]+ [^ ]+ (kernel|postgres|pgsql|corosync|pacemaker|drbd|crm-|fence_|futago-|IPaddr2|Filesystem)' |
+    grep -v ' Setting futago-alert' |
     without_statements
 }
 

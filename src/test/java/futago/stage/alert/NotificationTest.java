@@ -196,6 +196,12 @@ class NotificationTest {
     assertThat(cluster.during(60)).isEmpty();
   }
 
+  @Test
+  void fencingFromBeforeTheBootIsNoNews() throws Exception {
+    cluster.shows("healthy", fenceEvent("reboot", "success").replace("2027-", "2020-"));
+    assertThat(cluster.during(120)).isEmpty();
+  }
+
   private static String fenceEvent(String action, String status) {
     return ("both: <status -> <fence_history><fence_event action=\"%s\" target=\"bob\""
             + " status=\"%s\" completed=\"2027-01-15 08:00:10Z\"/></fence_history><status")
