@@ -27,6 +27,7 @@ pacemaker_causes() {
 }
 
 # Fencing can pass without an outage, and Pacemaker forgets it when both nodes restart. Only the survivor records it.
+# Without --verbose, stonith_admin prints a single event.
 record_fencing() {
   local line target completed entry
   while read -r line; do
@@ -35,7 +36,7 @@ record_fencing() {
     [[ $line =~ \ completed=\"([^\"]+)\" ]] && completed=$(date -d "${BASH_REMATCH[1]}" +%s 2>/dev/null) || continue
     entry="$completed cause fenced $target"
     grep -qsxF "$entry" "$HISTORY" || echo "$entry" >>"$HISTORY"
-  done < <(ask_cluster stonith_admin --history '*' --output-as=xml)
+  done < <(ask_cluster stonith_admin --history '*' --verbose --output-as=xml)
 }
 
 record_fencing_if_due() {

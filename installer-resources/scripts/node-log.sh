@@ -2,9 +2,16 @@
 # Prints the cluster's log lines around a time, with a line "--" at that time.
 # Arguments: the time, in a form that date(1) reads.
 
-# PostgreSQL logs the text of failed statements, which can contain passwords, so only the server's own events pass.
+# PostgreSQL can log statements, which can contain passwords. Of its lines, only fatal errors and known events of the
+# server pass, and only their first parts.
 without_statements() {
-  awk '!/ postgres\[[0-9]+\]: / || (/\[[0-9]+-1\].* (LOG|WARNING|FATAL|PANIC): / && !/statement: |execute /)'
+  awk '
+    !/ (postgres[^ ]*|pgsql)\[[0-9]+\]: / && !/\]: \[[0-9]+-[0-9]+\] / { print; next }
+    !/\]: \[[0-9]+-1\] / || !match($0, /[^ ]+:  /) { next }
+    { event = substr($0, RSTART) }
+    event ~ /^(FATAL|PANIC):/ { print }
+    event ~ /^LOG:  (database system|starting|shutting|received|terminating|server process|all server|redo|could not)/ { print }
+  '
 }
 
 journal() {

@@ -91,7 +91,13 @@ public record ClusterHealth(
         || overall == OverallHealth.SPLIT_BRAIN
         || (status.partitioned() && status.isolatedNode().isEmpty())
         || status.clientAccess().isFailing()
-        || StorageFindings.isFull(status)
+        || hasUrgentProblem(status);
+  }
+
+  /// Whether the user must act now, whatever the state of the network.
+  static boolean hasUrgentProblem(ClusterStatus status) {
+    return StorageFindings.isFull(status)
+        || status.groupOn().filter(node -> GuardFindings.hasLostClients(node, status)).isPresent()
         || ClientFindings.warnings(status).anyMatch(HealthReport.Warning::urgent)
         || status.alerts().filter(Alerts::urgent).isPresent();
   }

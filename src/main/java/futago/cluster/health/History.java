@@ -37,7 +37,7 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
     }
     List<Timeline.Period> periods = Timeline.of(logs);
     return new History(
-        withFencing(incidents(periods, logs), logs),
+        withFencing(periods, logs),
         Stream.of(30, 365).map(days -> uptime(days, periods, logs.now())).toList());
   }
 
@@ -100,8 +100,8 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
   }
 
   /// Adds each fencing to the outage that it was part of, or else as an incident of its own.
-  private static List<Incident> withFencing(List<Incident> outages, HistoryLogs logs) {
-    var all = new ArrayList<>(outages);
+  private static List<Incident> withFencing(List<Timeline.Period> periods, HistoryLogs logs) {
+    var all = new ArrayList<>(incidents(periods, logs));
     for (HistoryRecord record : logs.records()) {
       if (record
               instanceof
@@ -113,11 +113,21 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
             .findFirst()
             .ifPresentOrElse(
                 outage -> all.set(all.indexOf(outage), outage.with(fencing)),
-                () -> all.add(Incident.of(fencing)));
+                () -> all.add(Incident.of(fencing, wasServing(node, time, periods))));
       }
     }
     all.sort(Comparator.comparing(Incident::start));
     return all;
+  }
+
+  private static boolean wasServing(String node, Instant time, List<Timeline.Period> periods) {
+    return periods.stream()
+        .anyMatch(
+            period ->
+                period.state() == Timeline.State.UP
+                    && period.active().equals(Optional.of(node))
+                    && !time.isBefore(period.start())
+                    && !time.isAfter(period.end()));
   }
 
   private static boolean isDuring(Incident outage, Instant time) {

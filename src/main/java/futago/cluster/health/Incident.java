@@ -23,15 +23,17 @@ public record Incident(
     String from,
     Optional<String> to,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Fencing> fencing) {
-  /// Fencing that interrupted no client.
-  static Incident of(Fencing fencing) {
+  /// Fencing outside any recorded outage.
+  ///
+  /// @param served whether the survivor is known to have served clients at that time
+  static Incident of(Fencing fencing, boolean served) {
     return new Incident(
         fencing.time(),
         0,
         false,
         OutageCause.FENCED,
         fencing.by(),
-        Optional.of(fencing.by()),
+        Optional.of(fencing.by()).filter(_ -> served),
         Optional.of(fencing));
   }
 
@@ -42,7 +44,8 @@ public record Incident(
   /// Such as "alice failed. Down for 6 s. The database moved to bob."
   public Message describe() {
     if (cause == OutageCause.FENCED) {
-      return Message.of("cluster.now.but", fencing.orElseThrow().describe(), cause.describe(from));
+      Message fenced = fencing.orElseThrow().describe();
+      return to.isPresent() ? Message.of("cluster.now.but", fenced, cause.describe(from)) : fenced;
     }
     Message what =
         fencing

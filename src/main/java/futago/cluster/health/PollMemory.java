@@ -17,15 +17,18 @@ import java.util.Optional;
 /// @param nodes the nodes that have answered at least once
 /// @param service where the database was last seen running; empty if it has not been seen
 /// @param runningAction the running user action, if it stops and starts the database
-/// @param redundant the last poll that found the cluster fully redundant
+/// @param activeWhenRedundant the active node when the cluster was last fully redundant
+/// @param pastFencing the latest fencing after which the node has rejoined
 public record PollMemory(
     Map<String, Contact> nodes,
     Optional<Serving> service,
     Optional<Message> runningAction,
-    Optional<Redundant> redundant) {
+    Optional<String> activeWhenRedundant,
+    Optional<Fencing> pastFencing) {
   /// The state before the first poll.
   public static final PollMemory NONE =
-      new PollMemory(Map.of(), Optional.empty(), Optional.empty(), Optional.empty());
+      new PollMemory(
+          Map.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
   /// A node that has answered at least once.
   ///
@@ -44,11 +47,6 @@ public record PollMemory(
   /// @param down the downtime before that
   public record Serving(
       String node, Instant seen, Optional<Instant> since, Optional<Duration> down) {}
-
-  /// A fully redundant cluster.
-  ///
-  /// @param fencing the latest fencing, which was therefore over
-  public record Redundant(String active, Optional<Fencing> fencing) {}
 
   public PollMemory {
     nodes = Map.copyOf(nodes);
@@ -79,11 +77,19 @@ public record PollMemory(
                     !read.clientAccess().isFailing() || read.clientAccess() == ClientAccess.PARTIAL)
             .filter(node -> read.report(node).filter(NodeReport::answered).isPresent())
             .map(node -> serving(node, read.taken()));
-    Optional<Redundant> lastRedundant =
-        read.hasFullRedundancy()
-            ? Optional.of(new Redundant(read.groupOn().orElseThrow(), Fencing.latest(read)))
-            : redundant;
-    return new PollMemory(now, serving.or(() -> service), runningAction, lastRedundant);
+    Optional<Fencing> rejoined =
+        Fencing.latest(read)
+            .filter(
+                fencing ->
+                    read.currentView().isPresent()
+                        && TransientState.isMember(fencing.target(), read)
+                        && read.report(fencing.target()).filter(NodeReport::answered).isPresent());
+    return new PollMemory(
+        now,
+        serving.or(() -> service),
+        runningAction,
+        read.hasFullRedundancy() ? read.groupOn() : activeWhenRedundant,
+        rejoined.or(() -> pastFencing));
   }
 
   private Serving serving(String node, Instant now) {
@@ -102,7 +108,7 @@ public record PollMemory(
 
   /// Returns a copy with the given running user action.
   public PollMemory runningAction(Optional<Message> what) {
-    return new PollMemory(nodes, service, what, redundant);
+    return new PollMemory(nodes, service, what, activeWhenRedundant, pastFencing);
   }
 
   /// The last contact with a node that has stopped responding; empty while the node answers, or if

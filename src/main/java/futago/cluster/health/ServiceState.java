@@ -53,11 +53,15 @@ public enum ServiceState {
     if (state == DOWN || state == SPLIT || status.splitBrain()) {
       return Tone.BAD;
     }
-    boolean onlyInDoubt =
-        state == UP
-            && (status.partitioned() || status.clientAccess() == ClientAccess.PARTIAL)
-            && !StorageFindings.isFull(status);
-    if (headline.tone() == Tone.BAD && onlyInDoubt) {
+    // If DRBD has lost its peer too, the standby's failed check shows a cut and not an outage.
+    boolean isCut =
+        status.partitioned()
+            || (status.clientAccess() == ClientAccess.PARTIAL
+                && Replication.of(status).state() != Replication.State.CONNECTED);
+    if (headline.tone() == Tone.BAD
+        && state == UP
+        && isCut
+        && !ClusterHealth.hasUrgentProblem(status)) {
       return Tone.WARN;
     }
     return TransientState.WITHOUT_STANDBY.contains(headline.summary().remedy().key())

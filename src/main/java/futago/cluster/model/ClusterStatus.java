@@ -98,11 +98,14 @@ public record ClusterStatus(
     boolean hasSoleVote =
         groupOn.isPresent()
             && witness.filter(vote -> vote.givenTo().equals(List.of(groupOn.get()))).isPresent();
-    if (groupOn.isEmpty() || splitBrain || !(fences || hasSoleVote)) {
+    if (groupOn.isEmpty() || splitBrain || !service().builtByFutago() || !(fences || hasSoleVote)) {
       return Optional.empty();
     }
     return nodes.stream()
         .filter(report -> report.hasCompleteAnswer() && !report.isPrimary())
+        .filter(
+            report ->
+                report.pacemaker() == PacemakerService.RUNNING || wasJustFenced(report.node()))
         .map(NodeReport::node)
         .filter(
             node ->
@@ -110,13 +113,15 @@ public record ClusterStatus(
                     .flatMap(view -> view.node(node))
                     .filter(state -> state.condition() == NodeCondition.OFFLINE)
                     .isPresent())
-        .filter(
-            node ->
-                partitioned
-                    || currentView().stream()
-                        .flatMap(view -> view.fencing().stream())
-                        .anyMatch(event -> event.node().equals(node)))
         .findFirst();
+  }
+
+  private boolean wasJustFenced(String node) {
+    return currentView().stream()
+        .flatMap(view -> view.fencing().stream())
+        .filter(event -> event.node().equals(node))
+        .flatMap(event -> event.fencedAt().stream())
+        .anyMatch(time -> time.plus(FencingEvent.RECENT).isAfter(taken));
   }
 
   /// What the resource agent has observed on the active node.

@@ -21,7 +21,7 @@ public enum OutageCause {
   READ_ONLY("history.cause.read-only"),
   STALLED("history.cause.stalled"),
   UNKNOWN("history.cause.unknown"),
-  /// The standby was fenced, and clients noticed nothing.
+  /// A node was fenced outside any recorded outage.
   FENCED("history.cause.fenced");
 
   private final String key;

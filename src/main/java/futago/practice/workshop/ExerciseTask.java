@@ -2,6 +2,7 @@ package futago.practice.workshop;
 
 import futago.text.Message;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /// One thing to do or to wait for in an exercise.
@@ -51,7 +52,12 @@ public enum ExerciseTask {
       case HEALTHY, POWER_ON, REJOIN -> now.isHealthy();
       case WRITE -> now.returnsRowsSince(start);
       case SWITCH_OVER -> now.hasMovedSince(start) && now.isHealthy();
-      case POWER_OFF -> start.server().filter(now.off()::contains).isPresent();
+      // A fence device can power the node on again before it is seen to be off.
+      case POWER_OFF ->
+          now.off().stream().allMatch(node -> start.server().equals(Optional.of(node)))
+              && now.powerCuts().stream()
+                  .skip(previous.powerCuts().size())
+                  .anyMatch(node -> start.server().equals(Optional.of(node)));
       case AWAIT_FAILOVER -> now.hasMovedSince(start);
       case KILL -> now.kills() > previous.kills();
       // The first read might have started before the kill.

@@ -12,6 +12,7 @@ import java.util.Optional;
 /// rest.
 ///
 /// @param off the nodes that are powered off
+/// @param powerCuts the nodes that the user has powered off so far, in order
 /// @param kills how often PostgreSQL was killed
 /// @param built whether all steps for the spec have run
 public record Situation(
@@ -19,6 +20,7 @@ public record Situation(
     ClusterStatus status,
     GuestBookState book,
     List<String> off,
+    List<String> powerCuts,
     NetworkCut cut,
     int kills,
     boolean built) {

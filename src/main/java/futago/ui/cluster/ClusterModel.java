@@ -66,7 +66,17 @@ public final class ClusterModel {
   /// Installation steps that are running or are still to run.
   ///
   /// @param progress what is being built, and the current step
-  public record Build(Finding progress, boolean running) {}
+  public record Build(Finding progress, Kind kind) {
+    /// What the steps do.
+    public enum Kind {
+      /// They create a new cluster, which cannot serve clients yet.
+      INSTALLING,
+      /// They are about to create one, but none is running.
+      PAUSED,
+      /// They change a cluster that serves clients.
+      CHANGING
+    }
+  }
 
   /// @param clock the nodes' clock
   /// @param speed the nodes' seconds per real second
@@ -269,11 +279,21 @@ public final class ClusterModel {
     }
   }
 
-  /// Running steps never hide the outage of a database that has already served clients.
+  /// Steps never hide a fault of a cluster that has already served clients.
   private boolean explainsStatus(Build steps) {
-    return steps.running()
-        ? !outages.shown().get().down()
-        : status().filter(last -> !last.hasResources()).isPresent();
+    if (status().isEmpty()) {
+      return steps.kind() != Build.Kind.PAUSED && !silent;
+    }
+    ClusterStatus last = status().get();
+    boolean isNew = !silent && !last.splitBrain() && !outages.shown().get().down();
+    return switch (steps.kind()) {
+      case INSTALLING -> isNew;
+      case PAUSED -> isNew && !last.hasResources();
+      case CHANGING ->
+          phase.get() == Phase.LIVE
+              && ServiceState.of(last) == ServiceState.UP
+              && assessed.filter(now -> ServiceState.toneOf(now, last) != Tone.BAD).isPresent();
+    };
   }
 
   private void add(List<EventEntry> more) {

@@ -13,6 +13,7 @@ import futago.text.Message;
 import futago.ui.theme.Value;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -39,6 +40,7 @@ public final class PracticeControls implements AutoCloseable {
   private final Value<Optional<Message>> failure = new Value<>(Optional.empty());
   private final Value<Integer> pending = new Value<>(0);
 
+  private final List<String> powerCuts = new ArrayList<>();
   private final InstantSource clock;
   private Instant lastCommand = Instant.MIN;
 
@@ -82,6 +84,11 @@ public final class PracticeControls implements AutoCloseable {
     return cut;
   }
 
+  /// The nodes that were powered off with these controls, in order.
+  public List<String> powerCuts() {
+    return List.copyOf(powerCuts);
+  }
+
   /// How often PostgreSQL was killed.
   public ReadOnlyObjectProperty<Integer> kills() {
     return kills;
@@ -108,6 +115,9 @@ public final class PracticeControls implements AutoCloseable {
 
   /// Powers a node on or off.
   public void power(String node, boolean on) {
+    if (!on) {
+      powerCuts.add(node);
+    }
     cluster.addEvent(
         Message.of(on ? "ui.power.went-on" : "ui.power.went-off", node),
         on ? Tone.PLAIN : Tone.WARN);

@@ -7,6 +7,7 @@ import futago.text.Message;
 import futago.ui.build.RunModel;
 import futago.ui.build.StepStatus;
 import futago.ui.cluster.ClusterModel;
+import futago.ui.cluster.ClusterModel.Build.Kind;
 import futago.ui.theme.Value;
 import futago.ui.workshop.WorkshopState;
 import java.util.List;
@@ -64,6 +65,13 @@ final class BuildWatcher {
         .toList();
   }
 
+  /// Whether the database is new, and Pacemaker has not started it yet.
+  private boolean isInstalling() {
+    return change.get().isEmpty()
+        && session.hasPacemakerStepsLeft()
+        && run.status(StepId.of("postgresql.initdb")).get() != StepStatus.ALREADY_DONE;
+  }
+
   private void update() {
     lastChanging =
         run.steps().stream()
@@ -78,14 +86,17 @@ final class BuildWatcher {
     if (session.isChangingNodes() || change.get().isPresent()) {
       Message step =
           lastChanging.map(StepId::title).orElse(Message.of("ui.cluster.building.checking"));
-      cluster.setBuild(Optional.of(new ClusterModel.Build(new Finding(what, step), true)));
+      cluster.setBuild(
+          Optional.of(
+              new ClusterModel.Build(
+                  new Finding(what, step), isInstalling() ? Kind.INSTALLING : Kind.CHANGING)));
     } else {
       // On the user's own hosts, steps are also pending if a running cluster has stopped.
-      boolean isPaused = run.next().isPresent() && (isPractice || run.took().isPositive());
+      boolean isPaused = isInstalling() && (isPractice || run.took().isPositive());
       cluster.setBuild(
           Optional.of(
                   new ClusterModel.Build(
-                      new Finding(what, Message.of("ui.cluster.building.paused")), false))
+                      new Finding(what, Message.of("ui.cluster.building.paused")), Kind.PAUSED))
               .filter(_ -> isPaused));
     }
   }

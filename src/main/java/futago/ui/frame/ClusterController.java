@@ -179,7 +179,15 @@ final class ClusterController {
     this.imports =
         new ImportModel(
             workers.get(), context.home(), practice.flatMap(PracticeHosts::oldServer), fxExecutor);
-    upkeep.pending().addListener((_, _, pending) -> checklist.setPending(pending));
+    upkeep.pending().addListener((_, _, pending) -> checklist.setPending(pending, clock.instant()));
+    model
+        .phase()
+        .addListener(
+            (_, _, phase) -> {
+              if (phase == ClusterModel.Phase.STALE) {
+                checklist.forgetStatus();
+              }
+            });
     this.files = context.files();
     this.alerts = new AlertModel(spec, nodes, fxExecutor);
     this.history =

@@ -1,10 +1,12 @@
 package futago.ui.frame;
 
+import futago.log.DebugLog;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -78,8 +80,17 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
   void rebuild(Practice practice, ClusterSpec spec, Runnable failed) {
     BooleanSupplier isWanted =
         () -> frame.opened().get().flatMap(OpenCluster::practice).equals(Optional.of(practice));
+    Operation plan =
+        _ -> {
+          try {
+            return practice.plan(spec);
+          } catch (RuntimeException e) {
+            // The workshop must learn that the change has ended.
+            throw new ClusterConnector.NotOpenedException(List.of(DebugLog.internalError(e)));
+          }
+        };
     start(
-        _ -> practice.plan(spec),
+        plan,
         isWanted,
         frame::replaceAndBuild,
         failure -> {

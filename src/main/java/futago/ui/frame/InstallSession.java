@@ -71,15 +71,16 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
         .flatMap(_ -> summary.map(current -> current.during(progress())));
   }
 
-  /// Present while steps up to Pacemaker's are still to be run.
+  /// Whether steps up to Pacemaker's are still to be run.
+  boolean hasPacemakerStepsLeft() {
+    return work.run().steps().stream()
+        .skip(work.run().position())
+        .anyMatch(step -> step.value().startsWith("pacemaker."));
+  }
+
   private Optional<Message> progress() {
     RunModel run = work.run();
-    return run.next()
-        .filter(
-            next ->
-                run.steps().stream()
-                    .dropWhile(step -> !step.equals(next))
-                    .anyMatch(step -> step.value().startsWith("pacemaker.")))
-        .map(_ -> Message.of("ui.home.being-built", run.position(), run.steps().size()));
+    return Optional.of(Message.of("ui.home.being-built", run.position(), run.steps().size()))
+        .filter(_ -> hasPacemakerStepsLeft());
   }
 }

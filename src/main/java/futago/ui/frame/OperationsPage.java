@@ -31,6 +31,7 @@ record OperationsPage(
             controller.backupView(),
             controller.alertView(),
             language);
+    Widgets.everySecond(view, controller.diagram()::tick);
     view.addHistory(controller.historyView(language));
     keyOffer(language).ifPresent(offer -> view.addTo("settings", offer));
     cluster

@@ -40,6 +40,8 @@ final class TalkController {
             .map(
                 workshop ->
                     new LiveDemo(workshop, controller.probe(), controller.diagram(), language));
+    // The live slides act on observations, even if no build slide has run.
+    live.ifPresent(_ -> controller.poll());
     model =
         new TalkModel(
             cluster.work().orElseThrow(),

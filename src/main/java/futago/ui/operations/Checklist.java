@@ -6,11 +6,13 @@ import futago.cluster.health.BackupMessages;
 import futago.cluster.health.ProtectionFindings;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.health.StorageMessages;
+import futago.cluster.model.Alerts;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.PacemakerView;
 import futago.operation.update.NodeUpdates;
 import futago.operation.update.PendingUpdates;
+import futago.platform.ResourceNames;
 import futago.spec.Advice;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
@@ -41,7 +43,7 @@ record Checklist(
         .filter(now -> now.currentView().isPresent())
         .map(
             now -> {
-              boolean fences = now.currentView().flatMap(PacemakerView::fencingDelay).isPresent();
+              boolean fences = now.currentView().filter(this::canFenceBothNodes).isPresent();
               boolean votes =
                   now.witness()
                       .filter(vote -> !vote.givenTo().isEmpty() || !vote.missedBy().isEmpty())
@@ -53,6 +55,14 @@ record Checklist(
                   : new Check(Badge.OFF, Message.of("checklist.protection.off"));
             })
         .orElse(Check.WAITING);
+  }
+
+  private boolean canFenceBothNodes(PacemakerView view) {
+    return view.fencingDelay().isPresent()
+        && spec.nodes().stream()
+            .allMatch(
+                node ->
+                    view.primitives(ResourceNames.fenceDevice(node.name())).findAny().isPresent());
   }
 
   private Message inEffect(boolean fences, boolean votes) {
@@ -96,15 +106,26 @@ record Checklist(
     if (spec.alerts().channels().isEmpty()) {
       return new Check(Badge.OFF, Message.of("alerts.none"));
     }
-    return status
-        .flatMap(ClusterStatus::alerts)
-        .map(
-            alerts ->
-                alerts.lacking().size() == spec.nodes().size()
-                    ? new Check(Badge.OFF, Message.of("checklist.alerts.off"))
-                    : Check.of(
-                        AlertMessages.deliveryProblems(alerts), AlertMessages.channelSummary(spec)))
-        .orElse(Check.WAITING);
+    return status.flatMap(ClusterStatus::alerts).map(this::alertsOf).orElse(Check.WAITING);
+  }
+
+  private Check alertsOf(Alerts alerts) {
+    if (alerts.lacking().size() == spec.nodes().size()) {
+      return new Check(Badge.OFF, Message.of("checklist.alerts.off"));
+    }
+    Check check =
+        Check.of(AlertMessages.deliveryProblems(alerts), AlertMessages.channelSummary(spec));
+    if (check.badge() != Badge.OK) {
+      return check;
+    }
+    if (alerts.ways().stream().map(Alerts.Way::node).distinct().count() < spec.nodes().size()) {
+      return Check.WAITING;
+    }
+    return alerts.ways().stream()
+        .filter(channel -> !channel.tried())
+        .findFirst()
+        .map(channel -> new Check(Badge.UNCHECKED, AlertMessages.of(channel)))
+        .orElse(check);
   }
 
   Check updates() {

@@ -4,6 +4,8 @@ import futago.cluster.model.ClusterStatus;
 import futago.operation.update.PendingUpdates;
 import futago.spec.ClusterSpec;
 import futago.ui.theme.Value;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,10 @@ import javafx.beans.value.ObservableValue;
 /// The checklist of the open cluster, and which of its rows are open. Use on the JavaFX thread
 /// only.
 public final class ChecklistModel {
+  /// The nodes look for updates every hour, so their findings are newer after that.
+  private static final Duration CHECK_VALID = Duration.ofHours(1);
+
+  private Instant checked = Instant.MIN;
   private final Value<Checklist> checklist;
   private final Map<String, Value<Boolean>> open = new HashMap<>();
 
@@ -26,11 +32,18 @@ public final class ChecklistModel {
         new Checklist(
             before.spec(),
             Optional.of(status).filter(ClusterStatus::anyNodeAnswered),
-            before.pending()));
+            before.pending().filter(_ -> status.taken().isBefore(checked.plus(CHECK_VALID)))));
+  }
+
+  /// Forgets the status, because it is out of date.
+  public void forgetStatus() {
+    checklist.set(
+        new Checklist(checklist.get().spec(), Optional.empty(), checklist.get().pending()));
   }
 
   /// Sets the result of the last check for updates; empty once it is out of date.
-  public void setPending(Optional<PendingUpdates> pending) {
+  public void setPending(Optional<PendingUpdates> pending, Instant now) {
+    checked = now;
     Checklist before = checklist.get();
     checklist.set(new Checklist(before.spec(), before.status(), pending));
   }

@@ -14,6 +14,9 @@ public final class Downtime {
   /// A write that hangs is reported only when it times out, so silence counts as an outage too.
   private static final Duration LONGEST_SILENCE = Duration.ofMillis(1500);
 
+  /// An older outage would be taken for the effect of whatever is happening now.
+  private static final Duration RECENT = Duration.ofMinutes(2);
+
   private final ProbeModel probe;
   private final PolledOutages polled;
   private final InstantSource clock;
@@ -84,7 +87,17 @@ public final class Downtime {
       Instant since = reading.get().since().orElse(now.minusMillis(polls.lastOutageMillis()));
       reading.set(new Reading(0, Optional.of(since), false));
     } else {
-      reading.set(new Reading(polls.lastOutageMillis(), Optional.empty(), false));
+      reading.set(
+          hasRecentOutage(polls)
+              ? new Reading(polls.lastOutageMillis(), Optional.empty(), false)
+              : Reading.NONE);
     }
+  }
+
+  private static boolean hasRecentOutage(AvailabilityTimeline polls) {
+    return polls.intervals().stream()
+        .anyMatch(
+            each ->
+                !each.available() && polls.untilMillis() - each.untilMillis() < RECENT.toMillis());
   }
 }

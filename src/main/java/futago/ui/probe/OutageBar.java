@@ -89,7 +89,9 @@ public final class OutageBar extends HBox {
     if (strip.outages() == 0) {
       return language.format(strip.intervals().isEmpty() ? "ui.outages.unseen" : "ui.outages.none");
     }
-    String time = language.format(Duration.ofSeconds(Math.max(1, strip.lastOutageMillis() / 1000)));
+    String time =
+        language.format(
+            Duration.ofSeconds(Math.max(1, Math.ceilDiv(strip.lastOutageMillis(), 1000))));
     return language.format(strip.down() ? "ui.outages.now" : "ui.outages.last", time);
   }
 

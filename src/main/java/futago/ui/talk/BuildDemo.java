@@ -33,13 +33,15 @@ final class BuildDemo {
 
   private static final class Request {
     private final Build slide;
+    private final boolean mayApply;
     private final Consumer<Output> done;
     private final Consumer<List<Message>> failed;
     private boolean hasRun;
     private boolean isInspecting;
 
-    Request(Build slide, Consumer<Output> done, Consumer<List<Message>> failed) {
+    Request(Build slide, boolean mayApply, Consumer<Output> done, Consumer<List<Message>> failed) {
       this.slide = slide;
+      this.mayApply = mayApply;
       this.done = done;
       this.failed = failed;
     }
@@ -53,8 +55,10 @@ final class BuildDemo {
   }
 
   /// Runs the slide's steps and any earlier ones that are still to run, after those in progress.
-  void run(Build slide, Consumer<Output> done, Consumer<List<Message>> failed) {
-    current = Optional.of(new Request(slide, done, failed));
+  ///
+  /// @param mayApply whether steps may run; otherwise the slide only inspects the cluster
+  void run(Build slide, boolean mayApply, Consumer<Output> done, Consumer<List<Message>> failed) {
+    current = Optional.of(new Request(slide, mayApply, done, failed));
     continueIfIdle();
   }
 
@@ -69,7 +73,9 @@ final class BuildDemo {
     }
     Request request = current.get();
     Build slide = request.slide;
-    if (!work.isDoneThrough(slide.last()) && !request.hasRun) {
+    if (!work.isDoneThrough(slide.last()) && !request.mayApply) {
+      finish(request, () -> request.failed.accept(List.of(Message.of("talk.click.real-hosts"))));
+    } else if (!work.isDoneThrough(slide.last()) && !request.hasRun) {
       request.hasRun = true;
       work.runThrough(slide.last());
     } else if (!work.isDoneThrough(slide.last())) {

@@ -138,7 +138,7 @@ public final class TalkModel {
   /// Handles a click of the presentation remote: runs the slide, or turns the page.
   public void advance() {
     switch (click()) {
-      case RUN -> run();
+      case RUN -> run(live.isPresent());
       case TURN, TURN_WITHOUT_RUNNING, TURN_AFTER_FAILURE, SKIP -> turn(true);
       case WAIT, END -> {}
     }
@@ -146,15 +146,19 @@ public final class TalkModel {
 
   /// Runs the steps of the current slide, also on real hosts, or repeats its fault.
   public void run() {
+    run(true);
+  }
+
+  private void run(boolean mayApply) {
     if (progress.runningSince.isEmpty() && !(page() instanceof Concept)) {
       progress.forget(page());
       progress.failure = List.of();
       progress.runningSince = Optional.of(clock.instant());
-      continueRunning();
+      continueRunning(mayApply);
     }
   }
 
-  private void continueRunning() {
+  private void continueRunning(boolean mayApply) {
     switch (page()) {
       case Concept _ -> {}
       case Live slide ->
@@ -167,7 +171,10 @@ public final class TalkModel {
         Runnable steps =
             () -> {
               build.run(
-                  slide, output -> finish(() -> progress.outputs.put(slide, output)), this::fail);
+                  slide,
+                  mayApply,
+                  output -> finish(() -> progress.outputs.put(slide, output)),
+                  this::fail);
               changed();
             };
         live.filter(demo -> isBuilt() || demo.isChangingProtection())
@@ -214,7 +221,7 @@ public final class TalkModel {
     if (progress.begun.isEmpty()) {
       restart();
     } else if (progress.runningSince.isPresent()) {
-      continueRunning();
+      continueRunning(live.isPresent());
     } else {
       live.ifPresent(LiveDemo::continueReset);
       enterSlide();

@@ -85,6 +85,7 @@ public final class Workshop {
             status,
             guestBook.state().get(),
             controls.off().get(),
+            controls.powerCuts(),
             controls.cut().get(),
             controls.kills().get(),
             host.isBuilt());

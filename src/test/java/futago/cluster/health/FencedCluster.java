@@ -15,6 +15,11 @@ public final class FencedCluster {
   private static final String ENABLED =
       "alice: stonith-enabled=\"false\" -> stonith-enabled=\"true\"";
 
+  private static final String ACTIVE_IS_OK =
+      "alice: health = uptime 9\\tstate ok true ok\\tchecked 9\\nnow 9";
+  private static final String STANDBY_IS_BLOCKED =
+      "bob: health = uptime 9\\tstate no-answer false ok\\tchecked 9\\nnow 9";
+
   private FencedCluster() {}
 
   /// bob was fenced this long ago, and has not come back.
@@ -45,12 +50,24 @@ public final class FencedCluster {
                 "bob: mirrored",
                 "bob: ro:Primary -> ro:Secondary",
                 "bob: with_quorum=\"true\" -> with_quorum=\"false\"",
-                "alice: health = uptime 9\\tstate ok true ok\\tchecked 9\\nnow 9",
-                "bob: health = uptime 9\\tstate no-answer false ok\\tchecked 9\\nnow 9"));
+                ACTIVE_IS_OK,
+                STANDBY_IS_BLOCKED));
     if (fencing) {
       lines.addAll(List.of(ENABLED, event("alice", "reboot", "success", Duration.ofSeconds(40))));
     }
     return Situation.of(lines).status();
+  }
+
+  /// bob was fenced this long ago. Now it is up without Pacemaker, and its client check fails.
+  static ClusterStatus stoppedAndBlocked(Duration ago) {
+    return Situation.of(
+            List.of(
+                OFFLINE,
+                ENABLED,
+                event("alice", "reboot", "success", ago),
+                ACTIVE_IS_OK,
+                STANDBY_IS_BLOCKED))
+        .status();
   }
 
   private static String event(String node, String action, String result, Duration ago) {

@@ -70,6 +70,14 @@ class FencingTest {
   }
 
   @Test
+  void oldFencingDoesNotSilenceAStandbyWhosePacemakerIsStopped() {
+    assertThat(FencedCluster.stoppedAndBlocked(Duration.ofDays(30)).clientAccess())
+        .isEqualTo(ClientAccess.PARTIAL);
+    assertThat(FencedCluster.stoppedAndBlocked(JUST_NOW).clientAccess())
+        .isEqualTo(ClientAccess.WRITABLE);
+  }
+
+  @Test
   void theSamePartitionWithoutProtectionIsCritical() {
     ClusterStatus status = FencedCluster.stillCutOff(false);
 
@@ -81,6 +89,7 @@ class FencingTest {
   void theHistoryListsFencingWithAndWithoutAnOutage() {
     String bob =
         """
+        500 cause fenced alice
         1000 check ok false ok
         2000 check no-answer false ok
         2001 cause node-lost alice
@@ -98,6 +107,7 @@ class FencingTest {
     assertThat(history.incidents())
         .map(incident -> ENGLISH.format(incident.describe()))
         .containsExactly(
+            "bob fenced alice.",
             "alice failed. bob fenced alice. Down for 12 s. The database moved to bob.",
             "bob fenced alice. The database kept running.");
     assertThat(history.availability().getFirst().downSeconds()).isEqualTo(12);

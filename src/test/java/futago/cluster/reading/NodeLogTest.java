@@ -24,6 +24,8 @@ class NodeLogTest {
         T alice postgres[9]: [5-1] 2026-11-23 [9] ERROR:  syntax error at or near "hunter2"
         T alice postgres[9]: [5-2] 2026-11-23 [9] STATEMENT:  ALTER ROLE app PASSWORD hunter2
         T alice postgres[9]: [6-1] 2026-11-23 [9] LOG:  statement: ALTER ROLE app PASSWORD 'hunter2'
+        T alice postgres[9]: [6-1] 2026-11-23 [9] LOG:  文: ALTER ROLE app PASSWORD 'hunter2'
+        T alice postgresql[9]: [6-1] [9] LOG:  duration: 1 ms  parse s1: SELECT 'FATAL:  hunter2'
         T alice postgres[9]: [7-1] 2026-11-23 [9] PANIC:  could not write to file
         T alice pacemaker-controld[3]:  notice: Result of monitor operation for pgsql: not running
         """);
@@ -54,8 +56,8 @@ class NodeLogTest {
         """);
 
     String twice =
-        "NODE=bob HISTORY=history; ask_cluster() { cat events; }; record_fencing; record_fencing;"
-            + " cat history";
+        "NODE=bob HISTORY=history; ask_cluster() { [[ $* != *--verbose* ]] || cat events; };"
+            + " record_fencing; record_fencing; cat history";
 
     assertThat(run(Template.render("health/causes.sh", Map.of()) + twice, ""))
         .isEqualTo("1795425611 cause fenced alice\n");

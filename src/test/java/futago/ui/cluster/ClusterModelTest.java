@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterModelTest {
   private static final ClusterStatus NOBODY =
@@ -133,12 +135,26 @@ class ClusterModelTest {
   @Test
   void aBuildIsNoOutageButDoesNotHideOne() {
     var progress = Finding.of("ui.cluster.action.building");
-    model.setBuild(Optional.of(new ClusterModel.Build(progress, true)));
+    model.setBuild(
+        Optional.of(new ClusterModel.Build(progress, ClusterModel.Build.Kind.INSTALLING)));
     model.update(CapturedCluster.status("moving-demoted"));
     assertThat(model.headline().get().orElseThrow().summary()).isEqualTo(progress);
 
     model.update(CapturedCluster.status("healthy"));
     model.update(CapturedCluster.status("moving-demoted"));
     assertThat(model.tone()).isEqualTo(Tone.BAD);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"healthy, true", "moving-demoted, false", "split-brain-detected, false"})
+  void aChangeOfARunningClusterHidesNoFault(String state, boolean shownAsProgress) {
+    model.setBuild(
+        Optional.of(
+            new ClusterModel.Build(
+                Finding.of("ui.cluster.action.building"), ClusterModel.Build.Kind.CHANGING)));
+
+    model.update(CapturedCluster.status(state));
+
+    assertThat(model.building().get()).isEqualTo(shownAsProgress);
   }
 }

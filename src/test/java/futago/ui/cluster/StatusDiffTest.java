@@ -46,7 +46,7 @@ class StatusDiffTest {
   @Test
   void aNodeLeaves() {
     assertThat(between("healthy", "offline-bob"))
-        .containsExactly("DRBD not connected: WFConnection", "bob has left the cluster");
+        .containsExactly("DRBD not connected", "bob has left the cluster");
     assertThat(between("offline-bob", "healthy"))
         .containsExactly("DRBD connected", "bob is online");
   }
@@ -68,10 +68,7 @@ class StatusDiffTest {
     ClusterStatus dead = new CapturedCluster("offline-bob").dies("bob").status();
 
     assertThat(between(CapturedCluster.status("healthy"), dead))
-        .containsExactly(
-            "bob is not responding",
-            "DRBD not connected: WFConnection",
-            "bob has left the cluster");
+        .containsExactly("bob is not responding", "DRBD not connected", "bob has left the cluster");
     assertThat(between(dead, CapturedCluster.status("healthy")))
         .containsExactly("bob is responding again", "DRBD connected", "bob is online");
   }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,12 @@ class LabWorkshopTest extends WindowFixture {
     steps.next();
     steps.protectedCut("#add-fencing");
     report("all exercises are done");
+    theHistoryLeadsToTheLog(pictures);
+
+    window.press(KeyCode.SHIFT, KeyCode.F5);
+    new TalkSteps(window, TIMEOUT, () -> pictures.accept("talk")).wholePass(true);
+    window.press(KeyCode.ESCAPE);
+    report("the talk is given");
   }
 
   /// Logs in as a user who has only a password, from a home directory without any key.
@@ -133,10 +140,21 @@ class LabWorkshopTest extends WindowFixture {
 
   private void backupsAndAlertsWork(PictureSeries pictures) {
     window.turnTo(ClusterPage.CARE);
+    window.fire("#care-alerts");
     window.await(TIMEOUT, () -> window.says("#alert-inbox", "bob"));
     window.await(TIMEOUT, () -> window.says("#care", "Last backup"));
     pictures.accept("operations");
     window.turnTo(ClusterPage.CLUSTER);
+  }
+
+  private void theHistoryLeadsToTheLog(PictureSeries pictures) {
+    window.turnTo(ClusterPage.CARE);
+    window.await(TIMEOUT, () -> window.says("#history", " fenced "));
+    assertThat(window.words("#row-protection")).contains("In effect: fencing.");
+    window.fire("#history .incident-log");
+    window.await(TIMEOUT, () -> window.says("#incident-log", "pacemaker"));
+    pictures.accept("log");
+    window.fire("#dialog-close");
   }
 
   private String sql(String statement) {

@@ -83,7 +83,7 @@ class RehearsalTest extends WindowFixture {
       resumeTheTalk();
       talk.wholePass(true);
     } catch (AssertionError e) {
-      throw new AssertionError("seed " + seed + ", after " + done, e);
+      throw new AssertionError(e.getMessage() + "; seed " + seed + ", after " + done, e);
     }
   }
 

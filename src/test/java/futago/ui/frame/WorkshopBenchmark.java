@@ -26,4 +26,18 @@ class WorkshopBenchmark extends WindowFixture {
     long seconds = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
     System.out.printf("%s after %d s%n", milestone, seconds);
   }
+
+  @Test
+  void ownRowSurvives() {
+    var steps = new WorkshopSteps(window, Duration.ofMinutes(5), _ -> {});
+    long begun = System.nanoTime();
+
+    window.click("#enter-today");
+    steps.build();
+    steps.ownRowSurvives("Will this row survive?");
+
+    System.out.printf(
+        "From Home to the surviving row: %d s%n",
+        Duration.ofNanos(System.nanoTime() - begun).toSeconds());
+  }
 }

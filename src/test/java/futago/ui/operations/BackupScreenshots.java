@@ -11,14 +11,18 @@ import futago.stage.backup.RestorePoint;
 import futago.ui.Picturing;
 import futago.ui.plan.OperationWorker;
 import futago.ui.theme.Language;
+import futago.ui.theme.Value;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import javafx.application.Platform;
+import javafx.scene.control.Button;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
 
@@ -33,17 +37,42 @@ class BackupScreenshots {
         "trouble archive 1798164600 No space left on device\ncopy /var/lib/futago-backup/copy";
     Picturing.of(
         Map.of(
-            "backups", () -> page(ScriptedHosts.backedUp(""), _ -> {}),
-            "backups-read-only", () -> page(ScriptedHosts.restored(), _ -> {}),
-            "backups-new-hosts", () -> page(ScriptedHosts.afterDisaster(), _ -> {}),
+            "backups",
+            () -> page(ScriptedHosts.backedUp(""), _ -> {}),
+            "backups-postponed",
+            BackupScreenshots::postponed,
+            "checklist",
+            BackupScreenshots::checklist,
+            "backups-read-only",
+            () -> page(ScriptedHosts.restored(), _ -> {}),
+            "backups-new-hosts",
+            () -> page(ScriptedHosts.afterDisaster(), _ -> {}),
             "backups-corrupt-copy",
-                () ->
-                    page(
-                        ScriptedHosts.backedUp(corrupt),
-                        model -> model.restoreEverything(RestorePoint.LAST)),
+            () ->
+                page(
+                    ScriptedHosts.backedUp(corrupt),
+                    model -> model.restoreEverything(RestorePoint.LAST)),
             "backups-full",
-                () ->
-                    page(ScriptedHosts.backedUp(full), model -> model.backUp(new BackUp(false)))));
+            () -> page(ScriptedHosts.backedUp(full), model -> model.backUp(new BackUp(false)))));
+  }
+
+  private static Picturing.Shown postponed() throws Exception {
+    var language = new Language(Locale.ENGLISH);
+    return new Picturing.Shown(OperationsViewTest.postponed(() -> {}, language), language);
+  }
+
+  private static Picturing.Shown checklist() throws Exception {
+    Picturing.Shown page = page(ScriptedHosts.backedUp(""), _ -> {});
+    var view = (OperationsView) page.view();
+    view.addHistory(
+        new HistoryView(
+            new Value<>(OperationsViewTest.HISTORY),
+            _ -> {},
+            ZoneId.of("Asia/Tokyo"),
+            page.language()));
+    ((Button) ((ScrollPane) view.getChildren().getFirst()).getContent().lookup("#care-backups"))
+        .fire();
+    return page;
   }
 
   private static Picturing.Shown page(ScriptedHosts hosts, Consumer<BackupModel> start)

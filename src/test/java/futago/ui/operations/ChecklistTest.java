@@ -10,9 +10,7 @@ import futago.practice.workshop.SimulatedPracticeHosts;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 import futago.stage.alert.AlertExample;
-import futago.text.Texts;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -21,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The badges of the Operations page.
 class ChecklistTest {
-  private static final Texts ENGLISH = Texts.in(Locale.ENGLISH);
 
   private static Checklist of(ClusterSpec spec, ClusterStatus status) {
     return new Checklist(spec, Optional.of(status), Optional.empty());
@@ -47,7 +44,7 @@ class ChecklistTest {
   }
 
   @Test
-  void fencingCountsOnlyOncePacemakerUsesIt() {
+  void fencingInTheSettingsAloneIsNoProtection() {
     ClusterSpec spec =
         Protection.only(
             SimulatedPracticeHosts.equippedExample(PlatformName.DEBIAN_COROSYNC),
@@ -61,8 +58,9 @@ class ChecklistTest {
 
     assertThat(of(spec, CapturedCluster.status("healthy")).protection().badge())
         .isEqualTo(Check.Badge.OFF);
-    assertThat(ENGLISH.format(of(spec, enabled).protection().line()))
-        .isEqualTo("In effect: fencing.");
+    assertThat(of(spec, enabled).protection().badge())
+        .as("without fence device resources")
+        .isEqualTo(Check.Badge.OFF);
   }
 
   @ParameterizedTest
