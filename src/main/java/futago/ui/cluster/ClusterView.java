@@ -133,6 +133,11 @@ public final class ClusterView extends Columns {
     beside.setTabs(tabs);
   }
 
+  /// The selected tab; empty for the event list.
+  public Optional<SideTab> selectedTab() {
+    return beside.selected();
+  }
+
   /// Selects one of the tabs.
   public void select(SideTab tab) {
     beside.select(tab);

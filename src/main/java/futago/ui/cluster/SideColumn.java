@@ -123,6 +123,10 @@ final class SideColumn extends VBox {
     update();
   }
 
+  Optional<SideTab> selected() {
+    return tab.get();
+  }
+
   void select(SideTab wanted) {
     tab.set(Optional.of(wanted));
     applyCss();

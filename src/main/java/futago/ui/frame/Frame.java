@@ -230,11 +230,11 @@ public final class Frame {
     OpenCluster before = open.get().orElseThrow();
     var cluster = new OpenCluster(clusterContext, opened, engine(opened));
     cluster.controller().model().continueFrom(before.controller().model());
+    cluster.workshop().continueFrom(before.workshop());
     before.close();
     open.set(Optional.of(cluster));
     home.reload();
     cluster.work().ifPresent(WorkModel::runAll);
-    cluster.workshop();
     cluster.controller().poll();
     if (presentation.isTalking()) {
       presentation.startTalk();

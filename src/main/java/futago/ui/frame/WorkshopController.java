@@ -86,9 +86,7 @@ final class WorkshopController {
                   "exercises", "workshop.exercises", view, "#predict-0", view.instruction());
             });
     cluster.view().setSideTabs(Stream.concat(Stream.of(sql), exercises.stream()).toList());
-    if (workshop.filter(Workshop::hasAttempt).isPresent()) {
-      selectExercises();
-    }
+
     cluster.diagram().follow(state.book());
     cluster.addStatusListener(this::update);
   }
@@ -105,6 +103,14 @@ final class WorkshopController {
       // The user's own database is queried only while the panel is shown.
       guestBook.refresh(status, () -> {});
     }
+  }
+
+  /// Selects the same tab as in the cluster that this one replaces.
+  void continueFrom(WorkshopController earlier) {
+    Optional<String> id = earlier.cluster.view().selectedTab().map(SideTab::id);
+    Stream.concat(Stream.of(sql), exercises.stream())
+        .filter(tab -> id.equals(Optional.of(tab.id())))
+        .forEach(cluster.view()::select);
   }
 
   void selectExercises() {

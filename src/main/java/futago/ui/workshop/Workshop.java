@@ -129,11 +129,6 @@ public final class Workshop {
     return state;
   }
 
-  /// Whether the user is in the middle of an exercise.
-  public boolean hasAttempt() {
-    return state.attempt.get().isPresent();
-  }
-
   void select(Exercise exercise) {
     guestBook.forgetLost();
     state.attempt.set(Optional.empty());
