@@ -86,10 +86,10 @@ record HostBuilder(NodeSpec node, Observation seen, Faults faults) {
   }
 
   private Host.State roleOfMember(Host.Resource database) {
-    if (database == Host.Resource.FAILED) {
+    if (database == Host.Resource.FAILED || (isPrimary() && StorageFindings.isFull(status()))) {
       return Host.State.ACTIVE;
     }
-    if (health().role() != DrbdRole.PRIMARY) {
+    if (!isPrimary()) {
       return Host.State.STANDBY;
     }
     boolean isAlone = seen.health().nodes().stream().anyMatch(each -> !each.answers());
@@ -165,6 +165,10 @@ record HostBuilder(NodeSpec node, Observation seen, Faults faults) {
     return Fencing.current(status(), seen.past())
         .filter(fencing -> fencing.target().equals(name()))
         .isPresent();
+  }
+
+  private boolean isPrimary() {
+    return health().role() == DrbdRole.PRIMARY;
   }
 
   private boolean isOff() {

@@ -1,8 +1,13 @@
 package futago.ui.frame;
 
+import futago.command.Secret;
 import futago.local.Folders;
+import futago.operation.build.ShareMount;
+import futago.operation.build.Site;
+import futago.remote.RemoteException;
 import futago.remote.ssh.SshKeys;
 import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
 import futago.stage.backup.RepositoryCheck;
 import futago.text.Message;
 import futago.ui.settings.BackupAssistant;
@@ -11,12 +16,13 @@ import futago.ui.theme.FileDialogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Creates keys and tests repositories for the backup section of the form.
+/// Creates keys, mounts shares and tests repositories for the backup section of the form.
 record BackupSetup(Frame frame, ConnectTask connectTask) implements BackupAssistant {
   @Override
   public Key createKey(String cluster) throws IOException {
@@ -45,6 +51,25 @@ record BackupSetup(Frame frame, ConnectTask connectTask) implements BackupAssist
   public void test(ClusterSpec spec, Consumer<TestResult> done) {
     new SiteTester(connectTask)
         .start(spec, site -> describe(connectTask.connector().backups().test(site)), done);
+  }
+
+  @Override
+  public void mount(
+      ClusterSpec spec, ShareMount share, Secret credentials, Consumer<TestResult> done) {
+    new SiteTester(connectTask).start(spec, site -> mountOnBoth(site, share, credentials), done);
+  }
+
+  private static TestResult mountOnBoth(Site site, ShareMount share, Secret credentials)
+      throws RemoteException, InterruptedException {
+    boolean passed = true;
+    var messages = new ArrayList<Message>();
+    for (NodeSpec node : site.survey().spec().nodes()) {
+      String name = node.name();
+      Optional<Message> failure = share.mountOn(name, site.nodes().get(name), credentials);
+      passed &= failure.isEmpty();
+      messages.add(failure.orElse(Message.of("backups.share.mounted", name, share.directory())));
+    }
+    return new TestResult(passed, messages);
   }
 
   private static TestResult describe(RepositoryCheck check) {

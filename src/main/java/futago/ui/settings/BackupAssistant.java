@@ -1,5 +1,7 @@
 package futago.ui.settings;
 
+import futago.command.Secret;
+import futago.operation.build.ShareMount;
 import futago.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,4 +25,10 @@ public interface BackupAssistant {
   ///
   /// @param done receives the result on the JavaFX thread
   void test(ClusterSpec spec, Consumer<TestResult> done);
+
+  /// Mounts a share on both hosts in the background.
+  ///
+  /// @param credentials the SMB login
+  /// @param done receives the result on the JavaFX thread
+  void mount(ClusterSpec spec, ShareMount share, Secret credentials, Consumer<TestResult> done);
 }

@@ -70,7 +70,7 @@ final class BackupCard {
         Widgets.wrappingLabel(textOfKind("about"), "remedy"),
         parts,
         Widgets.showWhen(
-            new ShareMountView(form, input.path()), input.kind().isEqualTo(Kind.SHARE)),
+            new ShareMountView(form, input.path(), assistant), input.kind().isEqualTo(Kind.SHARE)),
         Widgets.showWhen(identity(), isNeeded(FormField.BACKUP_IDENTITY, Kind::usesSsh)),
         Widgets.showWhen(
             form.field(FormField.BACKUP_REGION),

@@ -45,7 +45,11 @@ record Form(ConnectModel model, Language language, List<FieldView> fields) {
 
   /// Creates a text field that has no path in the spec. The parts in a row have equal widths.
   static VBox part(String id, ObservableValue<String> name, StringProperty text) {
-    TextField input = Widgets.styled(new TextField(), id);
+    return part(Widgets.styled(new TextField(), id), name, text);
+  }
+
+  /// The same with a given input, such as a password field.
+  static VBox part(TextField input, ObservableValue<String> name, StringProperty text) {
     input.textProperty().bindBidirectional(text);
     input.accessibleTextProperty().bind(name);
     VBox box = Widgets.growWidth(new VBox(3, Widgets.label(name, "field-name"), input));

@@ -78,7 +78,7 @@ class OfficeSetupTest extends WindowFixture {
   }
 
   @Test
-  void aShareGetsTheLineAndTheCommandsThatMountIt() throws Exception {
+  void aShareCanBeMountedUnlessItWouldHideTheDataDisk() throws Exception {
     fillIn();
     window.fire("#more-backup");
     window.draw();
@@ -88,13 +88,13 @@ class OfficeSetupTest extends WindowFixture {
     assertThat(window.has("#share-fstab")).isFalse();
     window.write("#share-export", "/volume1/pg");
     assertThat(window.text("#share-fstab")).startsWith("nas:/volume1/pg /mnt/backup nfs ");
-    assertThat(window.has("#share-commands")).isTrue();
+    assertThat(window.has("#share-mount")).isTrue();
     assertThat(window.has("#field-backup-to")).isFalse();
     window.on(() -> Scrolling.to(window.part(Node.class, "#share-fstab")));
     new PictureSeries(window, "backup").accept("share");
 
     window.write("#backup-path", "/mnt/pgsql-data/backup");
-    assertThat(window.has("#share-commands")).isFalse();
+    assertThat(window.has("#share-mount")).isFalse();
   }
 
   @Test

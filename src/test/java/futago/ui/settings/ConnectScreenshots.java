@@ -1,7 +1,9 @@
 package futago.ui.settings;
 
 import futago.cluster.reading.BackupExample;
+import futago.command.Secret;
 import futago.operation.build.HostReport;
+import futago.operation.build.ShareMount;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
@@ -186,6 +188,12 @@ class ConnectScreenshots {
     @Override
     public void test(ClusterSpec spec, Consumer<TestResult> done) {
       done.accept(new TestResult(true, List.of(Message.of("ui.backup.test.empty"))));
+    }
+
+    @Override
+    public void mount(
+        ClusterSpec spec, ShareMount share, Secret credentials, Consumer<TestResult> done) {
+      done.accept(new TestResult(true, List.of()));
     }
   }
 }

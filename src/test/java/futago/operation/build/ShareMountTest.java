@@ -1,8 +1,9 @@
-package futago.ui.settings;
+package futago.operation.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.ui.settings.ShareMount.Protocol;
+import futago.operation.build.ShareMount.Protocol;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +33,7 @@ class ShareMountTest {
     "nas, pg, /mnt",
     "nas, pg, /mnt/../etc"
   })
-  void incompleteInputAndSystemDirectoriesGetNoCommands(
+  void incompleteInputAndSystemDirectoriesAreNotMounted(
       String server, String export, String directory) {
     for (Protocol protocol : Protocol.values()) {
       assertThat(ShareMount.of(protocol, server, export, directory)).isEmpty();
@@ -40,10 +41,9 @@ class ShareMountTest {
   }
 
   @Test
-  void theCommandsWriteTheCredentialsFileThatTheFstabLineNames() {
-    ShareMount mount = ShareMount.of(Protocol.SMB, "nas", "pg", "/mnt/backup").orElseThrow();
-    String file = mount.fstabLine().replaceFirst(".*credentials=([^,]+),.*", "$1");
-    assertThat(mount.commands())
-        .containsSubsequence("install -m 600 /dev/null " + file, ">" + file);
+  void aWindowsDomainGetsItsOwnLineAndThePasswordIsKeptAsTyped() {
+    assertThat(ShareMount.credentials(" OFFICE\\backup ", " a,b\\c").reveal())
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo("domain=OFFICE\nusername=backup\npassword= a,b\\c\n");
   }
 }
