@@ -94,6 +94,8 @@ public final class PacemakerSteps {
             "stage.missing.switches-there")
         .orDone()
         .runs(
+            // From here on, the CIB differs from the last loaded file, even if the run stops.
+            Run.asRoot("rm", "-f", NodePaths.loadedResources(input.platform())),
             disableFencingCommand(),
             Run.asRoot("crm_attribute", "--name", "priority-fencing-delay", "--delete"),
             input.platform().shell().removeFenceDevices(devices));
