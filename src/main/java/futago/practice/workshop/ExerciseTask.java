@@ -49,7 +49,8 @@ public enum ExerciseTask {
   /// @param previous the situation when the preceding task was done
   boolean isDone(Situation start, Situation previous, Situation now) {
     return switch (this) {
-      case HEALTHY, POWER_ON, REJOIN -> now.isHealthy();
+      case HEALTHY -> now.built() && now.isHealthy();
+      case POWER_ON, REJOIN -> now.isHealthy();
       case WRITE -> now.returnsRowsSince(start);
       case SWITCH_OVER -> now.hasMovedSince(start) && now.isHealthy();
       // A fence device can power the node on again before it is seen to be off.

@@ -49,7 +49,8 @@ public final class WrongMoves {
             () ->
                 when(
                     now.status().splitBrain() || now.isInSpecialMode(),
-                    Message.of("workshop.way-back.action")));
+                    Message.of("workshop.way-back.action")))
+        .or(() -> when(!now.built(), Message.of("workshop.way-back.build")));
   }
 
   private static Optional<Message> anyOff(Situation now) {

@@ -5,10 +5,11 @@ import futago.simulator.pacemaker.cib.Model;
 import futago.simulator.pacemaker.policy.Outcome;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// Tracks the peers that a node has lost, and fences them (STONITH). Fencing the active node is
@@ -30,7 +31,10 @@ public final class Fencing {
   /// Nodes that were fenced and have not rejoined.
   private final Set<String> down = new TreeSet<>();
 
-  private final List<Event> events = new ArrayList<>();
+  /// The members of a cluster share their history.
+  private final SortedSet<Event> events =
+      new TreeSet<>(Comparator.comparing(Event::at).thenComparing(Event::target));
+
   private Optional<Timeline.Pending> next = Optional.empty();
   private boolean busy;
 
@@ -47,7 +51,7 @@ public final class Fencing {
 
   /// The fencing history, newest first.
   public List<Event> events() {
-    return events.reversed();
+    return List.copyOf(events.reversed());
   }
 
   private boolean isOn() {
@@ -61,6 +65,9 @@ public final class Fencing {
         .forEach(lost::add);
     down.removeAll(now);
     lost.removeAll(now);
+    now.stream()
+        .flatMap(name -> node.world.find(name).stream())
+        .forEach(member -> events.addAll(member.fencing.events));
   }
 
   void end() {

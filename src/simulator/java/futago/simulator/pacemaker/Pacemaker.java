@@ -48,7 +48,7 @@ public final class Pacemaker implements Membership.Follower {
 
   final LocalManager local;
   final Controller controller;
-  private final PacemakerWorld world;
+  final PacemakerWorld world;
   private final Membership membership;
   private final PromotionScores scores = new PromotionScores();
   private Phase phase = Phase.OFF;

@@ -103,6 +103,8 @@ record Participant(TestWindow window, Duration timeout) {
       fire("#action-switchover");
     } else if (instruction.contains("above the diagram")) {
       fire("#cluster-actions .primary");
+    } else if (instruction.contains("Restore the cluster")) {
+      fire("#exercise-restore");
     } else if (!fire("#add-fencing")) {
       fire("#exercise-do");
     }
