@@ -1,7 +1,9 @@
 package futago.stage.pacemaker;
 
 import futago.command.Action;
+import futago.command.FileScripts;
 import futago.command.Probe;
+import futago.command.Run;
 import futago.command.WriteFile;
 import futago.platform.MembershipLayer;
 import futago.spec.ClusterSpec;
@@ -45,6 +47,24 @@ record Configuration(PlanInput input) {
             "stage.missing.restart-for-interface",
             input.spec().virtualIp().address())
         .runs(configuration);
+  }
+
+  /// Deletes the copy of an earlier configuration, on both nodes. Only the node that loads a file
+  /// keeps a copy. If the old copy stayed, a later return to that configuration would seem to be
+  /// loaded already.
+  StepBuilder forgetOutdatedLoad() {
+    String loaded = NodePaths.loadedResources(input.platform());
+    String wanted = FileScripts.digest(text(NodePaths.resources(input.platform())));
+    String isOutdated =
+        """
+        [ -e %1$s ] || exit 1
+        digest=$(sha256sum <%1$s) || exit 2
+        [ "$digest" != '%2$s  -' ]
+        """
+            .formatted(loaded, wanted);
+    return StepBuilder.removal("pacemaker.outdated-load", isOutdated)
+        .plannedIf(input.hosts().hasDatabase())
+        .runs(Run.asRoot("rm", "-f", loaded));
   }
 
   private static Probe namesAnInterface(String file) {

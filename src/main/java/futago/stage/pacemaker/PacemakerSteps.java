@@ -67,9 +67,11 @@ public final class PacemakerSteps {
   public List<Step> inOrder() {
     var guard = new GuardSteps(input);
     var health = new HealthSteps(input);
+    var configuration = new Configuration(input);
     return StepBuilder.inOrder(
+        configuration.forgetOutdatedLoad(),
         removeFenceDevices(),
-        new Configuration(input).step(),
+        configuration.step(),
         handOver(),
         load(),
         removeWrappers(),
@@ -94,8 +96,6 @@ public final class PacemakerSteps {
             "stage.missing.switches-there")
         .orDone()
         .runs(
-            // From here on, the CIB differs from the last loaded file, even if the run stops.
-            Run.asRoot("rm", "-f", NodePaths.loadedResources(input.platform())),
             disableFencingCommand(),
             Run.asRoot("crm_attribute", "--name", "priority-fencing-delay", "--delete"),
             input.platform().shell().removeFenceDevices(devices));

@@ -126,6 +126,7 @@ class ReplacementPlanTest {
             "drbd.primary",
             "drbd.file-system",
             "drbd.mount",
+            "pacemaker.outdated-load",
             "pacemaker.hand-over",
             "pacemaker.old-wrappers",
             "pacemaker.running",
