@@ -17,10 +17,11 @@ add_news() {
 last_fencing() {
   local tag value completed
   for tag in "${fence_events[@]}"; do
-    has "$tag" target "$PEER" && has "$tag" status success && ! has "$tag" action on || continue
-    read_attribute "$tag" completed
-    completed=$(date -d "$value" +%s 2>/dev/null) && ((completed > now - uptime)) && echo "$completed"
-    return
+    if has "$tag" target "$PEER" && has "$tag" status success && ! has "$tag" action on; then
+      read_attribute "$tag" completed
+      completed=$(date -d "$value" +%s 2>/dev/null) && ((completed > now - uptime)) && echo "$completed"
+      return
+    fi
   done
 }
 

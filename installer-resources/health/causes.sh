@@ -32,8 +32,9 @@ record_fencing() {
   local line target completed entry
   while read -r line; do
     [[ $line == '<fence_event '*' status="success"'* && $line =~ \ action=\"(reboot|off)\" ]] || continue
-    target=$(xml_attribute "$line" target) && [ "$target" != "$NODE" ] || continue
-    [[ $line =~ \ completed=\"([^\"]+)\" ]] && completed=$(date -d "${BASH_REMATCH[1]}" +%s 2>/dev/null) || continue
+    target=$(xml_attribute "$line" target) || continue
+    [[ $target != "$NODE" && $line =~ \ completed=\"([^\"]+)\" ]] || continue
+    completed=$(date -d "${BASH_REMATCH[1]}" +%s 2>/dev/null) || continue
     entry="$completed cause fenced $target"
     grep -qsxF "$entry" "$HISTORY" || echo "$entry" >>"$HISTORY"
   done < <(ask_cluster stonith_admin --history '*' --verbose --output-as=xml)
