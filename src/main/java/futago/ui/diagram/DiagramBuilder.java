@@ -32,6 +32,8 @@ public record DiagramBuilder(
     public static final Client NONE = new Client(Downtime.Reading.NONE, false, Optional.empty());
   }
 
+  /// Returns what to draw.
+  ///
   /// @param isStale whether the nodes have stopped responding since the observation
   public Diagram build(Client client, boolean isStale) {
     ClusterStatus status = seen.status();

@@ -9,6 +9,8 @@ public final class DowntimeText {
 
   private DowntimeText() {}
 
+  /// Formats a downtime.
+  ///
   /// @param measured whether it is precise; an upper bound is rounded up to whole seconds
   public static String of(long millis, boolean measured, Language language) {
     Duration time = Duration.ofMillis(millis);

@@ -26,6 +26,8 @@ public final class Downtime {
   private Instant lastWrite = Instant.MIN;
   private int polledWhenMeasured;
 
+  /// What the counter shows.
+  ///
   /// @param millis the duration of the last outage that is over; 0 for none
   /// @param since the start of the outage that is in progress
   /// @param measured whether the figure is the test client's, and not an upper bound

@@ -83,10 +83,10 @@ public final class SimClock extends Clock {
     return ZoneOffset.UTC;
   }
 
-  /// Returns a fixed clock, because the simulation always runs in UTC.
+  /// Returns a view of this running clock in another time zone.
   @Override
   public Clock withZone(ZoneId zone) {
-    InstantSource running = this::instant;
+    InstantSource running = () -> instant();
     return running.withZone(zone);
   }
 }

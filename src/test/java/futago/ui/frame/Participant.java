@@ -29,7 +29,7 @@ record Participant(TestWindow window, Duration timeout) {
       window.fire("#exercise-previous");
     }
     window.fire("#exercise-restart");
-    for (int i = 0; i < exercise.ordinal(); i++) {
+    for (int i = 0; i < List.of(Exercise.values()).indexOf(exercise); i++) {
       window.fire("#exercise-skip");
     }
   }

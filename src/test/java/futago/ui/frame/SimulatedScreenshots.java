@@ -46,11 +46,13 @@ class SimulatedScreenshots extends WindowFixture {
     window.await(LONG, () -> window.has("#node-alice") || window.has("#failure-card"));
     assertThat(window.has("#failure-card")).isFalse();
     window.await(LONG, () -> window.says("#now", "All is well"));
+    window.click("#tab-sql");
+    new WorkshopSteps(window, LONG, _ -> {}).insert("Hello, audience!");
     switchOver();
     window.click("#action-close");
+    window.click("#tab-events");
     // The status from before the switchover might still be displayed.
-    awaitSaid(".cluster-side", "pgsql started on bob");
-    window.await(LONG, () -> window.says("#now", "All is well"));
+    window.await(LONG, () -> window.says("#now", "All is well: the database is running on bob"));
     picture("real-cluster", Locale.ENGLISH, Theme.LIGHT);
   }
 
