@@ -90,11 +90,16 @@ final class StageEntry extends VBox {
 
   /// Redraws the stage if its state has changed.
   void update() {
-    StageState state = StageState.of(ids.stream().map(step -> run.status(step).get()).toList());
+    StageState state = StageState.of(ids.stream().map(this::countedStatus).toList());
     if (!shown.equals(Optional.of(state))) {
       shown = Optional.of(state);
       show(state);
     }
+  }
+
+  /// A step counts only once the run has reached it, as in the overall progress.
+  private StepStatus countedStatus(StepId step) {
+    return run.isNotNeeded(step) ? StepStatus.WAITING : run.status(step).get();
   }
 
   private void show(StageState state) {
