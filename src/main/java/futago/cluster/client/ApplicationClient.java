@@ -78,6 +78,8 @@ public final class ApplicationClient implements AutoCloseable {
             spec.postgresql().access().role(),
             password.orElseThrow(() -> new SQLException("no password")));
     Properties properties = JdbcTarget.properties(spec.postgresql(), login);
+    // Unlike Futago's own queries, the user's SQL needs the role's search path.
+    properties.remove("options");
     properties.setProperty("ApplicationName", "futago SQL panel");
     properties.setProperty("connectTimeout", Long.toString(CONNECT_TIMEOUT.toSeconds()));
     properties.setProperty("socketTimeout", Long.toString(timeout.toSeconds()));
