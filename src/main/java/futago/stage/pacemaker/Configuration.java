@@ -58,8 +58,7 @@ record Configuration(PlanInput input) {
     String isOutdated =
         """
         [ -e %1$s ] || exit 1
-        digest=$(sha256sum <%1$s) || exit 2
-        [ "$digest" != '%2$s  -' ]
+        case $(sha256sum <%1$s) in '%2$s  -') exit 1 ;; [0-9a-f]*'  -') exit 0 ;; *) exit 2 ;; esac
         """
             .formatted(loaded, wanted);
     return StepBuilder.removal("pacemaker.outdated-load", isOutdated)

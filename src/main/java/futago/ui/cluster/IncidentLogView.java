@@ -19,6 +19,9 @@ import javafx.scene.layout.VBox;
 
 /// The log lines around one point in time, of the node that the user selects.
 final class IncidentLogView extends VBox {
+  /// The dialog takes its size before the lines have arrived.
+  private static final double LOG_HEIGHT = 440;
+
   private final IncidentLogs logs;
   private final Language language;
   private final String time;
@@ -37,6 +40,7 @@ final class IncidentLogView extends VBox {
           .add(Widgets.wrappingLabel(language.format("ui.cluster.log.simulated"), "faint"));
       return;
     }
+    lines.setMinHeight(LOG_HEIGHT);
     List<String> names = logs.spec().nodes().stream().map(NodeSpec::name).toList();
     getChildren()
         .addAll(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.LocalShell;
 import futago.command.Run;
+import futago.command.Secret;
 import futago.remote.CommandResult;
 import futago.remote.Forward;
 import futago.remote.OutputListener;
@@ -84,6 +85,19 @@ class TwoProbesTest {
       assertThat(psql("SELECT tablename FROM pg_tables".getBytes(StandardCharsets.UTF_8)))
           .contains("pg_class")
           .doesNotContain("futago_probe");
+    }
+  }
+
+  @Test
+  void theUsersOwnSqlHasTheRolesSearchPathUnlikeAProbe() throws Exception {
+    var spec = ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC));
+    psql("ALTER ROLE postgres PASSWORD 'own'".getBytes(StandardCharsets.UTF_8));
+
+    try (var client =
+        new ApplicationClient(
+            spec, name -> new Node(name, port, Optional.empty()), Optional.of(Secret.of("own")))) {
+      assertThat(client.execute("alice", "CREATE TABLE own AS SELECT 42; TABLE own"))
+          .hasValueSatisfying(result -> assertThat(result.rows()).containsExactly(List.of("42")));
     }
   }
 
