@@ -15,3 +15,5 @@ elif grep -qs '^verified\s[0-9]*\s[1-9]' {{mount}}/futago-verification; then
 fi
 uid=$(id -u postgres) && gid=$(id -g postgres) && bytes=$(blockdev --getsize64 {{disk}}) || exit 2
 printf '%s\n' "uid $uid" "gid $gid" "disk $bytes"
+# Only a Primary can open the device.
+! bytes=$(blockdev --getsize64 {{device}} 2>/dev/null) || echo "device $bytes"

@@ -134,7 +134,11 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
             new TypedConfirmation(
                 TypedConfirmation.Subject.OLD_NODE, old, Message.of("replacement.confirm", old)))
         .overwriting(erase)
-        .concluding(() -> List.of(Message.of("replacement.done", newcomer, old)))
+        .concluding(
+            () ->
+                List.of(
+                    Message.of("replacement.done", newcomer, old),
+                    Message.of("replacement.done.update", newcomer)))
         .advising(List.of(Message.of("replacement.unfinished")));
   }
 

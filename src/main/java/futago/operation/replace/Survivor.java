@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /// @param divergence how its data is known to differ from its peer's
 /// @param uid the UID of `postgres`
 /// @param gid the GID of `postgres`
-/// @param diskBytes the size of its backing disk
+/// @param diskBytes the size that its peer's backing disk needs
 record Survivor(
     boolean serving,
     boolean hasPeer,
@@ -39,7 +39,7 @@ record Survivor(
 
   private static final String FORMAT =
       "(serving\\n)?members (\\d+)\\n(witness-votes\\n)?(split-brain\\n|disks-differ\\n|)"
-          + "uid (\\d+)\\ngid (\\d+)\\ndisk (\\d{1,18})";
+          + "uid (\\d+)\\ngid (\\d+)\\ndisk (\\d{1,18})(?:\\ndevice (\\d{1,18}))?";
 
   /// Returns the probe that reads the state on a node.
   static Probe probe(PlanInput input, NodeSpec node) {
@@ -74,7 +74,27 @@ record Survivor(
         },
         fields.group(5),
         fields.group(6),
-        Long.parseLong(fields.group(7)));
+        neededBytes(
+            Long.parseLong(fields.group(7)),
+            Optional.ofNullable(fields.group(8)).map(Long::valueOf)));
+  }
+
+  /// DRBD uses the smaller of the two disks, so the device can be much smaller than this node's.
+  private static long neededBytes(long disk, Optional<Long> device) {
+    return Math.min(
+        disk, device.filter(bytes -> bytes > 0).map(Survivor::withMetadata).orElse(disk));
+  }
+
+  /// Internal metadata takes 36 KiB, and 4 KiB for each started 128 MiB of the whole disk.
+  private static long withMetadata(long device) {
+    long disk = device;
+    while (true) {
+      long needed = device + (36 << 10) + Math.ceilDiv(disk, 128L << 20) * (4 << 10);
+      if (needed == disk) {
+        return disk;
+      }
+      disk = needed;
+    }
   }
 
   /// Returns what the old node's disk might have that this node lacks.

@@ -219,6 +219,21 @@ class ReplacementPlanTest {
   }
 
   @Test
+  void theDiskMustHoldTheDeviceAndNotTheSurvivorsWholeDisk() throws Exception {
+    // On a disk of 1 GiB, DRBD 8.4 creates a device of 1,048,508 KiB.
+    Survivor survivor =
+        Survivor.parse(
+            "serving\nmembers 1\nwitness-votes\nuid 102\ngid 109\ndisk %d\ndevice %d"
+                .formatted(2 * DISK, 1_048_508L << 10));
+
+    assertThat(obstacles(input(Progress.NOT_BEGUN), survivor, DISK)).isEmpty();
+    assertThat(obstacles(input(Progress.NOT_BEGUN), survivor, DISK - 4096))
+        .singleElement()
+        .asString()
+        .contains("needs 1,073,741,824 bytes");
+  }
+
+  @Test
   void aLargerDiskIsAcceptedAndAResumedRunNeedsNoDatabase() throws Exception {
     assertThat(obstacles(input(Progress.NOT_BEGUN), ALONE, 2 * DISK)).isEmpty();
     assertThat(obstacles(input(Progress.DETACHED), STOPPED, DISK)).isEmpty();
