@@ -1,9 +1,13 @@
 # shellcheck shell=bash
-# The package functions of update.sh for Enterprise Linux. $EXCLUDED names a package to leave alone, or is empty.
+# The package functions of update.sh for Enterprise Linux. They leave out the package $EXCLUDED and the kernel releases
+# in $REJECTED_KERNELS; both can be empty.
 
-# Only refresh_lists renews the metadata, so that an update can finish while a mirror is unreachable.
+# Only refresh_lists renews the metadata, so that an update can finish while a mirror is unreachable. With --nobest, a
+# package that cannot be installed does not block the others.
 run_dnf() {
-  dnf -y '--setopt=*.metadata_expire=-1' ${EXCLUDED:+"--exclude=$EXCLUDED"} "$@"
+  local kernel excluded=$EXCLUDED
+  for kernel in $REJECTED_KERNELS; do excluded+="${excluded:+,}kernel*-${kernel%.*}"; done
+  dnf -y --nobest '--setopt=*.metadata_expire=-1' ${excluded:+"--exclude=$excluded"} "$@"
 }
 
 # Several kernels can be installed at once.
@@ -21,23 +25,42 @@ query_upgrades() {
   run_dnf -q repoquery --upgrades --arch "$(uname -m),noarch" --qf '%{name} %{evr}' "$@"
 }
 
-# Prints "package NAME INSTALLED AVAILABLE KIND".
+# Prints "NAME VERSION" for each package that an upgrade would install. Unlike the table, these lines are never wrapped.
+resolve_upgrade() {
+  local output
+  output=$(run_dnf --verbose --assumeno upgrade 2>&1)
+  if [[ $output != *'Dependencies resolved.'* ]]; then
+    tail -n 5 <<<"$output" >&2
+    return 1
+  fi
+  sed -nE 's/^---> Package (\S+)\.\w+ (\S+) will be (an upgrade|installed|obsoleting)$/\1 \2/p' <<<"$output"
+}
+
+# Prints "package NAME INSTALLED AVAILABLE KIND" and "kept NAME".
 list_pending() {
-  local all security name version kind installed
-  all=$(query_upgrades --latest-limit 1) && security=$(query_upgrades --security) || return
+  local newer resolved security name version kind installed
+  newer=$(query_upgrades --latest-limit 1) && security=$(query_upgrades --security) && resolved=$(resolve_upgrade) || return
   while read -r name version; do
     [ -n "$name" ] || continue
     kind=other
     [[ $'\n'$security != *$'\n'"$name "* ]] || kind=security
     installed=$(installed_version "$name") || installed=-
     echo "package $name $installed $version $kind"
-  done <<<"$all"
+  done <<<"$resolved"
+  while read -r name _; do
+    [[ -z $name || $'\n'$resolved == *$'\n'"$name "* ]] || echo "kept $name"
+  done <<<"$newer"
 }
 
 # An interrupted transaction leaves both the old and the new version in the RPM database.
 is_half_installed() {
   [ -n "$(run_dnf -q '--disablerepo=*' repoquery --duplicates 2>&1)" ]
 }
+
+# Only apt needs these: here, PostgreSQL has no metapackage, dnf removes old kernels, and it can undo a transaction.
+keep_installed() { :; }
+check_boot_space() { :; }
+kernel_package() { :; }
 
 download_all() {
   run_dnf --downloadonly upgrade

@@ -10,6 +10,9 @@ PG_BIN={{programs}}
 EXCLUDED={{excluded}}
 STATE_DIRECTORY=/var/lib/futago/update
 VERSIONS=$STATE_DIRECTORY/previous-versions
+REJECTED_KERNELS_FILE=$STATE_DIRECTORY/rejected-kernels
+REJECTED_KERNELS=$(cat "$REJECTED_KERNELS_FILE" 2>/dev/null)
+RELEASE=$(sed -n 's/^VERSION_CODENAME="\?\([a-z]*\).*/\1/p' /etc/os-release)
 RUN_DIRECTORY=/run/futago-update
 LOG=/var/log/futago-update.log
 REBOOT_MARK=/run/reboot-required
@@ -18,10 +21,24 @@ UNIT=futago-update.service
 # Packages that every process uses or that only a boot loads. Most packages do not ask for a reboot themselves.
 REBOOT_PACKAGES='^(linux-image-|kernel(-core|-uek)?$|linux-firmware$|libc6$|glibc$|systemd$|dbus(-broker)?$|libssl[0-9]'
 REBOOT_PACKAGES+='|openssl-libs$|.*microcode|kmod-drbd|drbd-dkms$)'
+# Both nodes must end with the same versions of these, under the names that they have on either platform.
+CLUSTER_PACKAGES=(pacemaker corosync drbd-utils drbd84-utils drbd9x-utils
+  "postgresql-{{version}}" "postgresql{{version}}-server" postgresql-server)
 
 fail() {
   echo "$*" >&2
   exit 1
+}
+
+add_line() {
+  grep -qsxF -e "$2" "$1" || echo "$2" >>"$1"
+}
+
+remove_line() {
+  local others
+  grep -qsxF -e "$2" "$1" || return 0
+  others=$(grep -vxF -e "$2" "$1")
+  echo "$others" >"$1"
 }
 
 wait_for_installation() {
@@ -44,20 +61,43 @@ reboot_is_due() {
   return 1
 }
 
+# A server outside the cluster can run the same program. It is told apart by its working directory.
+cluster_processes() {
+  local process
+  find /proc/[0-9]*/exe -maxdepth 0 \( -lname '*/sbin/corosync*' -o -lname '*/pacemaker*' \) -printf '%h\n' 2>/dev/null
+  for process in $(find /proc/[0-9]*/exe -maxdepth 0 -lname "$PG_BIN/postgres*" -printf '%h\n' 2>/dev/null); do
+    [[ $(readlink "$process/cwd") != "$MOUNT"/* ]] || echo "$process"
+  done
+}
+
+# Only mapped code counts. Shared memory is also listed as deleted.
 runs_replaced_program() {
-  [ -n "$(find /proc/[0-9]*/exe -maxdepth 0 \( -lname "$PG_BIN/postgres* (deleted)" -o -lname '*/corosync* (deleted)' \
-    -o -lname '*/pacemakerd* (deleted)' \) 2>/dev/null)" ]
+  local process
+  for process in $(cluster_processes); do
+    ! grep -qsE '^\S+ r-xp .* /(usr|lib|lib64|opt)/.* \(deleted\)$' "$process/maps" || return 0
+  done
+  return 1
+}
+
+print_cluster_versions() {
+  local name version
+  for name in "${CLUSTER_PACKAGES[@]}"; do
+    if version=$(installed_version "$name") && [ -n "$version" ]; then echo "installed $name $version"; fi
+  done
 }
 
 # survey [cached]: NodeUpdates.java reads this output.
 do_survey() {
-  local pending version interrupted=
+  local pending version kernel interrupted=
   wait_for_installation
   [ "${1-}" = cached ] || refresh_lists >&2 || exit
   if [ -e "$STATE_DIRECTORY/installing" ] || is_half_installed; then interrupted=yes; fi
   # The package manager might be unable to plan until the interrupted installation is repaired.
   pending=$(EXCLUDED='' list_pending) || [ -n "$interrupted" ] || exit
   echo "$pending"
+  print_cluster_versions
+  for kernel in $REJECTED_KERNELS; do echo "rejected-kernel $kernel"; done
+  if grep -q '^package linux-image-[0-9][^ ]* - ' <<<"$pending"; then check_boot_space || exit; fi
   [ -z "$interrupted" ] || echo interrupted
   [ ! -e "$STATE_DIRECTORY/in-progress" ] || echo in-progress
   ! runs_replaced_program || echo restart
@@ -109,6 +149,7 @@ install_packages() {
   trap 'rm -f "$RUN_DIRECTORY/blocked"' EXIT
   date '+futago update, %F %T %Z'
   block_cluster_start && systemctl stop pacemaker && systemctl stop corosync || return
+  keep_installed "${CLUSTER_PACKAGES[@]}"
   pending=$(list_pending)
   record_versions <<<"$pending"
   touch "$STATE_DIRECTORY/installing" && sync || return
@@ -116,14 +157,18 @@ install_packages() {
   upgrade_all && sync && rm "$STATE_DIRECTORY/installing" && sync
 }
 
-# The installation runs as a systemd service, so that losing the SSH connection cannot interrupt it.
+# install [KERNEL...]: the arguments are the kernel releases that the peer has rejected. The installation runs as a
+# systemd service, so that losing the SSH connection cannot interrupt it.
 do_install() {
-  local script=$RUN_DIRECTORY/install.sh size pid
+  local script=$RUN_DIRECTORY/install.sh size pid kernel
   [[ $(</proc/mounts) != *" $MOUNT "* ]] || fail "$MOUNT is mounted, so this node is not the standby."
   wait_for_installation
+  for kernel; do add_line "$REJECTED_KERNELS_FILE" "$kernel" || exit; done
+  REJECTED_KERNELS=$(cat "$REJECTED_KERNELS_FILE" 2>/dev/null)
   {
     echo 'set -u -o pipefail; export LC_ALL=C'
     declare -p EXCLUDED STATE_DIRECTORY VERSIONS RUN_DIRECTORY REBOOT_MARK REBOOT_PACKAGES
+    declare -p REJECTED_KERNELS RELEASE CLUSTER_PACKAGES
     declare -f
     echo "install_packages >>$LOG 2>&1 && touch $RUN_DIRECTORY/installed"
   } >"$script" || exit
@@ -154,12 +199,25 @@ next_kernel() {
   echo "${kernel##*vmlinuz-}"
 }
 
+# reject_kernel RELEASE REASON: later updates leave the kernel out, and going back removes it. To apt, a name that ends
+# with a minus means removal.
+reject_kernel() {
+  local package
+  add_line "$REJECTED_KERNELS_FILE" "$1"
+  package=$(kernel_package "$1")
+  [[ -z $package || $1 == "$(uname -r)" ]] || add_line "$VERSIONS" "$package-"
+  sync
+  fail "$2"
+}
+
 # check-kernel SERIES: DRBD 8 and 9 need different configuration files and metadata.
 do_check_kernel() {
   local kernel version
   kernel=$(next_kernel) || fail "Cannot determine the kernel of the next boot."
-  version=$(modinfo -k "$kernel" -F version drbd) || fail "Kernel $kernel has no DRBD module."
-  [ "${version%%.*}" = "$1" ] || fail "Kernel $kernel has DRBD $version, but the cluster uses DRBD $1."
+  version=$(modinfo -k "$kernel" -F version drbd) || reject_kernel "$kernel" "Kernel $kernel has no DRBD module."
+  [ "${version%%.*}" = "$1" ] || reject_kernel "$kernel" "Kernel $kernel has DRBD $version, but the cluster uses DRBD $1."
+  remove_line "$REJECTED_KERNELS_FILE" "$kernel"
+  remove_line "$VERSIONS" "$(kernel_package "$kernel")-"
   echo "Kernel $kernel has DRBD $version."
 }
 

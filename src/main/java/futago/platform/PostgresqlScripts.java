@@ -29,6 +29,16 @@ public final class PostgresqlScripts {
     return withErrorCheck(part("unmet") + part("requirements") + "print_requirements\n");
   }
 
+  /// Like [#listRequirements], but of the extensions, libraries and dictionaries, it prints only
+  /// those that do not work on the active node.
+  public static String listBrokenItems() {
+    String onlyBroken =
+        "without_broken_items() { sort -u | grep -E '^(extension|library|symbol|dictionary)\\|'"
+            + " | print_unmet; }\n";
+    return withErrorCheck(
+        part("unmet") + part("requirements") + onlyBroken + "print_requirements\n");
+  }
+
   /// Returns the script that reads such requirements, and prints those that the node does not meet.
   /// It needs no data directory.
   public static String unmetRequirements() {

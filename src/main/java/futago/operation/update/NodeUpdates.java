@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// What is pending on one node.
 ///
 /// @param packages the packages that the rolling update installs, security updates first
-/// @param keptBack the packages that are left alone, because updating them would remove others
+/// @param keptBack the packages that are left alone, because they cannot be updated as they are
 /// @param reboot whether the node needs a reboot now or after the update
 /// @param restart whether Corosync, Pacemaker or PostgreSQL runs a program that has been replaced
 /// @param interrupted whether an installation has failed or was interrupted
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 /// @param drbdSeries the major version of the loaded DRBD module
 /// @param pgBackRest the pending pgBackRest update, if it has to match a repository host
 /// @param repositoryVersion the pgBackRest version of the repository host, if it has answered
+/// @param host what else affects the update
 public record NodeUpdates(
     String node,
     List<PackageUpdate> packages,
@@ -30,7 +30,8 @@ public record NodeUpdates(
     boolean inProgress,
     Optional<String> drbdSeries,
     Optional<PackageUpdate> pgBackRest,
-    Optional<String> repositoryVersion) {
+    Optional<String> repositoryVersion,
+    HostState host) {
 
   public NodeUpdates {
     packages = List.copyOf(packages);
@@ -41,18 +42,17 @@ public record NodeUpdates(
   ///
   /// @param hasRepositoryHost whether backups go to a pgBackRest host
   static NodeUpdates parse(String node, String output, boolean hasRepositoryHost) {
-    List<String> lines = output.lines().toList();
+    var survey = new SurveyOutput(output.lines().toList());
     Map<Boolean, List<PackageUpdate>> byPinned =
-        values(lines, "package")
-            .map(value -> value.split(" ", -1))
-            .filter(words -> words.length == 4)
+        survey
+            .records("package", 4)
             .map(
                 words ->
                     new PackageUpdate(
-                        words[0],
-                        Optional.of(words[1]).filter(version -> !version.equals("-")),
-                        words[2],
-                        words[3].equals("security")))
+                        words.get(0),
+                        Optional.of(words.get(1)).filter(version -> !version.equals("-")),
+                        words.get(2),
+                        words.get(3).equals("security")))
             .distinct()
             .sorted(
                 Comparator.comparing((PackageUpdate each) -> !each.security())
@@ -63,25 +63,29 @@ public record NodeUpdates(
     return new NodeUpdates(
         node,
         byPinned.get(false),
-        values(lines, "kept").toList(),
-        lines.contains("reboot"),
-        lines.contains("restart"),
-        lines.contains("interrupted"),
-        lines.contains("in-progress"),
-        values(lines, "drbd").findFirst(),
+        survey.values("kept").toList(),
+        survey.has("reboot"),
+        survey.has("restart"),
+        survey.has("interrupted"),
+        survey.has("in-progress"),
+        survey.values("drbd").findFirst(),
         byPinned.get(true).stream().findFirst(),
-        values(lines, "repository").findFirst());
-  }
-
-  private static Stream<String> values(List<String> lines, String code) {
-    return lines.stream()
-        .filter(line -> line.startsWith(code + " "))
-        .map(line -> line.substring(code.length() + 1));
+        survey.values("repository").findFirst(),
+        HostState.parse(node, survey));
   }
 
   /// Whether the node must leave the cluster to be updated.
   public boolean needsMaintenance() {
     return !packages.isEmpty() || reboot || restart || interrupted;
+  }
+
+  /// Returns the version that a cluster package has after the update; empty if it is not installed.
+  Optional<String> finalVersion(String name) {
+    return packages.stream()
+        .filter(each -> each.name().equals(name))
+        .map(PackageUpdate::available)
+        .findFirst()
+        .or(() -> Optional.ofNullable(host.clusterVersions().get(name)));
   }
 
   /// Whether the repository host already has the pgBackRest version that is pending here.
@@ -115,6 +119,7 @@ public record NodeUpdates(
     if (!keptBack.isEmpty()) {
       notes.add(Message.of("updates.note.kept-back", node, String.join(", ", keptBack)));
     }
+    host.obstacles().forEach(obstacle -> notes.addAll(List.of(obstacle.what(), obstacle.remedy())));
     pgBackRest.map(this::describePgBackRest).ifPresent(notes::add);
     return notes;
   }

@@ -10,9 +10,12 @@ import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What is pending on both nodes, in the spec's order.
 public record PendingUpdates(List<NodeUpdates> nodes) {
+  private static final String REBUILD = "\\+b\\d+$";
+
   public PendingUpdates {
     nodes = List.copyOf(nodes);
   }
@@ -63,5 +66,38 @@ public record PendingUpdates(List<NodeUpdates> nodes) {
   /// Returns what is pending on a node.
   public NodeUpdates of(NodeSpec node) {
     return nodes.stream().filter(each -> each.node().equals(node.name())).findFirst().orElseThrow();
+  }
+
+  /// Returns everything that keeps an update from beginning.
+  List<Finding> obstacles() {
+    Stream<Finding> differences =
+        nodes.getFirst().host().clusterVersions().keySet().stream()
+            .sorted()
+            .flatMap(name -> difference(name).stream());
+    return Stream.concat(
+            nodes.stream().flatMap(node -> node.host().obstacles().stream()), differences)
+        .toList();
+  }
+
+  /// Debian's suffix for a mere rebuild can differ between architectures.
+  private Optional<Finding> difference(String name) {
+    NodeUpdates one = nodes.getFirst();
+    NodeUpdates other = nodes.getLast();
+    String version = one.finalVersion(name).orElseThrow();
+    return other
+        .finalVersion(name)
+        .filter(its -> !its.replaceFirst(REBUILD, "").equals(version.replaceFirst(REBUILD, "")))
+        .map(
+            its ->
+                Finding.of(
+                    "updates.refused.unequal", name, one.node(), version, other.node(), its));
+  }
+
+  /// Returns the kernel releases that either node has rejected.
+  List<String> rejectedKernels() {
+    return nodes.stream()
+        .flatMap(node -> node.host().rejectedKernels().stream())
+        .distinct()
+        .toList();
   }
 }

@@ -42,7 +42,7 @@ record UpdatePlanner(
       return new Proposal.NothingToDo(
           joined(Stream.concat(Stream.of(Message.of("updates.nothing")), notes()).toList()));
     }
-    Optional<Proposal.Refused> refusal = refusal(first);
+    Optional<Proposal.Refused> refusal = obstacles().or(() -> refusal(first));
     if (refusal.isPresent()) {
       return refusal.get();
     }
@@ -72,6 +72,22 @@ record UpdatePlanner(
         .flatMap(view -> view.node(node.name()))
         .filter(NodeState::standby)
         .isPresent();
+  }
+
+  /// A node that is out of the cluster must be able to return, unless that would install packages
+  /// of another release.
+  private Optional<Proposal.Refused> obstacles() {
+    boolean resumes = spec().nodes().stream().anyMatch(this::isTakenOut);
+    List<Finding> all =
+        pending.obstacles().stream()
+            .filter(each -> !resumes || each.what().key().equals(HostState.OTHER_RELEASE))
+            .toList();
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    Message what = joined(all.stream().map(Finding::what).toList());
+    Message remedy = joined(all.stream().map(Finding::remedy).toList());
+    return Optional.of(new Proposal.Refused(new Finding(what, remedy), false));
   }
 
   private Optional<Proposal.Refused> refusal(NodeSpec first) {
@@ -134,7 +150,7 @@ record UpdatePlanner(
     }
     return Stream.of(
             isTakenOut(node) ? List.<Step>of() : steps.leave(node),
-            steps.install(node, drbdSeries()),
+            steps.install(node, drbdSeries(), pending.rejectedKernels()),
             steps.rejoin(node))
         .flatMap(List::stream)
         .toList();

@@ -13,6 +13,7 @@ import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
 import futago.text.Message;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -64,8 +65,9 @@ record UpdateScript(ClusterSpec spec, Platform platform) {
         .withBrief(Message.of("updates.brief.begin"), "touch /var/lib/futago/update/in-progress");
   }
 
-  Run install() {
-    return call("install")
+  Run install(List<String> rejectedKernels) {
+    return call(Stream.concat(Stream.of("install"), rejectedKernels.stream())
+            .toArray(String[]::new))
         .within(Duration.ofHours(3))
         .withBrief(
             Message.of("updates.brief.install"),
@@ -105,6 +107,11 @@ record UpdateScript(ClusterSpec spec, Platform platform) {
         : "dnf history undo last";
   }
 
+  /// Returns the directory of PostgreSQL's programs.
+  String programs() {
+    return platform.postgresqlPrograms(spec.postgresql().version());
+  }
+
   private boolean usesApt() {
     return platform.name() != PlatformName.EL_COROSYNC;
   }
@@ -115,7 +122,9 @@ record UpdateScript(ClusterSpec spec, Platform platform) {
             "mount",
             Shell.quote(spec.drbd().mount()),
             "programs",
-            Shell.quote(platform.postgresqlPrograms(spec.postgresql().version())),
+            Shell.quote(programs()),
+            "version",
+            spec.postgresql().version(),
             "excluded",
             hasRepositoryHost() ? PGBACKREST : "");
     String script =

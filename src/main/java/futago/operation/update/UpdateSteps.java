@@ -64,7 +64,13 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences 
                     .map(why -> new Proposal.Refused(why, true))
                     .or(() -> differences.refusalIfExceeded(status)));
     return List.of(
-        StepBuilder.of("update.begin", node).always().guardedBy(guard).runs(script.begin()),
+        StepBuilder.of("update.begin", node)
+            .always()
+            .guardedBy(guard)
+            .guardedBy(
+                new LastWorkingNode(
+                    cluster, script.programs(), node.name(), cluster.spec().peerOf(node).name()))
+            .runs(script.begin()),
         StepBuilder.of("update.standby", node)
             .on(cluster.spec().peerOf(node))
             .always()
@@ -73,12 +79,12 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences 
   }
 
   /// Installs the updates on a node in standby mode, and reboots it if necessary.
-  List<Step> install(NodeSpec node, String drbdSeries) {
+  List<Step> install(NodeSpec node, String drbdSeries, List<String> rejectedKernels) {
     return List.of(
         StepBuilder.of("update.install", node)
             .always()
             .guardedBy(guard(guards -> guards.againstStopping(node)))
-            .runs(script.install()),
+            .runs(script.install(rejectedKernels)),
         StepBuilder.of("update.reboot", node)
             .always()
             .runs(

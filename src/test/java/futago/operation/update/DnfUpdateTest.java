@@ -40,6 +40,17 @@ class DnfUpdateTest {
       modifyrepo_c updateinfo.xml baseos/repodata
       """;
 
+  /// Builds an update that needs the next minor release, and rejects the next kernel.
+  private static final String UNINSTALLABLE =
+      """
+      cd /srv
+      sed -i 's/^Release: 1/Release: 2\\nRequires: openssl >= 3.4/' rsyslog.spec
+      rpmbuild -bb --quiet --define '_topdir /srv/build' --define '_rpmdir /srv/baseos' rsyslog.spec
+      echo best=True >>/etc/dnf/dnf.conf
+      mkdir -p /var/lib/futago/update
+      echo 5.14.0-2.x86_64 >/var/lib/futago/update/rejected-kernels
+      """;
+
   /// Takes the repository's metadata away, and lets the cached copy expire.
   private static final String MIRROR_FAILS =
       """
@@ -81,5 +92,16 @@ class DnfUpdateTest {
     onHost(Run.asRoot("bash", "-c", Template.render("update/dnf.sh", Map.of()) + "upgrade_all"));
 
     assertThat(NodeUpdates.parse("bob", onHost(SCRIPT.survey()), false).packages()).isEmpty();
+  }
+
+  @Test
+  void aPackageThatCannotBeInstalledAndARejectedKernelDoNotBlockTheOthers() {
+    onHost(Run.asRoot("dnf", "-y", "install", "kernel", "openssl", "rsyslog"));
+    onHost(Run.asRoot("sh", "-ec", UNINSTALLABLE + PUBLISH));
+
+    NodeUpdates before = NodeUpdates.parse("bob", onHost(SCRIPT.survey()), false);
+    assertThat(before.packages()).extracting(PackageUpdate::name).containsExactly("openssl");
+    assertThat(before.keptBack()).containsExactly("rsyslog");
+    onHost(SCRIPT.download());
   }
 }

@@ -99,6 +99,31 @@ class UpdatePlannerTest {
   }
 
   @Test
+  void theNodesMustEndWithTheSameClusterSoftware() {
+    String old = "installed corosync 3.1.7-1\n";
+    String current = "installed corosync 3.1.7-2+b1\n";
+
+    Proposal unequal = propose("healthy", old + "package tzdata 1 2 other", old + COROSYNC);
+    assertThat(ENGLISH.format(((Proposal.Refused) unequal).why().what()))
+        .endsWith("corosync: 3.1.7-1 on alice, and 3.1.7-2 on bob.");
+    // After a node was replaced, the other one catches up.
+    assertThat(steps(propose("healthy", old + COROSYNC, current))).contains("install@alice");
+  }
+
+  @Test
+  void allObstaclesAreNamedBeforeANodeLeaves() {
+    Proposal proposal =
+        propose(
+            "healthy",
+            COROSYNC + "\nboot-full 20 90 linux-image-1 linux-image-2",
+            COROSYNC + "\nother-release stable-security trixie-security");
+
+    assertThat(ENGLISH.format(((Proposal.Refused) proposal).why().remedy()))
+        .contains(
+            "on alice: apt-get purge linux-image-1 linux-image-2", "replace \"stable-security\"");
+  }
+
+  @Test
   void anActiveNodeThatIsUpToDateKeepsTheDatabase() {
     assertThat(steps(propose("healthy", "", "reboot")))
         .contains("reboot@bob")

@@ -10,6 +10,7 @@ import futago.operation.Operation;
 import futago.operation.Proposal;
 import futago.operation.ScriptedHosts;
 import futago.operation.TypedConfirmation;
+import futago.operation.update.HostState;
 import futago.operation.update.NodeUpdates;
 import futago.operation.update.PackageUpdate;
 import futago.operation.update.PendingUpdates;
@@ -81,7 +82,8 @@ class UpkeepScreenshots {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty()))
+                        Optional.empty(),
+                        new HostState(Map.of(), List.of(), List.of())))
             .toList());
   }
 
