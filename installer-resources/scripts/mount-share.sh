@@ -2,8 +2,8 @@
 # Mounts a file share, now and at every boot. /etc/fstab changes only after a trial mount has succeeded.
 # Arguments: the type (nfs or cifs), the source, the directory, and the line for /etc/fstab.
 # Input: for cifs, the contents of the credentials file.
-# Exit status: 3 if the directory is another mount point, 4 if it has files, 5 if the client cannot be installed, and
-# 6 if the trial fails.
+# Exit status: 3 if the directory is another mount point, 4 if it has files, 5 if the client cannot be installed,
+# 6 if the trial fails, and 7 if it times out.
 type=$1 source=$2 directory=$3 line=$4
 credentials=$(printf '%s\n' "$line" | sed -n 's/.*[ ,]credentials=\([^, ]*\).*/\1/p')
 
@@ -14,12 +14,12 @@ install_client() {
     apt-get -qy -o DPkg::Lock::Timeout=600 --no-install-recommends --no-remove install "$1"
   else
     yum -qy install "$2"
-  fi </dev/null >/dev/null
+  fi </dev/null 2>&1 >/dev/null
 }
 
 # sources OPTION...: what findmnt lists for the directory. It does not touch the share, which might hang.
 sources() {
-  findmnt "$@" --noheadings --list --nocanonicalize --types noautofs --output SOURCE --mountpoint "$directory"
+  LC_ALL=C.UTF-8 findmnt "$@" --noheadings --list --nocanonicalize --types noautofs --output SOURCE --mountpoint "$directory"
 }
 
 configured=$(sources --fstab)
@@ -36,9 +36,12 @@ fi
 
 if ! command -v "mount.$type" >/dev/null; then
   case $type in
-    nfs) install_client nfs-common nfs-utils ;;
-    cifs) install_client cifs-utils cifs-utils ;;
-  esac || exit 5
+    nfs) errors=$(install_client nfs-common nfs-utils) ;;
+    cifs) errors=$(install_client cifs-utils cifs-utils) ;;
+  esac || {
+    printf '%s\n' "$errors" | tail -n 1 >&2
+    exit 5
+  }
 fi
 
 trial=$(mktemp -d /run/futago-share.XXXXXX) || exit
@@ -49,7 +52,15 @@ case $type in
   nfs) options=retry=0 ;;
   cifs) options=credentials=$trial/credentials ;;
 esac
-timeout -k 5 30 mount -t "$type" -o "$options" "$source" "$trial/share" || exit 6
+errors=$(timeout -k 5 30 mount -t "$type" -o "$options" "$source" "$trial/share" 2>&1)
+case $? in
+  0) ;;
+  124 | 137) exit 7 ;;
+  *)
+    printf '%s\n' "$errors" | grep '^mount' >&2 || printf '%s\n' "$errors" >&2
+    exit 6
+    ;;
+esac
 umount --lazy "$trial/share" || exit
 
 set -e

@@ -109,10 +109,8 @@ public record ShareMount(Protocol protocol, String source, String directory) {
       case 3 -> Message.of("backups.share.occupied", host, directory, firstLine(result.output()));
       case 4 -> Message.of("backups.share.not-empty", host, directory);
       case 5 -> Message.of("backups.share.no-client", host, protocol.name(), error);
-      case 6 ->
-          error.isEmpty()
-              ? Message.of("backups.share.timeout", host, source)
-              : Message.of("backups.share.refused", host, source, error);
+      case 6 -> Message.of("backups.share.refused", host, source, error);
+      case 7 -> Message.of("backups.share.timeout", host, source);
       default -> Message.of("backups.share.failed", host, directory, error);
     };
   }
