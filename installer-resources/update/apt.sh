@@ -9,13 +9,18 @@ apt_get() {
     -o APT::Get::Never-Include-Phased-Updates=true "$@"
 }
 
+# If only one variant of a kernel is ruled out, apt installs another.
+image_names() {
+  echo "linux-image-$1 linux-image-$1-unsigned linux-image-unsigned-$1"
+}
+
 print_pins() {
   local kernel
   if [ -n "$EXCLUDED" ]; then
     printf 'Package: %s\nPin: version %s\nPin-Priority: 1001\n\n' "$EXCLUDED" "$(installed_version "$EXCLUDED")"
   fi
   for kernel in $REJECTED_KERNELS; do
-    printf 'Package: linux-image-%s linux-image-%s-unsigned\nPin: version *\nPin-Priority: -1\n\n' "$kernel" "$kernel"
+    printf 'Package: %s\nPin: version *\nPin-Priority: -1\n\n' "$(image_names "$kernel")"
   done
   [ ! -e /etc/apt/preferences ] || cat /etc/apt/preferences
 }
@@ -38,16 +43,14 @@ refresh_lists() {
   apt_get -o APT::Update::Error-Mode=any update
 }
 
-# Prints ARCHIVE=CODENAME for each source of the distribution that belongs to another release than the given one.
+# Prints LABEL:ARCHIVE=CODENAME for each source of the distribution that belongs to another release than the given one.
 other_releases() {
-  apt-cache policy | awk -F '[ ,]+' -v release="$1" '
-    $2 == "release" && /[ ,]o=(Debian|Ubuntu)/ {
-      archive = codename = ""
-      for (i = 3; i <= NF; i++) {
-        if ($i ~ /^a=/) archive = substr($i, 3)
-        if ($i ~ /^n=/) codename = substr($i, 3)
-      }
-      if (release != "" && codename != "" && index(codename "-", release "-") != 1) printf "%s=%s ", archive, codename
+  apt-cache policy | awk -F , -v release="$1" '
+    sub(/^ +release /, "") {
+      split("", field)
+      for (i = 1; i <= NF; i++) field[substr($i, 1, 1)] = substr($i, 3)
+      if (field["o"] !~ /^(Debian|Ubuntu)/ || release == "" || field["n"] == "") next
+      if (index(field["n"] "-", release "-") != 1) printf "%s:%s=%s,", field["l"], field["a"], field["n"]
     }'
 }
 
@@ -56,33 +59,33 @@ other_releases() {
 # apt prints "Inst NAME [INSTALLED] (AVAILABLE LABEL:VERSION/ARCHIVE, ... [ARCHITECTURE])".
 list_pending() {
   local others
-  others=$(other_releases "$RELEASE") || return
+  others=$(other_releases "$CODENAME") || return
   apt_upgrade --simulate | awk -v others="$others" '
     BEGIN {
-      for (i = split(others, pairs, " "); i > 0; i--) {
+      for (i = split(others, pairs, ","); i > 0; i--) {
         split(pairs[i], pair, "=")
         codenames[pair[1]] = pair[2]
       }
     }
-    function only_other_release(text,    origins, i, archive) {
+    function only_other_release(text,    origins, i, source) {
       sub(/^[^(]*\([^ ]* /, "", text)
       sub(/ \[[^]]*\]\).*/, "", text)
       for (i = split(text, origins, ", "); i > 0; i--) {
-        archive = origins[i]
-        sub(/.*[:\/]/, "", archive)
-        if (!(archive in codenames)) return ""
+        source = origins[i]
+        sub(/:[^\/]*\//, ":", source)
+        if (source == "" || !(source in codenames)) return ""
       }
-      return archive
+      return source
     }
     /^[^ ]/ { kept = /(kept back|due to phasing):$/ }
     kept && /^ / { for (i = 1; i <= NF; i++) print "kept", $i }
     $1 == "Inst" {
       kind = /-security|-Security/ ? "security" : "other"
-      archive = only_other_release($0)
+      source = only_other_release($0)
       gsub(/[][()]/, "", $4)
       if ($3 ~ /^\[/) print "package", $2, substr($3, 2, length($3) - 2), $4, kind
       else print "package", $2, "-", substr($3, 2), kind
-      if (archive != "") print "other-release", archive, codenames[archive]
+      if (source != "") print "other-release", substr(source, index(source, ":") + 1), codenames[source]
     }'
 }
 
@@ -98,8 +101,13 @@ keep_installed() {
   apt-mark showauto "$@" | xargs --no-run-if-empty apt-mark manual
 }
 
-kernel_package() {
-  dpkg-query --search "/boot/vmlinuz-$1" 2>/dev/null | sed 's/:.*//'
+# Prints the packages to name in order to remove a kernel; nothing if it is not from a package.
+kernel_packages() {
+  local name
+  dpkg-query --search "/boot/vmlinuz-$1" >/dev/null 2>&1 || return 0
+  for name in $(image_names "$1"); do
+    [ -z "$(apt-cache -o APT::Cmd::Pattern-Only=true show "$name" 2>/dev/null)" ] || echo "$name"
+  done
 }
 
 # Prints "boot-full FREE NEEDED PACKAGE...", in MiB, if /boot has no space for another kernel like the newest. The
@@ -115,7 +123,7 @@ check_boot_space() {
   free=$(df -Pk /boot | awk 'NR == 2 { print $4 }') || return
   ((free < needed)) || return 0
   for release in $releases; do
-    [[ $release == "$newest" || $release == "$(uname -r)" ]] || removable+=("$(kernel_package "$release")")
+    [[ $release == "$newest" || $release == "$(uname -r)" ]] || removable+=("$(kernel_packages "$release" | xargs)")
   done
   echo "boot-full $((free / 1024)) $(((needed + 1023) / 1024)) ${removable[*]}"
 }

@@ -2,12 +2,19 @@
 # The package functions of update.sh for Enterprise Linux. They leave out the package $EXCLUDED and the kernel releases
 # in $REJECTED_KERNELS; both can be empty.
 
+# A DRBD module is built for a whole series, such as 5.14.0-570, so its other kernels would fail too.
+kernel_pattern() {
+  local series=${1%%-*}- build=${1#*-}
+  series+=${build%%.*}
+  if [[ $(uname -r) == "$series".* ]]; then echo "kernel*-${1%.*}"; else echo "kernel*-$series.*"; fi
+}
+
 # Only refresh_lists renews the metadata, so that an update can finish while a mirror is unreachable. With --nobest, a
 # package that cannot be installed does not block the others.
 run_dnf() {
-  local kernel excluded=$EXCLUDED
-  for kernel in $REJECTED_KERNELS; do excluded+="${excluded:+,}kernel*-${kernel%.*}"; done
-  dnf -y --nobest '--setopt=*.metadata_expire=-1' ${excluded:+"--exclude=$excluded"} "$@"
+  local kernel patterns=$EXCLUDED
+  for kernel in $REJECTED_KERNELS; do patterns+="${patterns:+,}$(kernel_pattern "$kernel")"; done
+  dnf -y --nobest '--setopt=*.metadata_expire=-1' ${patterns:+"--exclude=$patterns"} "$@"
 }
 
 # Several kernels can be installed at once.
@@ -60,7 +67,7 @@ is_half_installed() {
 # Only apt needs these: here, PostgreSQL has no metapackage, dnf removes old kernels, and it can undo a transaction.
 keep_installed() { :; }
 check_boot_space() { :; }
-kernel_package() { :; }
+kernel_packages() { :; }
 
 download_all() {
   run_dnf --downloadonly upgrade

@@ -12,7 +12,7 @@ STATE_DIRECTORY=/var/lib/futago/update
 VERSIONS=$STATE_DIRECTORY/previous-versions
 REJECTED_KERNELS_FILE=$STATE_DIRECTORY/rejected-kernels
 REJECTED_KERNELS=$(cat "$REJECTED_KERNELS_FILE" 2>/dev/null)
-RELEASE=$(sed -n 's/^VERSION_CODENAME="\?\([a-z]*\).*/\1/p' /etc/os-release)
+CODENAME=$(sed -n 's/^VERSION_CODENAME="\?\([a-z]*\).*/\1/p' /etc/os-release)
 RUN_DIRECTORY=/run/futago-update
 LOG=/var/log/futago-update.log
 REBOOT_MARK=/run/reboot-required
@@ -65,7 +65,7 @@ reboot_is_due() {
 cluster_processes() {
   local process
   find /proc/[0-9]*/exe -maxdepth 0 \( -lname '*/sbin/corosync*' -o -lname '*/pacemaker*' \) -printf '%h\n' 2>/dev/null
-  for process in $(find /proc/[0-9]*/exe -maxdepth 0 -lname "$PG_BIN/postgres*" -printf '%h\n' 2>/dev/null); do
+  find /proc/[0-9]*/exe -maxdepth 0 -lname "$PG_BIN/postgres*" -printf '%h\n' 2>/dev/null | while read -r process; do
     [[ $(readlink "$process/cwd") != "$MOUNT"/* ]] || echo "$process"
   done
 }
@@ -86,9 +86,18 @@ print_cluster_versions() {
   done
 }
 
+# A kernel that is still installed is checked again, and one that a newer kernel has overtaken no longer matters.
+print_rejected_kernels() {
+  local kernel
+  for kernel in $REJECTED_KERNELS; do
+    [ ! -e "/boot/vmlinuz-$kernel" ] || continue
+    printf '%s\n' "$kernel" "$(next_kernel)" | sort -CV || echo "rejected-kernel $kernel"
+  done
+}
+
 # survey [cached]: NodeUpdates.java reads this output.
 do_survey() {
-  local pending version kernel interrupted=
+  local pending version interrupted=
   wait_for_installation
   [ "${1-}" = cached ] || refresh_lists >&2 || exit
   if [ -e "$STATE_DIRECTORY/installing" ] || is_half_installed; then interrupted=yes; fi
@@ -96,7 +105,7 @@ do_survey() {
   pending=$(EXCLUDED='' list_pending) || [ -n "$interrupted" ] || exit
   echo "$pending"
   print_cluster_versions
-  for kernel in $REJECTED_KERNELS; do echo "rejected-kernel $kernel"; done
+  print_rejected_kernels
   if grep -q '^package linux-image-[0-9][^ ]* - ' <<<"$pending"; then check_boot_space || exit; fi
   [ -z "$interrupted" ] || echo interrupted
   [ ! -e "$STATE_DIRECTORY/in-progress" ] || echo in-progress
@@ -168,7 +177,7 @@ do_install() {
   {
     echo 'set -u -o pipefail; export LC_ALL=C'
     declare -p EXCLUDED STATE_DIRECTORY VERSIONS RUN_DIRECTORY REBOOT_MARK REBOOT_PACKAGES
-    declare -p REJECTED_KERNELS RELEASE CLUSTER_PACKAGES
+    declare -p REJECTED_KERNELS CODENAME CLUSTER_PACKAGES
     declare -f
     echo "install_packages >>$LOG 2>&1 && touch $RUN_DIRECTORY/installed"
   } >"$script" || exit
@@ -204,20 +213,21 @@ next_kernel() {
 reject_kernel() {
   local package
   add_line "$REJECTED_KERNELS_FILE" "$1"
-  package=$(kernel_package "$1")
-  [[ -z $package || $1 == "$(uname -r)" ]] || add_line "$VERSIONS" "$package-"
+  if [ "$1" != "$(uname -r)" ]; then
+    for package in $(kernel_packages "$1"); do add_line "$VERSIONS" "$package-"; done
+  fi
   sync
   fail "$2"
 }
 
 # check-kernel SERIES: DRBD 8 and 9 need different configuration files and metadata.
 do_check_kernel() {
-  local kernel version
+  local kernel version package
   kernel=$(next_kernel) || fail "Cannot determine the kernel of the next boot."
   version=$(modinfo -k "$kernel" -F version drbd) || reject_kernel "$kernel" "Kernel $kernel has no DRBD module."
   [ "${version%%.*}" = "$1" ] || reject_kernel "$kernel" "Kernel $kernel has DRBD $version, but the cluster uses DRBD $1."
   remove_line "$REJECTED_KERNELS_FILE" "$kernel"
-  remove_line "$VERSIONS" "$(kernel_package "$kernel")-"
+  for package in $(kernel_packages "$kernel"); do remove_line "$VERSIONS" "$package-"; done
   echo "Kernel $kernel has DRBD $version."
 }
 

@@ -31,7 +31,8 @@ package() (
   dpkg-deb -Znone --build . "$pool/$1-$2.deb" >&2
 )
 
-# publish [SUITE [CODENAME]]
+# publish [SUITE [CODENAME]], by $ORIGIN
+# shellcheck disable=SC2120 # The tests pass the codename.
 publish() (
   suite=${1:-bookworm}
   index=main/binary-$(dpkg --print-architecture)/Packages
@@ -41,7 +42,7 @@ publish() (
     dpkg-deb --field "$file"
     printf '%s\n' "Filename: ${file#/opt/}" "Size: $(stat -c %s "$file")" "SHA256: $(sha256sum <"$file" | cut -c -64)" ''
   done >"$index"
-  printf '%s\n' 'Origin: Debian' 'Label: Debian' "Suite: $suite" "Codename: ${2:-$suite}" "Date: $(date -Ru)" \
+  printf '%s\n' {Origin,Label}": ${ORIGIN:-Debian}" "Suite: $suite" "Codename: ${2:-$suite}" "Date: $(date -Ru)" \
     'Components: main' SHA256: " $(sha256sum <"$index" | cut -c -64) $(stat -c %s "$index") $index" >Release
   echo "deb [trusted=yes] copy:/opt $suite main" >"/etc/apt/sources.list.d/$suite.list"
   find /var/lib/apt/lists -type f -delete
@@ -51,12 +52,14 @@ add() {
   { apt-get update && apt-get -y install "$@"; } >&2
 }
 
-# Publishes a kernel of 2 MiB, and a metapackage that depends on it.
+# Publishes a kernel of 2 MiB and its metapackage. As on Ubuntu 22.04, its modules also accept an unsigned variant.
 kernel() {
   local release=6.1.0-$1-amd64
-  package "linux-image-$release" 1 '' "mkdir boot; head -c 2M /dev/zero >boot/vmlinuz-$release"
+  package "linux-image-unsigned-$release" 1
+  package "linux-modules-$release" 1 "Depends: linux-image-$release | linux-image-unsigned-$release"
+  package "linux-image-$release" 1 "Depends: linux-modules-$release" "mkdir boot; head -c 2M /dev/zero >boot/vmlinuz-$release"
   package linux-image-amd64 "$1" "Depends: linux-image-$release"
-  publish
+  publish bookworm
 }
 
 eval "$1"

@@ -32,22 +32,29 @@ record LastWorkingNode(ClusterContext cluster, String programs, String next, Str
   /// Old databases often refer to a library that neither node has. That is no reason to stop.
   private Optional<Finding> problem() throws RemoteException, InterruptedException {
     var scripts = new RequirementScripts(cluster, programs);
-    Optional<List<String>> broken = scripts.broken(active);
+    List<String> broken = brokenOnActive(scripts);
     if (broken.isEmpty()) {
-      return Optional.of(Finding.of("health.unmet.unknown", active));
-    }
-    if (broken.get().isEmpty()) {
       return Optional.empty();
     }
-    Optional<List<String>> alsoBroken = scripts.unmet(next, broken.get());
+    Optional<List<String>> alsoBroken = scripts.unmet(next, broken);
     if (alsoBroken.isEmpty()) {
       return Optional.of(Finding.of("health.unmet.unknown", next));
     }
     List<String> brokenOnBoth = files(alsoBroken.get());
-    return files(broken.get()).stream()
+    return files(broken).stream()
         .filter(file -> !brokenOnBoth.contains(file))
         .findFirst()
         .map(file -> Finding.of("updates.refused.last-working", next, active, file));
+  }
+
+  /// Empty if the active node cannot tell in time, as before a switchover. Otherwise a server with
+  /// very many databases could never be updated.
+  private List<String> brokenOnActive(RequirementScripts scripts) throws InterruptedException {
+    try {
+      return scripts.broken(active).orElse(List.of());
+    } catch (RemoteException _) {
+      return List.of();
+    }
   }
 
   private static List<String> files(List<String> lines) {

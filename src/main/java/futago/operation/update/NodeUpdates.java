@@ -120,6 +120,8 @@ public record NodeUpdates(
       notes.add(Message.of("updates.note.kept-back", node, String.join(", ", keptBack)));
     }
     host.obstacles().forEach(obstacle -> notes.addAll(List.of(obstacle.what(), obstacle.remedy())));
+    host.rejectedKernels()
+        .forEach(kernel -> notes.add(Message.of("updates.note.kernel", node, kernel)));
     pgBackRest.map(this::describePgBackRest).ifPresent(notes::add);
     return notes;
   }

@@ -73,10 +73,18 @@ public record PendingUpdates(List<NodeUpdates> nodes) {
     Stream<Finding> differences =
         nodes.getFirst().host().clusterVersions().keySet().stream()
             .sorted()
+            .filter(this::changes)
             .flatMap(name -> difference(name).stream());
     return Stream.concat(
             nodes.stream().flatMap(node -> node.host().obstacles().stream()), differences)
         .toList();
+  }
+
+  /// A difference that the update does not touch is no reason to go without the other updates.
+  private boolean changes(String name) {
+    return nodes.stream()
+        .flatMap(node -> node.packages().stream())
+        .anyMatch(each -> each.name().equals(name));
   }
 
   /// Debian's suffix for a mere rebuild can differ between architectures.

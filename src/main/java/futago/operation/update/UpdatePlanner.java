@@ -82,7 +82,7 @@ record UpdatePlanner(
         pending.obstacles().stream()
             .filter(each -> !resumes || each.what().key().equals(HostState.OTHER_RELEASE))
             .toList();
-    if (all.isEmpty()) {
+    if (all.isEmpty() || pending.nodes().stream().noneMatch(NodeUpdates::needsMaintenance)) {
       return Optional.empty();
     }
     Message what = joined(all.stream().map(Finding::what).toList());

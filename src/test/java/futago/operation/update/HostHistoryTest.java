@@ -54,6 +54,9 @@ class HostHistoryTest {
         SUITE=stable-security package zlib1g 2; publish stable-security trixie-security
         package tzdata 1; publish; add tzdata
         SUITE=oldstable-updates package tzdata 2; publish oldstable-updates bookworm-updates
+        package grafana 1; publish; add grafana
+        SUITE=stable package grafana 2; ORIGIN=Vendor publish stable
+        publish trixie; sed -i 's/^Suite: .*/Suite: stable/' /opt/dists/trixie/Release
         """;
     assertThat(surveyAfter(sources).host().obstacles())
         .singleElement()
@@ -70,7 +73,9 @@ class HostHistoryTest {
                 + "Pin-Priority: 50\\n"
                 + "' >/etc/apt/preferences");
     assertThat(pinned.host().obstacles()).isEmpty();
-    assertThat(pinned.packages()).extracting(PackageUpdate::name).containsExactly("tzdata");
+    assertThat(pinned.packages())
+        .extracting(PackageUpdate::name)
+        .containsExactly("grafana", "tzdata");
   }
 
   @Test
@@ -107,7 +112,8 @@ class HostHistoryTest {
         .singleElement()
         .satisfies(
             obstacle ->
-                assertThat(obstacle.remedy().arguments()).endsWith("linux-image-6.1.0-30-amd64"));
+                assertThat(obstacle.remedy().arguments())
+                    .endsWith("linux-image-6.1.0-30-amd64 linux-image-unsigned-6.1.0-30-amd64"));
   }
 
   @Test

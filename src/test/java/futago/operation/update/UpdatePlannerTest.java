@@ -106,6 +106,8 @@ class UpdatePlannerTest {
     Proposal unequal = propose("healthy", old + "package tzdata 1 2 other", old + COROSYNC);
     assertThat(ENGLISH.format(((Proposal.Refused) unequal).why().what()))
         .endsWith("corosync: 3.1.7-1 on alice, and 3.1.7-2 on bob.");
+    assertThat(steps(propose("healthy", old + "package tzdata 1 2 other", current)))
+        .contains("install@alice");
     // After a node was replaced, the other one catches up.
     assertThat(steps(propose("healthy", old + COROSYNC, current))).contains("install@alice");
   }
@@ -120,7 +122,7 @@ class UpdatePlannerTest {
 
     assertThat(ENGLISH.format(((Proposal.Refused) proposal).why().remedy()))
         .contains(
-            "on alice: apt-get purge linux-image-1 linux-image-2", "replace \"stable-security\"");
+            "on alice: apt-get purge linux-image-1 linux-image-2", "says \"stable-security\"");
   }
 
   @Test
