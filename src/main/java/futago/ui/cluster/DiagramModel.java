@@ -131,7 +131,7 @@ public final class DiagramModel {
             Optional.of(tables).filter(_ -> controls.isPresent()),
             cluster.usage().get().map(Usage::databaseBytes));
     var client =
-        new DiagramBuilder.Client(downtime.reading().get(), downtime.isMeasuring(), tally());
+        new DiagramBuilder.Client(downtime.reading().get(), downtime.isDecidedByClient(), tally());
     diagram.set(
         Optional.of(builder.build(client, cluster.phase().get() == ClusterModel.Phase.STALE)));
   }

@@ -25,7 +25,8 @@ public record DiagramBuilder(
 
   /// What a client has seen.
   ///
-  /// @param isWriting whether the test client is running, so that it decides about an outage
+  /// @param isWriting whether the test client is writing or has just written, so that it decides
+  ///   about an outage
   /// @param tally what has become of its rows
   public record Client(
       Downtime.Reading downtime, boolean isWriting, Optional<Diagram.Tally> tally) {

@@ -17,6 +17,9 @@ public final class Downtime {
   /// An older outage would be taken for the effect of whatever is happening now.
   private static final Duration RECENT = Duration.ofMinutes(2);
 
+  /// A poll that waited for a lost node reports what it saw this much earlier.
+  private static final Duration LONGEST_POLL = Duration.ofSeconds(20);
+
   private final ProbeModel probe;
   private final PolledOutages polled;
   private final InstantSource clock;
@@ -60,8 +63,24 @@ public final class Downtime {
     return reading;
   }
 
+  /// Whether the test client knows better than the last poll if clients can write.
+  public boolean isDecidedByClient() {
+    return isMeasuring() || pollsLagBehind();
+  }
+
+  /// Whether the polls still report an outage that the test client has just seen end.
+  private boolean pollsLagBehind() {
+    AvailabilityTimeline polls = polled.shown().get();
+    Instant now = clock.instant();
+    return polls.down()
+        && acknowledged > 0
+        && !probe.timeline().shown().get().down()
+        && now.minusMillis(polls.lastOutageMillis()).isBefore(lastWrite)
+        && now.isBefore(lastWrite.plus(LONGEST_POLL));
+  }
+
   /// Whether the test client is running and has committed rows.
-  public boolean isMeasuring() {
+  private boolean isMeasuring() {
     return probe.state().get() instanceof ProbeModel.State.Running && acknowledged > 0;
   }
 
@@ -73,7 +92,7 @@ public final class Downtime {
       acknowledged = client.acknowledged();
       lastWrite = now;
     }
-    if (probe.isBusy()) {
+    if (probe.isBusy() || pollsLagBehind()) {
       polledWhenMeasured = polls.outages();
     }
     var measured = new Reading(client.lastOutageMillis(), Optional.empty(), true);
@@ -83,7 +102,7 @@ public final class Downtime {
     } else if (acknowledged > 0
         && !client.down()
         && polls.outages() == polledWhenMeasured
-        && (probe.isBusy() || !polls.down())) {
+        && (probe.isBusy() || pollsLagBehind() || !polls.down())) {
       reading.set(measured);
     } else if (polls.down()) {
       Instant since = reading.get().since().orElse(now.minusMillis(polls.lastOutageMillis()));

@@ -45,7 +45,7 @@ class SimulatedWindowTest {
             .last(as(STRING))
             .endsWith("-switched.png");
         cluster.simulation.powerOff("bob");
-        window.await(LONG, () -> window.says("#node-bob", "OFFLINE, no response for"));
+        window.await(LONG, () -> window.says("#node-bob", "No response"));
         window.await(LONG, () -> journey.isOn("alice"));
         cluster.simulation.powerOn("bob");
         window.await(LONG, () -> window.says("#now", "All is well"));

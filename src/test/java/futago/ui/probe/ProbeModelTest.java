@@ -9,6 +9,8 @@ import futago.ui.probe.ProbeModel.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,6 +44,29 @@ class ProbeModelTest {
     assertThat(model.isBusy()).isFalse();
     assertThat(model.timeline().shown().get().lastOutageMillis()).isEqualTo(2_100);
     assertThat(database.database().hasNoTable()).isTrue();
+  }
+
+  @Test
+  void aLatePollDoesNotReopenAnOutageThatTheClientSawEnd() {
+    var now = new AtomicReference<>(Instant.EPOCH);
+    var polls = new PolledOutages(Duration.ofMinutes(1));
+    var downtime = new Downtime(model, polls, now::get, 1);
+    polls.runs("alice", now.get().minusSeconds(5));
+    database.database().down(1_000, 2_900);
+    database.holdAt(Duration.ofSeconds(5));
+    model.start();
+    await(State.Running.class);
+    database.awaitHeld();
+    model.stop();
+    database.letGo();
+    await(State.Finished.class);
+
+    polls.down(now.updateAndGet(time -> time.plusSeconds(5)));
+    assertThat(downtime.reading().get())
+        .isEqualTo(new Downtime.Reading(2_100, Optional.empty(), true));
+
+    polls.down(now.updateAndGet(time -> time.plusSeconds(20)));
+    assertThat(downtime.reading().get().since()).isPresent();
   }
 
   @Test
