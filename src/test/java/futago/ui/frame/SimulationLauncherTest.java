@@ -24,8 +24,9 @@ class SimulationLauncherTest extends WindowFixture {
   }
 
   @Test
-  void threePressesLeadToAFailover() {
+  void theKeyboardAloneLeadsToABuiltClusterThatFailsOver() {
     window.on(() -> window.frame().warmUp().begin());
+    window.on(window.part(Node.class, "#enter-today")::requestFocus);
     enter("#enter-today");
     window.await(LONG, window::isReady);
     assertThat(window.work().slides().index().get()).isZero();
@@ -74,7 +75,7 @@ class SimulationLauncherTest extends WindowFixture {
     SimulatedPair.build(window);
     window.fire("#power-line");
     awaitSaid("#now", "the database might be running on both nodes");
-    awaitSaid(".cluster-view", "cut off from its peer");
+    awaitSaid("#diagram", "network cut");
     window.await(LONG, () -> window.has("#action-repair"));
     window.fire("#action-repair");
     awaitSaid("#repair-network", "Reconnect the network");
