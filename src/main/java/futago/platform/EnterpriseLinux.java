@@ -122,11 +122,16 @@ record EnterpriseLinux(Distribution distribution, int major) {
         .toList();
   }
 
+  /// Returns the display name.
+  String title() {
+    return distribution.title + " " + major;
+  }
+
   Platform platform() {
     String drbd = major == OLDEST ? "drbd90" : "drbd9x";
     return new Platform(
         PlatformName.EL_COROSYNC,
-        distribution.title + " " + major,
+        title(),
         "el" + major,
         "18",
         clusterPackages(),

@@ -1,6 +1,7 @@
 package futago.report;
 
 import futago.text.Message;
+import java.util.Comparator;
 
 /// A risk that this configuration is exposed to or protected from.
 ///
@@ -9,6 +10,9 @@ import futago.text.Message;
 /// @param what what can happen
 /// @param remedy the remedy
 record Risk(Emphasis tone, Message what, Message remedy) {
+  /// Sorting is stable, so risks of equal severity keep their order.
+  static final Comparator<Risk> MOST_SEVERE_FIRST = Comparator.comparing(Risk::tone).reversed();
+
   static Risk danger(String key, String remedy, Object... arguments) {
     return new Risk(Emphasis.DANGER, Message.of(key, arguments), Message.of(remedy, arguments));
   }

@@ -7,7 +7,6 @@ import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /// Derives the risks of a configuration from its spec and platform, most severe first.
@@ -66,8 +65,7 @@ final class Risks {
               "report.risk.unverified", "report.risk.unverified.cure", spec.drbd().resource()));
     }
     risks.add(Risk.warning("report.risk.no-failback", "report.risk.no-failback.cure", act, sby));
-    // The sort is stable, so risks of equal severity keep the order above.
-    risks.sort(Comparator.comparing(Risk::tone).reversed());
+    risks.sort(Risk.MOST_SEVERE_FIRST);
     return List.copyOf(risks);
   }
 

@@ -48,7 +48,7 @@ public final class TestCli {
   /// Runs while a prompt is open.
   public Runnable duringPrompt = () -> {};
 
-  Clock clock = Clock.systemUTC();
+  public Clock clock = Clock.systemUTC();
   private final Path home;
   private Optional<Deque<String>> typed = Optional.empty();
 

@@ -8,8 +8,10 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.cluster.health.ClusterHealth;
+import futago.cluster.health.EndOfSupport;
 import futago.cluster.health.FailoverEstimate;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.cluster.reading.ClusterWatch;
@@ -19,6 +21,7 @@ import futago.text.TerminalText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -30,6 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// `futago status`: shows the cluster status, once or continuously.
@@ -133,7 +137,7 @@ public final class StatusCommand implements Callable<Integer> {
   private int once(ClusterSpec spec, ClusterNodes nodes, StatusScreens screens)
       throws InterruptedException {
     ClusterStatus status = new ClusterReader(spec, nodes).read();
-    print(status, screens);
+    print(spec, status, screens);
     if (!json
         && spec.backup().isEmpty()
         && status.groupOn().isPresent()
@@ -161,14 +165,15 @@ public final class StatusCommand implements Callable<Integer> {
         if (!json && cli.context().screen().isPresent() && !cli.context().isDumb()) {
           cli.context().out().print(CLEAR_SCREEN);
         }
-        print(status, screens);
+        print(spec, status, screens);
         TimeUnit.SECONDS.sleep(1);
       }
     }
   }
 
-  /// Serializes the status, with its evaluation under the key `health`.
-  private String json(ClusterStatus status, ClusterHealth health, JsonMapper mapper) {
+  /// Serializes the status, with its evaluation under the keys `health` and `notices`.
+  private String json(
+      ClusterSpec spec, ClusterStatus status, ClusterHealth health, JsonMapper mapper) {
     ObjectNode json = mapper.valueToTree(status);
     ObjectNode judged =
         json.putObject("health")
@@ -185,18 +190,28 @@ public final class StatusCommand implements Callable<Integer> {
     if (health.foreign()) {
       judged.put("where", cli.texts().format(health.where()));
     }
+    ArrayNode texts = json.putArray("notices");
+    notices(spec, status).forEach(notice -> texts.add(cli.texts().format(notice.what())));
     return mapper.writeValueAsString(json);
   }
 
-  private void print(ClusterStatus status, StatusScreens screens) {
+  private void print(ClusterSpec spec, ClusterStatus status, StatusScreens screens) {
     if (json) {
       var mapper = JsonMapper.builder();
       if (!watch) {
         mapper.enable(SerializationFeature.INDENT_OUTPUT);
       }
-      cli.out(TerminalText.json(json(status, screens.evaluate(status), mapper.build())));
+      cli.out(TerminalText.json(json(spec, status, screens.evaluate(status), mapper.build())));
     } else {
       screens.next(status).forEach(cli::out);
+      for (Finding notice : notices(spec, status)) {
+        cli.out("");
+        cli.out(cli.text("support.notice", notice.what(), notice.remedy()));
+      }
     }
+  }
+
+  private List<Finding> notices(ClusterSpec spec, ClusterStatus status) {
+    return EndOfSupport.of(spec, status, cli.context().clock().instant());
   }
 }

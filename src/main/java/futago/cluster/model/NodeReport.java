@@ -2,6 +2,7 @@ package futago.cluster.model;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import futago.platform.OsRelease;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
 /// @param health what `futago-health` reports, if the node has it
 /// @param drbdSurvey suspended I/O and further DRBD devices
 /// @param resources what runs on the node according to its own Pacemaker
+/// @param system its operating system, if it could be detected
 public record NodeReport(
     String node,
     boolean answered,
@@ -31,7 +33,8 @@ public record NodeReport(
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<GuardReport> guard,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<HealthReport> health,
     DrbdSurvey drbdSurvey,
-    @JsonIgnore List<ClusterResource.Primitive> resources) {
+    @JsonIgnore List<ClusterResource.Primitive> resources,
+    @JsonIgnore Optional<OsRelease> system) {
   public NodeReport {
     links = List.copyOf(links);
     resources = List.copyOf(resources);
@@ -83,6 +86,7 @@ public record NodeReport(
         Optional.empty(),
         Optional.empty(),
         DrbdSurvey.NONE,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 }

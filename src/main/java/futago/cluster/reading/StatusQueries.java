@@ -10,6 +10,7 @@ import futago.cluster.model.Service;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.platform.Detection;
+import futago.platform.OsRelease;
 import futago.platform.Platform;
 import futago.remote.NodeLock;
 import futago.spec.ClusterSpec;
@@ -70,7 +71,8 @@ final class StatusQueries {
   ///
   /// @param xml whether its `crm_mon` supports XML output
   /// @param platform its platform
-  record Capabilities(boolean xml, PlatformName platform) {}
+  /// @param system its operating system
+  record Capabilities(boolean xml, PlatformName platform, Optional<OsRelease> system) {}
 
   StatusQueries(ClusterSpec spec) {
     this.address = spec.virtualIp().address();
@@ -174,7 +176,10 @@ final class StatusQueries {
         ? Optional.empty()
         : answer
             .platform()
-            .map(platform -> new Capabilities(supportsXml(outputs.get(XML.name())), platform));
+            .map(
+                platform ->
+                    new Capabilities(
+                        supportsXml(outputs.get(XML.name())), platform, answer.report().system()));
   }
 
   private NodeAnswer answer(Facts facts, Optional<Capabilities> known) {
@@ -214,7 +219,8 @@ final class StatusQueries {
             view.filter(own -> own.dc().isPresent()).stream()
                 .flatMap(PacemakerView::primitives)
                 .filter(resource -> resource.nodes().contains(facts.node()))
-                .toList()),
+                .toList(),
+            known.flatMap(Capabilities::system).or(() -> system(facts))),
         view,
         configured(facts).address(view.map(PacemakerView::service).orElse(Service.OURS).address()),
         drbd.generations(facts),
@@ -228,6 +234,10 @@ final class StatusQueries {
         WitnessVoteQuery.hasVote(facts),
         BackupStatusQuery.rawOutput(facts),
         AlertStatusQuery.rawOutput(facts));
+  }
+
+  private static Optional<OsRelease> system(Facts facts) {
+    return Optional.of(facts).filter(Detection::isAnswered).map(Detection::os);
   }
 
   private static Optional<PlatformName> platform(Facts facts) {

@@ -19,6 +19,7 @@ record Check(Badge badge, Message line) {
     ATTENTION("checklist.badge.attention", Tone.WARN),
     PENDING("checklist.badge.pending", Tone.WARN),
     CRITICAL("checklist.badge.critical", Tone.BAD),
+    NOTICE("checklist.badge.notice", Tone.PLAIN),
     UNKNOWN("checklist.badge.unknown", Tone.PLAIN),
     UNCHECKED("checklist.badge.unchecked", Tone.PLAIN),
     NOT_SIMULATED("checklist.badge.simulated", Tone.PLAIN);

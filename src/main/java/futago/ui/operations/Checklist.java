@@ -3,6 +3,7 @@ package futago.ui.operations;
 import futago.cluster.health.AlertMessages;
 import futago.cluster.health.BackupFindings;
 import futago.cluster.health.BackupMessages;
+import futago.cluster.health.EndOfSupport;
 import futago.cluster.health.ProtectionFindings;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.health.StorageMessages;
@@ -143,6 +144,17 @@ record Checklist(
         .findFirst()
         .map(what -> new Check(Badge.PENDING, what))
         .orElse(new Check(Badge.UNCHECKED, Message.of("checklist.updates.unchecked")));
+  }
+
+  /// Returns one notice for all software whose support is ending, if there is any.
+  Optional<Finding> endOfSupport() {
+    return status.stream()
+        .flatMap(now -> EndOfSupport.of(spec, now, now.taken()).stream())
+        .reduce(
+            (first, second) ->
+                new Finding(
+                    Message.of("change.sentences", first.what(), second.what()),
+                    Message.of("change.sentences", first.remedy(), second.remedy())));
   }
 
   Check disk() {

@@ -48,7 +48,7 @@ public final class ChecklistModel {
     checklist.set(new Checklist(before.spec(), before.status(), pending));
   }
 
-  ObservableValue<Check> check(Function<Checklist, Check> item) {
+  <T> ObservableValue<T> check(Function<Checklist, T> item) {
     return checklist.map(item);
   }
 

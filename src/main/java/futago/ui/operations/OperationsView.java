@@ -1,6 +1,7 @@
 package futago.ui.operations;
 
 import futago.cluster.health.AlertMessages;
+import futago.cluster.model.Finding;
 import futago.spec.Advice;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
@@ -77,6 +78,9 @@ public final class OperationsView extends StackPane {
         .with(note(Message.of("operation.card.updates.state")));
     addCheck("disk", Icon.DISK, "operation.card.disk", Checklist::disk)
         .with(note(Message.of("operation.card.disk.state")));
+    if (!cluster.simulated()) {
+      addEndOfSupport();
+    }
     addApplications();
     addSettings();
     var all =
@@ -185,6 +189,24 @@ public final class OperationsView extends StackPane {
         details -> row.with(corrections(Checklist::alerts, "alert", "ui.care.no-alerts"), details),
         () -> row.with(note(Message.of("ui.care.no-alerts"))).offering(setUp("ui.care.no-alerts")));
     AlertMessages.targets(cluster.spec()).map(this::note).ifPresent(row::with);
+  }
+
+  /// The row is shown only while there is a notice.
+  private void addEndOfSupport() {
+    ObservableValue<Optional<Finding>> notice = model.check(Checklist::endOfSupport);
+    ObservableValue<String> remedy =
+        language.bindText(
+            () -> notice.getValue().map(Finding::remedy).map(language::format).orElse(""), notice);
+    ChecklistRow row =
+        add(checklist, "support", Icon.TIMER, "checklist.support")
+            .showing(
+                notice.map(
+                    found ->
+                        found
+                            .map(each -> new Check(Check.Badge.NOTICE, each.what()))
+                            .orElse(Check.WAITING)))
+            .with(Widgets.wrappingLabel(remedy));
+    Widgets.showWhen(row, notice.map(Optional::isPresent));
   }
 
   private void addApplications() {

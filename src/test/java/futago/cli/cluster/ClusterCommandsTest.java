@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cli.TestCli;
 import futago.cluster.reading.CapturedNode;
+import futago.cluster.reading.Captures;
 import futago.cluster.reading.Situation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// test -Dtest=ClusterCommandsTest -Dfutago.golden=write`
 class ClusterCommandsTest {
   private static final Path TABLE = Path.of("src/test/resources/cluster/commands.txt");
+
+  /// No release in the table is near its end of support on this day.
+  private static final Instant BEFORE_NOTICES = Instant.parse("2025-12-01T12:00:00Z");
+
   private static final String INDENT = "    ";
 
   @TempDir private Path home;
@@ -83,8 +92,29 @@ class ClusterCommandsTest {
         .contains("repair alice", "drbdadm connect --discard-my-data pgsql");
   }
 
+  @Test
+  void theEndOfSupportIsANoticeThatChangesNoExitStatus() throws IOException {
+    var cli = new TestCli(home);
+    cli.clock = Clock.fixed(Instant.parse("2027-06-01T00:00:00Z"), ZoneOffset.UTC);
+    String spec = cli.example("--platform", "debian-corosync");
+    cli.connector =
+        (node, _, _) -> new CapturedNode(node.name(), Captures.DEBIAN_12, "healthy").runsDebian12();
+    String notice = "Support for PostgreSQL 15 ends on 2027-11-11.";
+
+    TestCli.Result status = cli.run("status", spec);
+    assertThat(status.status()).isZero();
+    assertThat(status.out()).contains("Notice: " + notice, "Debian 12 ended on 2026-07-11");
+    assertThat(cli.run("status", spec, "--json").out()).contains(notice, "\"whole\" : true");
+    assertThat(cli.run("status", spec, "--check").status()).isZero();
+
+    Path report = home.resolve("report.md");
+    cli.run("report", spec, "--markdown", report.toString());
+    assertThat(report).content().contains(notice, "Debian 12 ended on 2026-07-11");
+  }
+
   private List<String> run(Situation cluster, String line, List<String> typed) throws IOException {
     var cli = new TestCli(home);
+    cli.clock = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), BEFORE_NOTICES));
     Path spec = Path.of(cli.example("--platform", "debian-corosync"));
     if (cluster.stack().equals(Situation.EL6)) {
       // The spec of this cluster does not specify a platform.

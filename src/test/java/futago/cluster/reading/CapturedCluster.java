@@ -76,6 +76,13 @@ public final class CapturedCluster {
     return this;
   }
 
+  /// See {@link CapturedNode#runsDebian12}.
+  public CapturedCluster runsDebian12() {
+    alice.runsDebian12();
+    bob.runsDebian12();
+    return this;
+  }
+
   /// Sets the virtual IP in the CIB.
   public CapturedCluster hasAddress(String address) {
     String resources =

@@ -72,6 +72,11 @@ public final class CapturedNode extends PassingNode {
     return this;
   }
 
+  /// Lets the node report its operating system, which the captures lack.
+  public CapturedNode runsDebian12() {
+    return says("os-release", "ID=debian\nVERSION_ID=\"12\"").says("machine", "x86_64");
+  }
+
   /// Replaces the handling of all probe batches.
   public CapturedNode whenAsked(Behaviour behaviour) {
     script.whenAsked((run, _) -> behaviour.run(run));

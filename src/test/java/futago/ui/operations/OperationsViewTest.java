@@ -7,6 +7,7 @@ import futago.cluster.health.History;
 import futago.cluster.health.Incident;
 import futago.cluster.health.Uptime;
 import futago.cluster.model.OutageCause;
+import futago.cluster.reading.CapturedCluster;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.operation.ScriptedHosts;
@@ -79,6 +80,29 @@ class OperationsViewTest {
             Optional.of(Message.of("backups.cause.host-forward")));
     return new OperationsView(
         context, model, Optional.of(new Region()), Optional.empty(), language);
+  }
+
+  /// Returns the page of a Debian 12 cluster with PostgreSQL 15 on the given day.
+  static OperationsView on(String day, Language language) throws InterruptedException {
+    ClusterSpec spec = CapturedCluster.spec();
+    ChecklistModel model = OperationsPages.opened(spec, "support");
+    InstantSource clock = InstantSource.fixed(Instant.parse(day + "T12:00:00Z"));
+    model.update(
+        new ClusterReader(spec, new CapturedCluster("healthy").runsDebian12().connections(), clock)
+            .read());
+    return new OperationsView(
+        OperationsPages.context(spec), model, Optional.empty(), Optional.empty(), language);
+  }
+
+  @Test
+  void theEndOfSupportHasARowOnlyWhileThereIsANotice() throws Exception {
+    assertThat(supportRow(on("2025-12-01", language)).isVisible()).isFalse();
+    assertThat(String.join(" ", visibleTexts(supportRow(on("2027-06-01", language)))))
+        .contains("Debian 12", "PostgreSQL 15 ends on 2027-11-11", "Plan the move");
+  }
+
+  private static Node supportRow(OperationsView view) {
+    return ((ScrollPane) view.getChildren().getFirst()).getContent().lookup("#row-support");
   }
 
   @Test

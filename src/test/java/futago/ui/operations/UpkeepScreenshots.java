@@ -57,6 +57,18 @@ class UpkeepScreenshots {
             () -> page(model -> model.offer(TITLE, "update", () -> proposal("broken"), true))));
   }
 
+  @Test
+  void endOfSupport() throws Exception {
+    Picturing.of(
+        Map.of(
+            "upkeep-support",
+            () -> {
+              var language = new Language(Locale.ENGLISH);
+              return new Picturing.Shown(
+                  OperationsViewTest.on("2027-06-01", language), language, () -> {});
+            }));
+  }
+
   private static Picturing.Shown removal() {
     ScriptedHosts hosts = ScriptedHosts.blank();
     return page(hosts.alice, hosts.bob, model -> model.remove(true), 1);
