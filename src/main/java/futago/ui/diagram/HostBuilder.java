@@ -62,7 +62,11 @@ record HostBuilder(NodeSpec node, Observation seen, Faults faults) {
     if (isOff()) {
       return Host.State.OFF;
     }
-    if (health.condition() == NodeCondition.UNCLEAN && node.fencing().isPresent()) {
+    // After a network cut, each node tries to fence the other. The loser's last report still says
+    // so.
+    if (health.condition() == NodeCondition.UNCLEAN
+        && node.fencing().isPresent()
+        && faults.off().isEmpty()) {
       return Host.State.BEING_FENCED;
     }
     if (!health.answers()) {

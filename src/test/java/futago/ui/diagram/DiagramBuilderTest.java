@@ -11,6 +11,8 @@ import futago.cluster.reading.Situation;
 import futago.practice.workshop.GuestBook;
 import futago.practice.workshop.GuestBookState;
 import futago.practice.workshop.NetworkCut;
+import futago.practice.workshop.SimulatedPracticeHosts;
+import futago.spec.PlatformName;
 import futago.text.Texts;
 import java.time.Duration;
 import java.util.List;
@@ -95,6 +97,32 @@ public class DiagramBuilderTest {
     assertThat(diagram.hosts())
         .map(DiagramBuilderTest::describe)
         .containsExactly("OFF ABSENT UNKNOWN", "STANDBY ABSENT NOT_MIRRORED");
+  }
+
+  @Test
+  void aNodeThatIsPoweredOffFencesNobody() {
+    String bob =
+        "<node name=\"bob\" id=\"2\" online=\"%s\" standby=\"false\" standby_onfail=\"false\""
+            + " maintenance=\"false\" pending=\"false\" unclean=\"%s\"";
+    ClusterStatus status =
+        Situation.of(
+                List.of(
+                    "pacemaker-2.1.5 healthy",
+                    "both: " + bob.formatted(true, false) + " -> " + bob.formatted(false, true)))
+            .status();
+    var duringTheRace =
+        new HostBuilder(
+            SimulatedPracticeHosts.equippedExample(PlatformName.DEBIAN_COROSYNC).sby(),
+            Observation.of(status, PollMemory.NONE),
+            Faults.NONE);
+    var afterTheRace =
+        new HostBuilder(
+            duringTheRace.node(),
+            duringTheRace.seen(),
+            new Faults(List.of("alice"), NetworkCut.ALL));
+
+    assertThat(duringTheRace.build(true, List.of()).state()).isEqualTo(Host.State.BEING_FENCED);
+    assertThat(afterTheRace.build(true, List.of()).state()).isNotEqualTo(Host.State.BEING_FENCED);
   }
 
   @Test
