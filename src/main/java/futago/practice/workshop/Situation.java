@@ -35,6 +35,7 @@ public record Situation(
     return off.isEmpty()
         && cut == NetworkCut.NONE
         && status.hasFullRedundancy()
+        && !hasUnfinishedMove()
         && !status.splitBrain()
         && !book.isSplit()
         && server().equals(status.groupOn());
@@ -73,6 +74,11 @@ public record Situation(
         && status.currentView().stream()
             .flatMap(view -> view.nodes().stream())
             .anyMatch(node -> node.condition() == NodeCondition.OFFLINE);
+  }
+
+  /// Whether an interrupted switchover has left a constraint that prevents the next one.
+  boolean hasUnfinishedMove() {
+    return status.currentView().filter(view -> !view.leftBehind().isEmpty()).isPresent();
   }
 
   /// Whether an administrator has put a node in standby mode, or the cluster in maintenance mode.

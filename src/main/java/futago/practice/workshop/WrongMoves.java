@@ -16,7 +16,12 @@ public final class WrongMoves {
     Stream<Optional<Message>> mistakes =
         switch (task) {
           case WRITE, KILL -> Stream.of(anyOff(now), cut(now), moved(active, now));
-          case SWITCH_OVER, AWAIT_RESTART, CLEAN_UP -> Stream.of(anyOff(now), cut(now));
+          case SWITCH_OVER ->
+              Stream.of(
+                  anyOff(now),
+                  cut(now),
+                  when(now.hasUnfinishedMove(), Message.of("workshop.mistake.unfinished-move")));
+          case AWAIT_RESTART, CLEAN_UP -> Stream.of(anyOff(now), cut(now));
           case POWER_OFF -> Stream.of(standbyOff(active, now), cut(now), moved(active, now));
           case AWAIT_FAILOVER ->
               Stream.of(off(now.peerOf(active), now), cut(now), onTooEarly(active, now));
@@ -48,7 +53,7 @@ public final class WrongMoves {
         .or(
             () ->
                 when(
-                    now.status().splitBrain() || now.isInSpecialMode(),
+                    now.status().splitBrain() || now.isInSpecialMode() || now.hasUnfinishedMove(),
                     Message.of("workshop.way-back.action")))
         .or(() -> when(!now.built(), Message.of("workshop.way-back.build")));
   }

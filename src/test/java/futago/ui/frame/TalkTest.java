@@ -175,7 +175,8 @@ class TalkTest extends WindowFixture {
 
     click();
     assertThat(window.text("#talk-title")).isEqualTo("Refresh the package lists");
-    assertThat(window.text("#talk-output")).contains("done and verified");
+    assertThat(window.visibleWords("#talk-output"))
+        .anyMatch(line -> line.contains("done and verified"));
     inspect(new PictureSeries(window, "talk-step"));
 
     click();
@@ -193,6 +194,8 @@ class TalkTest extends WindowFixture {
     }
     assertThat(window.work().run().position()).isZero();
 
+    // The slide on fencing comes between the last step and the closing slide.
+    window.press(KeyCode.PAGE_UP);
     window.press(KeyCode.PAGE_UP);
     window.press(KeyCode.ENTER);
     window.await(() -> window.work().run().next().isEmpty());
