@@ -131,9 +131,10 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
     awaitTask("Cut the network");
     window.click("#exercise-do");
     awaitTask("Reconnect the network");
+    // The banner follows the next status poll, which can come after the guest book has answered.
+    await(() -> !window.has("#now.tone-bad"));
     picture.accept("protected-cut");
     assertThat(window.has("#book-lost")).isFalse();
-    assertThat(window.has("#now.tone-bad")).isFalse();
     if (button.equals("#add-fencing")) {
       await(() -> window.says("#now", " fenced ") && window.has("#fencing"));
     } else {
