@@ -41,7 +41,7 @@ final class ChecklistRow extends VBox {
     title.setGraphicTextGap(8);
     badge.setMinWidth(BADGE_WIDTH);
     line.setMaxWidth(Double.MAX_VALUE);
-    line.setPrefWidth(0);
+
     Button button =
         Widgets.button(
             language.bindKey(
