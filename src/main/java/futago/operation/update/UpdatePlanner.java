@@ -126,7 +126,7 @@ record UpdatePlanner(
     }
     all.addAll(update(first));
     if (switchesOver(first)) {
-      all.addAll(steps.switchover(second, first));
+      all.add(steps.switchover(first));
       all.addAll(update(second));
     } else if (pending.of(second).inProgress()) {
       // A failover has made this node active before its update was marked as finished.

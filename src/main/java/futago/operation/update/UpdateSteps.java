@@ -1,7 +1,6 @@
 package futago.operation.update;
 
 import futago.cluster.model.Finding;
-import futago.cluster.model.Service;
 import futago.command.OnlyIf;
 import futago.command.Reboot;
 import futago.command.Run;
@@ -10,12 +9,8 @@ import futago.engine.Guard;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.Proposal;
-import futago.operation.action.ActionCommands;
-import futago.operation.action.ActionGuards;
-import futago.operation.action.ActionRequest;
 import futago.operation.action.DiskDifferences;
-import futago.operation.action.MoveOutput;
-import futago.operation.action.ReadinessCheck;
+import futago.operation.action.SwitchoverStep;
 import futago.platform.ClusterShell;
 import futago.spec.NodeSpec;
 import futago.stage.StepBuilder;
@@ -148,22 +143,8 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences 
         timeout);
   }
 
-  /// Moves the database to the updated node, or lets it return if it cannot start there.
-  List<Step> switchover(NodeSpec from, NodeSpec to) {
-    var commands = new ActionCommands(cluster.spec(), script.platform());
-    return List.of(
-        StepBuilder.of("update.switchover", to)
-            .on(from)
-            .always()
-            .guardedBy(
-                ActionGuards.allowing(
-                    cluster,
-                    new ActionRequest.Switchover(Optional.of(to.name())),
-                    differences,
-                    SETTLE))
-            .guardedBy(new ReadinessCheck(cluster, commands.programs(), from.name(), to.name()))
-            .runs(commands.checkpoint(), commands.move(Service.OURS, to.name()))
-            .readBy(new MoveOutput(to.name())));
+  Step switchover(NodeSpec to) {
+    return SwitchoverStep.of("update.switchover", cluster, script.platform(), to, differences);
   }
 
   private Guard guard(Function<UpdateGuards, Optional<Finding>> problem) {
