@@ -6,7 +6,7 @@
 readonly PARTS=${0%/*}/../../lib/futago
 readonly OCF_SUCCESS=0 OCF_ERR_GENERIC=1 OCF_ERR_UNIMPLEMENTED=3 OCF_ERR_INSTALLED=5 OCF_ERR_CONFIGURED=6
 readonly OCF_NOT_RUNNING=7
-readonly PROGRAMS=${OCF_RESKEY_bindir:-} DATA=${OCF_RESKEY_pgdata:-} PORT=${OCF_RESKEY_pgport:-5432}
+readonly DATA=${OCF_RESKEY_pgdata:-} PORT=${OCF_RESKEY_pgport:-5432}
 readonly RUN_DIRECTORY='{{runDirectory}}' HEALTH_STATUS='{{healthDirectory}}/status'
 readonly SOCKET_DIRECTORY=/var/run/postgresql
 readonly FULL_DISK_KIB='{{fullDiskKiB}}'
@@ -27,6 +27,8 @@ export -n TMPDIR
 . "$PARTS/stop.sh"
 # shellcheck source=start.sh
 . "$PARTS/start.sh"
+# shellcheck source=upgrade.sh
+. "$PARTS/upgrade.sh"
 
 # Arguments: the exit status, the reason that Pacemaker records.
 fail() {
@@ -35,6 +37,7 @@ fail() {
 }
 
 require_parameters() {
+  choose_programs
   [[ $PROGRAMS == /* && $DATA == /* && $PORT =~ ^[0-9]+$ ]] ||
     fail "$OCF_ERR_CONFIGURED" "bindir and pgdata must be absolute paths, and pgport must be a number"
 }

@@ -10,7 +10,9 @@ readonly STEADY_MARK=$RUN_DIRECTORY/steady
 
 # The one rule: fail only if clients cannot connect, and a restart cures the cause. Futago translates the tags.
 check_server() {
+  follow_hold
   observe
+  follow_hold
   case $observation in
     hung) fail "$OCF_ERR_GENERIC" "[hung] PostgreSQL gives no answer and cannot continue" ;;
     refused-shutdown) fail "$OCF_ERR_GENERIC" "[stopped] PostgreSQL was shut down outside Pacemaker" ;;

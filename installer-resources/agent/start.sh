@@ -60,10 +60,12 @@ disk_is_full() {
 }
 
 start() {
-  ! postmaster_is_alive || exit "$OCF_SUCCESS"
-  require_installation
+  ! is_held || exit "$OCF_SUCCESS"
+  break_hold
+  # A job that was killed can leave a server on another port, which no client reaches.
+  ! postmaster_is_alive || [ "${pid_file[3]:-}" = "$PRIVATE_PORT" ] || exit "$OCF_SUCCESS"
   [ -d "$SOCKET_DIRECTORY" ] || install -d -o postgres -g postgres -m 2775 "$SOCKET_DIRECTORY"
-  if start_or_roll_back; then
+  if start_or_undo_upgrade; then
     publish serving
     exit "$OCF_SUCCESS"
   fi

@@ -76,6 +76,7 @@ stop() {
   local began patience=$IDLE_SECONDS was_shutting_down
   read_uptime
   began=$now
+  break_hold || fail "$OCF_ERR_GENERIC" "The job of futago upgrade survived SIGKILL"
   case $observation in
     hung) patience=1 ;;
     busy-* | refused-* | dead) ;;

@@ -15,6 +15,9 @@ public final class ResourceAgent {
   /// Holds the agent's latest observation of the server.
   public static final String RUN_DIRECTORY = "/run/futago-pgsql";
 
+  /// While a process locks this file, the agent accepts that the server is stopped.
+  public static final String HOLD = RUN_DIRECTORY + "/hold";
+
   /// The wrappers around `ocf:heartbeat:pgsql` that releases up to 147d0327 installed.
   public static final List<String> OBSOLETE_WRAPPERS =
       Stream.of("pg_ctl", "psql", "postgres-processes.sh")

@@ -13,7 +13,14 @@ import java.util.Map;
 /// The files of the resource agent `ocf:futago:pgsql`.
 public final class AgentFiles {
   private static final List<String> PARTS =
-      List.of("pgsql.xml", "processes.sh", "observe.sh", "monitor.sh", "stop.sh", "start.sh");
+      List.of(
+          "pgsql.xml",
+          "processes.sh",
+          "observe.sh",
+          "monitor.sh",
+          "stop.sh",
+          "start.sh",
+          "upgrade.sh");
 
   private AgentFiles() {}
 

@@ -1,0 +1,74 @@
+# shellcheck shell=bash
+# Written by Futago, the same on both nodes. To undo: futago remove.
+# The agent's part in "futago upgrade". Pacemaker's configuration does not change during an upgrade, so the database
+# comes back by itself wherever the upgrade is interrupted.
+
+# The upgrade's job locks this file, which has its process ID, for as long as it needs the server to be stopped.
+readonly HOLD=$RUN_DIRECTORY/hold
+readonly PRIVATE_PORT=50432
+readonly UPGRADE_DIRECTORY=${DATA%/*}/futago-upgrade
+
+# Sets PROGRAMS to the directory for the data's major version, which bindir names only outside of an upgrade.
+choose_programs() {
+  local version=
+  PROGRAMS=${OCF_RESKEY_bindir:-}
+  { read -r version <"$DATA/PG_VERSION"; } 2>/dev/null
+  if [[ $version =~ ^[0-9]+$ && $PROGRAMS =~ ^(.*[/-])[0-9]+/bin$ ]]; then
+    PROGRAMS=${BASH_REMATCH[1]}$version/bin
+  fi
+}
+
+is_held() {
+  [ -e "$HOLD" ] && ! flock --shared --nonblock "$HOLD" true
+}
+
+# Ends a monitor action if there is a hold. Once the job has let go of it, or has died, the recurring monitor starts the
+# server. Pacemaker then records no failure, and the server belongs to Pacemaker's service as usual.
+follow_hold() {
+  [ -e "$HOLD" ] || return 0
+  if is_held || ! is_recurring; then
+    publish busy-load
+    exit "$OCF_SUCCESS"
+  fi
+  find_postmaster
+  start
+}
+
+# Ends the job and whatever it has started, so that nothing of it touches a server that Pacemaker starts later.
+break_hold() {
+  local job process
+  { read -r job <"$HOLD"; } 2>/dev/null || return 0
+  ! is_held || kill -KILL -- "-$job"
+  pkill -KILL -g "$job" -u postgres
+  for process in $(pgrep -u postgres); do
+    [[ $(readlink "/proc/$process/cwd")/ != "$UPGRADE_DIRECTORY"/work/* ]] || kill -KILL "$process"
+  done
+  flock --timeout 60 "$HOLD" rm -f "$HOLD"
+}
+
+# Between the two renames of a switch, there is no data directory. The old version is complete at that point.
+undo_interrupted_switch() {
+  [ -e "$UPGRADE_DIRECTORY/switching" ] || return 0
+  if [ ! -e "$DATA" ]; then
+    rm -f "$UPGRADE_DIRECTORY/untried" && mv -T "$UPGRADE_DIRECTORY/previous" "$DATA" || return
+  fi
+  rm "$UPGRADE_DIRECTORY/switching" && sync -f "$DATA"
+}
+
+# If the very first start of the new version fails, no client has written to it, and the old version takes its place.
+start_or_undo_upgrade() {
+  undo_interrupted_switch || fail "$OCF_ERR_GENERIC" "The data directory of an interrupted upgrade cannot be renamed"
+  choose_programs
+  if [ -e "$UPGRADE_DIRECTORY/untried" ]; then
+    rm "$UPGRADE_DIRECTORY/untried" && sync -f "$DATA" || return
+    ! start_or_roll_back || return 0
+    if [ -d "$UPGRADE_DIRECTORY/previous" ] && [ -z "$(server_processes)" ]; then
+      failure_reason >"$UPGRADE_DIRECTORY/undone"
+      touch "$UPGRADE_DIRECTORY/switching" && sync -f "$DATA" && mv -T "$DATA" "$UPGRADE_DIRECTORY/next" &&
+        undo_interrupted_switch || return
+      choose_programs
+    fi
+  fi
+  require_installation
+  start_or_roll_back
+}
