@@ -7,7 +7,7 @@ do_list() {
   while read -r kind from rest; do
     [ "$kind" != gap ] || [ -e "$notes/gap-$from" ] || note "$notes/gap-$from" gap "$from" "$rest" || return
   done <<<"$catalog"
-  note "$notes/list" "$(grep -Ev '^(gap|wal) ' <<<"$catalog")" && untroubled list
+  note "$notes/list" "$(grep -Ev '^(gap|wal|archive|earlier) ' <<<"$catalog")" && untroubled list
 }
 
 # The gaps since the oldest backup, on one line. Each backup takes them along: the notes are lost with the hosts.

@@ -2,29 +2,39 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # The repository's list of backups, oldest first. $catalog has these lines:
 #   backup LABEL BEGAN ENDED BYTES STORED   a backup of this cluster
+#   earlier LABEL                           a backup from before an upgrade or its rollback, whose WAL is in another archive
 #   foreign LABEL                           a backup by another cluster that was restored from this repository
 #   corrupt LABEL                           pgBackRest found pages with a wrong checksum in it
 #   wal LABEL FIRST LAST                    the WAL segments that make it consistent
+#   archive NAME                            the current archive, such as 17-2
 #   newest SEGMENT                          the end of the archive
 #   gap FROM TO CAUSE                       a gap that was known when the last backup was made
 
 # parse_info TIMELINE: reads the JSON of "pgbackrest info". Without a timeline, that of the last backup is ours.
+# pgBackRest numbers the databases that a stanza has had, and each one has its own timelines.
 parse_info() {
   tr -d '"' | tr ',{}' '\n' | awk -F: -v ours="$1" '
     { seen[$1] = $2 }
-    $1 == "max" && $2 != "null" { print "newest", $2 }
+    $1 == "max" { split(seen["id"], parts, "-"); archive[parts[2]] = seen["id"]; newest[parts[2]] = $2 }
+    $1 == "system-id" && seen["id"] > current + 0 { current = seen["id"] }
     ($1 == "start" || $1 == "stop") && length($2) == 24 { wal[$1] = $2 }
     $1 == "type" {
       label[++count] = seen["label"]
       figures[count] = seen["start"] " " seen["stop"] " " seen["size"] " " seen["delta"]
       segments[count] = wal["start"] " " wal["stop"]
+      database[count] = seen["id"]
+      timelines[seen["id"]] = substr(wal["start"], 1, 8)
       corrupt[count] = seen["error"] == "true"
       gaps[count] = seen["gaps"]
       seen["error"] = seen["gaps"] = ""
     }
     END {
-      ours = "T" (ours == "" ? substr(segments[count], 1, 8) : ours)
+      if (current in archive) print "archive", archive[current]
+      if (newest[current] ~ /^[0-9A-F]+$/) print "newest", newest[current]
+      if (ours != "") timelines[current] = ours
       for (n = 1; n <= count; n++) {
+        if (database[n] != database[n - 1]) ours_has_begun = 0
+        ours = "T" timelines[database[n]]
         timeline = "T" substr(segments[n], 1, 8)
         print "wal", label[n], segments[n]
         if (timeline > ours || (timeline < ours && ours_has_begun)) {
@@ -32,12 +42,13 @@ parse_info() {
           continue
         }
         print "backup", label[n], figures[n]
+        if (database[n] != current) print "earlier", label[n]
         if (corrupt[n]) print "corrupt", label[n]
         if (timeline == ours) ours_has_begun = 1
         known = gaps[n]
       }
       count = split(known, gaps, "+")
-      for (n = 1; n <= count; n++) if (gaps[n] ~ /^[0-9]+ [0-9]+ (dropped|missed|parted|restored)$/) print "gap", gaps[n]
+      for (n = 1; n <= count; n++) if (gaps[n] ~ /^[0-9]+ [0-9]+ (dropped|missed|parted|restored|upgraded)$/) print "gap", gaps[n]
     }'
 }
 

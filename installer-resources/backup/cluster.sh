@@ -41,6 +41,8 @@ root_tick() {
     return
   fi
   [ ! -e "$stopped" ] || flock /run/futago-backup.lock "$self" resume || exit
+  # The node that switched the version might have lost power before it could do this.
+  ! cmp -s "$mount/futago-upgrade/unfinished" "$data/PG_VERSION" || "$self" follow_upgrade
   if "$self" due "$(drbdadm cstate "$resource")" && [ -z "$(find "$tried" -mmin -30 ! -newermt now 2>/dev/null)" ]; then
     touch "$tried" && root_backup && rm "$tried"
   fi

@@ -43,6 +43,7 @@ restore_first_readable() {
     [[ $label != "$damaged_set"_* ]] || continue
     [ -z "$first_error" ] || result fallback "${first_error%%:*}" "$label"
     if restore_files "$label" "${@:2}"; then
+      use_programs_of "$into/data"
       configure_temporary_server || fail_with no-start "its configuration cannot be written in $into"
       return
     fi

@@ -51,6 +51,7 @@ cd / || exit
 verb=${1:-state}
 shift
 if [ "$EUID" != 0 ]; then
+  [ "$verb" != serve ] || use_programs_of "$1/data"
   "do_$verb" "$@"
 elif declare -F "root_$verb" >/dev/null; then
   "root_$verb" "$@"

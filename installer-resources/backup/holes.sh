@@ -5,11 +5,11 @@
 
 readonly CLOCK_TOLERANCE_SECONDS=60
 
-# Prints "SEGMENT TIME" for each WAL segment in the repository, in order.
+# Prints "SEGMENT TIME" for each WAL segment in the current archive, in order. Needs the catalog.
 archived_segments() {
   local files
-  files=$(timeout -k 1 900 "${backrest[@]}" --output=json --recurse repo-ls "archive/$stanza" 2>&1) ||
-    fail "$(gist "$files")"
+  files=$(timeout -k 1 900 "${backrest[@]}" --output=json --recurse repo-ls \
+    "archive/$stanza/$(catalog_field archive '' 2)" 2>&1) || fail "$(gist "$files")"
   tr '}' '\n' <<<"$files" | sed -n 's/.*\/\([0-9A-F]\{24\}\)-[0-9a-f]\{40\}[^"]*":.*"time":\([0-9]*\).*/\1 \2/p' | sort
 }
 
@@ -57,7 +57,7 @@ check_archive() {
   [ -z "$newest" ] || last_of_timeline[${newest:0:8}]=$newest
   segments_per_log=$(control "$data" 'Bytes per WAL segment') || exit
   segments_per_log=$((2 ** 32 / segments_per_log))
-  mapfile -t labels < <(catalog_field backup '' 2)
+  mapfile -t labels < <(catalog_field backup '' 2 | grep -vxF -e "$(catalog_field earlier '' 2)")
   for index in "${!labels[@]}"; do
     timeline=$(timeline_of "${labels[index]}")
     limit=${last_of_timeline[$timeline]:-}

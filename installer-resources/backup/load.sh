@@ -47,6 +47,7 @@ need_copy_of() {
   alone restore
   [ -e "$own/copy/ready" ] || fail_with no-copy "$own/copy"
   need_login
+  (($(<"$own/copy/data/PG_VERSION") >= $(<"$data/PG_VERSION"))) || connect_as_version_of "$own/copy/data"
   in_copy has_database "$1" || fail_with no-table "$1"
 }
 

@@ -14,6 +14,7 @@ recover_next() {
   local spaces
   [ ! -s "$notes/archived" ] || do_catch_up
   restore_to "$into" "$1" "$2"
+  [ "$(<"$into/data/PG_VERSION")" = "$(<"$data/PG_VERSION")" ] || fail_with before-upgrade "$(<"$into/data/PG_VERSION")"
   spaces=("$into"/data/pg_tblspc/*)
   [ ${#spaces[@]} = 0 ] || fail_with tablespaces
   check_copy read_tables list_unlogged_tables && pg_ctl stop -s -m fast -t 3600 -D "$into/data" || exit

@@ -61,7 +61,7 @@ public record Backups(
 
   /// A period for which the archive has no usable WAL.
   ///
-  /// @param cause `dropped`, `missed`, `parted` or `restored`
+  /// @param cause `dropped`, `missed`, `parted`, `restored` or `upgraded`
   public record Gap(Instant from, Instant to, String cause) {}
 
   /// A backup operation that is failing.

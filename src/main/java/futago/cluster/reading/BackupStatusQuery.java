@@ -35,7 +35,7 @@ public final class BackupStatusQuery {
   private static final Pattern LINE =
       Pattern.compile(
           ("(?s)now #|waiting \\d+( #)?|archived # \\S+|gap # #"
-                  + " (dropped|missed|parted|restored)|backup [0-9A-Z_-]+ # # \\d{1,18}"
+                  + " (dropped|missed|parted|restored|upgraded)|backup [0-9A-Z_-]+ # # \\d{1,18}"
                   + " \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+"
                   + " .+|(replaced|copy|newest|made|foreign|corrupt) \\S+|unlogged"
                   + " .+|read-only|end|corrupt-copy corrupt-[0-9a-f]{8} [0-9A-Za-z_-]+ \\S+ .+|")

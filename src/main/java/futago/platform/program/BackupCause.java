@@ -38,6 +38,8 @@ public record BackupCause(String name, String details) {
           CORRUPT_COPY,
           "pacemaker",
           "tablespaces",
+          "other-version",
+          "before-upgrade",
           "program",
           "identity",
           "rsa-key",

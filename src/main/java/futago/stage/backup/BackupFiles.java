@@ -43,6 +43,7 @@ record BackupFiles(ClusterSpec spec) {
   private static final List<String> PART_FILES =
       Stream.of(
               "results",
+              "versions",
               "connection",
               "marker",
               "files",

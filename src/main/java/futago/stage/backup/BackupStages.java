@@ -28,6 +28,11 @@ public final class BackupStages {
             full ? BackupProgram.call("backup", "full") : BackupProgram.call("backup")));
   }
 
+  /// Lets the repository continue with the data directory of an upgrade or its rollback.
+  public static Stage followUpgrade() {
+    return of("backup", step("backup.follow-upgrade", BackupProgram.call("follow_upgrade")));
+  }
+
   /// Runs a restore drill.
   public static Stage drill() {
     return of(
