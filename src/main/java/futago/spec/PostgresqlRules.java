@@ -13,7 +13,7 @@ final class PostgresqlRules {
 
   /// 9.3 is the version of the talk. The others are those that PostgreSQL still maintains, plus 13,
   /// which is still in use.
-  private static final List<String> VERSIONS = List.of("9.3", "13", "14", "15", "16", "17", "18");
+  static final List<String> VERSIONS = List.of("9.3", "13", "14", "15", "16", "17", "18");
 
   /// The talk's PGDG repository has only this version, and Debian's repositories have none that
   /// old.
