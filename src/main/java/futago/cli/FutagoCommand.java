@@ -26,6 +26,7 @@ import futago.cli.operations.ImportCommand;
 import futago.cli.operations.ReplaceNodeCommand;
 import futago.cli.operations.RestoreCommand;
 import futago.cli.operations.UpdateCommand;
+import futago.cli.operations.UpgradeCommand;
 import futago.cli.operations.VerifyDisksCommand;
 import futago.cli.progress.Style;
 import futago.cli.shell.CompletionCommand;
@@ -154,6 +155,7 @@ public final class FutagoCommand implements Callable<Integer> {
     all.putAll(ActionSubcommands.all());
     all.put("verify-disks", VerifyDisksCommand::new);
     all.put("update", UpdateCommand::new);
+    all.put("upgrade", UpgradeCommand::new);
     all.put("grow", GrowCommand::new);
     all.put("replace-node", ReplaceNodeCommand::new);
     all.put("probe", ProbeCommand::new);

@@ -85,6 +85,11 @@ public record PlanInput(
     }
   }
 
+  /// Returns the input for the same hosts and another spec.
+  public PlanInput withSpec(ClusterSpec other) {
+    return new PlanInput(other, act, platform, secrets, fenced, witnessed, backedUp, alerts, hosts);
+  }
+
   /// Returns the standby node (SBY).
   public NodeSpec sby() {
     return spec.peerOf(act);

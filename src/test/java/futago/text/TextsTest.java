@@ -42,6 +42,9 @@ class TextsTest {
           "backups.version.",
           "import.failed.",
           "import.result.",
+          "upgrade.failed.",
+          "upgrade.obstacle.",
+          "upgrade.result.",
           "ui.alert.type.",
           "ui.switch.",
           "ui.repository.",
@@ -66,7 +69,7 @@ class TextsTest {
 
   /// The remedy for a finding or a node error uses the same key with the suffix `.cure`.
   private static final String REMEDY =
-      "((?:alerts|backups|cluster|growth|health|import|operation|remote|replacement|storage|updates)\\..*)\\.cure";
+      "((?:alerts|backups|cluster|growth|health|import|operation|remote|replacement|storage|updates|upgrade)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
       Pattern.compile(

@@ -28,7 +28,8 @@ public record RequirementScripts(ClusterContext cluster, String programs) {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /// Returns the configuration's errors, or else the requirements that the active node meets.
-  Optional<List<String>> requirements(String active) throws RemoteException, InterruptedException {
+  public Optional<List<String>> requirements(String active)
+      throws RemoteException, InterruptedException {
     return list(active, PostgresqlScripts.listRequirements());
   }
 

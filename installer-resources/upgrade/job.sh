@@ -1,0 +1,160 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2154 # futago-upgrade.sh and common.sh set the variables.
+# The job that does the long work. It runs as root, detached from the SSH connection.
+
+readonly JOB_LOCK=9 HOLD_LOCK=8 START_SECONDS=600
+
+is_running() {
+  [ -e "$status/lock" ] && ! flock --shared --nonblock "$status/lock" true
+}
+
+# start rehearse|upgrade|rollback VERSION: outside of the SSH session, and without the variable by which Futago kills
+# its commands.
+root_start() {
+  local scope=()
+  is_mounted || fail_with no-database
+  ! is_running || fail_with busy
+  rm -rf "$status" && mkdir "$status" && echo "$1" >"$status/mode" || exit
+  [ ! -d /run/systemd/system ] || scope=(systemd-run --scope --quiet --collect)
+  setsid --fork env -i "PATH=$PATH" "${scope[@]}" bash "$self" run "$@" </dev/null >"$status/results" 2>&1
+  for _ in {1..600}; do
+    [ ! -e "$status/pid" ] || return 0
+    sleep 0.1
+  done
+  fail_with interrupted "$(tail -n 5 "$status/results")"
+}
+
+# Succeeds once the job has ended.
+root_poll() {
+  ! is_running
+}
+
+root_outcome() {
+  grep -as '^result: ' "$status/results"
+  [ -e "$status/succeeded" ] || fail_with interrupted "$(grep -asv '^result: ' "$status/results" | tail -n 5)"
+}
+
+root_cancel() {
+  is_running || return 0
+  touch "$status/canceled" && flock --shared --timeout $((2 * START_SECONDS)) "$status/lock" true
+}
+
+# supervise VERB [ARGUMENT...]: runs a verb as postgres, and ends it if it endangers the database. It gets none of the
+# locks, because a server that it starts would keep them.
+supervise() {
+  local worker floor reason=
+  floor=$(floor_bytes)
+  "${AS_POSTGRES[@]}" "$@" 8>&- 9>&- &
+  worker=$!
+  while [ -z "$reason" ] && kill -0 "$worker" 2>/dev/null; do
+    sleep 0.2
+    is_mounted && (($(free_bytes) < floor)) && reason=disk-full
+    is_mounted || reason=no-database
+    [ ! -e "$status/canceled" ] || reason=canceled
+  done
+  if [ -n "$reason" ]; then
+    pkill -KILL -g $$ -u postgres
+    fail_with "$reason"
+  fi
+  wait "$worker" || exit
+}
+
+clean_up() {
+  ! is_mounted || "${AS_POSTGRES[@]}" clean_up 8>&- 9>&-
+}
+
+# stop_live_server [MODE]: tells Pacemaker's agent that the server is stopped on purpose; see agent/upgrade.sh.
+stop_live_server() {
+  exec 8>"$hold.new" && flock "$HOLD_LOCK" && echo $$ >&8 && mv "$hold.new" "$hold" || exit
+  stopped_at=$(milliseconds)
+  supervise stop "$@"
+}
+
+resume_live_server() {
+  local end=$((SECONDS + START_SECONDS))
+  exec 8>&-
+  until [ ! -e "$hold" ] && grep -qs '^ready' "$data/postmaster.pid"; do
+    is_mounted || fail_with not-resumed
+    ((SECONDS < end)) || fail_with not-resumed
+    sleep 0.2
+  done
+  result resumed "$(version_of "$data")" $((($(milliseconds) - stopped_at + 500) / 1000))
+}
+
+# switch_to DIRECTORY KEPT: the two renames that decide which version serves, on either node.
+switch_to() {
+  {
+    [[ -d $1 && ! -L $1 ]] && version_of "$1" >"$upgrade/unfinished" && touch "$upgrade/switching" && sync -f "$upgrade" &&
+      mv -T "$data" "$2" && mv -T "$1" "$data" && rm "$upgrade/switching" && sync -f "$upgrade"
+  } || fail_with switch
+  touch "$status/switched"
+}
+
+# job_MODE VERSION
+job_rehearse() {
+  rm -f "$upgrade/rehearsed"
+  supervise rehearse "$1"
+  printf '%s\t%s\n' "$1" "$(sed -n 's/^result: rehearsed\t//p' "$status/results")" >"$upgrade/rehearsed"
+}
+
+job_upgrade() {
+  [[ $(version_of "$data") -lt $1 && ! -e $upgrade/previous ]] || fail_with changed
+  supervise prepare "$1"
+  stop_live_server
+  supervise convert "$1"
+  # From here on, postgres cannot replace the directory with a link.
+  mv -T "$work/new" "$upgrade/next" || fail_with switch
+  rm -f "$upgrade/rehearsed" "$upgrade/undone"
+  touch "$upgrade/untried" || fail_with switch
+  switch_to "$upgrade/next" "$upgrade/previous"
+}
+
+job_rollback() {
+  [[ $(version_of "$upgrade/previous") == "$1" && ! -e $upgrade/discarded ]] || fail_with changed
+  is_installed "$1" || fail_with not-installed "$1"
+  rm -f "$upgrade/undone" "$upgrade/untried"
+  stop_live_server immediate
+  switch_to "$upgrade/previous" "$upgrade/discarded"
+}
+
+# However the job ends, a database serves afterward. WAL archiving resumes even if Futago never returns.
+end_job() {
+  local outcome=$?
+  clean_up
+  [ -z "$stopped_at" ] || resume_live_server
+  [ ! -e "$status/switched" ] || [ ! -e "$upgrade/undone" ] || fail_with undone "$(<"$upgrade/undone")"
+  [ ! -e "$status/switched" ] || [ ! -x "$backup_program" ] || timeout 300 "$backup_program" follow_upgrade 9>&- >/dev/null 2>&1
+  ((outcome != 0)) || touch "$status/succeeded"
+}
+
+root_run() {
+  stopped_at=
+  exec 9>"$status/lock" && flock --timeout 10 "$JOB_LOCK" && echo $$ >"$status/pid" || exit
+  install -d -m 755 "$upgrade" && install -d -m 700 -o postgres -g postgres "$work" || exit
+  trap end_job EXIT
+  clean_up
+  delete_directory "$upgrade/next" || exit
+  "job_$1" "$2"
+}
+
+# Root does not descend into a tree that postgres can change.
+delete_directory() {
+  [ ! -d "$1" ] || { "${AS_POSTGRES[@]}" delete "$1" && rmdir "$1"; }
+}
+
+root_finish() {
+  is_mounted || fail_with no-database
+  rm -f "$upgrade/unfinished" && sync -f "$upgrade"
+}
+
+# Deletes the data that an upgrade or a rollback has kept. A half-deleted directory must not be a way back, so it is
+# renamed first.
+root_delete_kept() {
+  local name
+  [[ -d $data && ! -e $upgrade/switching ]] || fail_with no-database
+  for name in previous discarded; do
+    delete_directory "$upgrade/next" || exit
+    [ ! -d "$upgrade/$name" ] || { mv -T "$upgrade/$name" "$upgrade/next" && sync -f "$upgrade"; } || exit
+  done
+  delete_directory "$upgrade/next" && delete_directory "$work" && rm -rf "$upgrade"
+}

@@ -1,0 +1,90 @@
+package futago.cli.operations;
+
+import futago.cli.context.Cli;
+import futago.cli.context.CliFailure;
+import futago.cli.context.ExitStatus;
+import futago.cli.plan.Consent;
+import futago.cli.plan.OperationOptions;
+import futago.cli.plan.OperationRunner;
+import futago.operation.Operation;
+import futago.operation.TypedConfirmation.Subject;
+import futago.operation.upgrade.DeleteKeptData;
+import futago.operation.upgrade.MajorUpgrade;
+import futago.operation.upgrade.MajorUpgrade.Mode;
+import futago.operation.upgrade.Rollback;
+import futago.text.AsciiNormalizer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `futago upgrade`: moves the cluster to another major version of PostgreSQL, or back.
+@Command
+public final class UpgradeCommand implements Callable<Integer> {
+  private final Cli cli;
+
+  @Mixin private final OperationOptions options = new OperationOptions();
+
+  @Option(names = "--postgresql", paramLabel = "VERSION", descriptionKey = "upgrade-postgresql")
+  private Optional<String> version = Optional.empty();
+
+  @Option(names = "--check", descriptionKey = "upgrade-check")
+  private boolean check;
+
+  @Option(names = "--rehearse", descriptionKey = "upgrade-rehearse")
+  private boolean rehearse;
+
+  @Option(names = "--rollback", descriptionKey = "upgrade-rollback")
+  private boolean rollback;
+
+  @Option(names = "--delete-old-data", descriptionKey = "upgrade-delete")
+  private boolean deleteOldData;
+
+  @Option(names = "--confirm", paramLabel = "CLUSTER", descriptionKey = "restore-confirm")
+  private Optional<String> confirm = Optional.empty();
+
+  @Option(
+      names = {"-y", "--yes"},
+      descriptionKey = "yes")
+  private boolean yes;
+
+  public UpgradeCommand(Cli cli) {
+    this.cli = cli;
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    Operation operation = operation();
+    try (var runner = new OperationRunner(cli, options)) {
+      return runner.run(operation, Consent.yes(yes).with(Subject.CLUSTER, confirm));
+    }
+  }
+
+  private Operation operation() throws CliFailure {
+    long tasks =
+        Stream.of(version.isPresent(), rollback, deleteOldData).filter(given -> given).count();
+    if (tasks != 1 || (check && rehearse) || ((check || rehearse) && version.isEmpty())) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.upgrade.one-task");
+    }
+    if (deleteOldData) {
+      return new DeleteKeptData();
+    }
+    Path file = Path.of(options.file().typed());
+    if (!check
+        && !rehearse
+        && (options.file().typed().equals("-")
+            || (Files.exists(file) && !Files.isWritable(file)))) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.upgrade.unwritable", file.toString());
+    }
+    if (rollback) {
+      return new Rollback(file);
+    }
+    Mode mode = rehearse ? Mode.REHEARSE : Mode.UPGRADE;
+    return new MajorUpgrade(
+        AsciiNormalizer.text(version.orElseThrow()).strip(), check ? Mode.CHECK : mode, file);
+  }
+}
