@@ -239,6 +239,11 @@ final class ClusterController {
     return backupView;
   }
 
+  /// See {@link UpkeepModel#onUpgradeClosed}.
+  void onUpgradeClosed(Runnable callback) {
+    upkeep.onUpgradeClosed(callback);
+  }
+
   /// Returns the contents of the upkeep cards.
   UpkeepViews upkeepViews() {
     if (upkeepViews.isEmpty()) {

@@ -131,6 +131,17 @@ final class OpenCluster {
             practice.map(Practice::hosts),
             shared.connectTask().connector().secrets().resolver(),
             shared.frame().dialogs()::showContent);
+    controller.onUpgradeClosed(this::reopenIfUpgraded);
+  }
+
+  /// Every other operation would use the programs of the wrong version.
+  private void reopenIfUpgraded() {
+    file.filter(
+            path ->
+                DraftStore.spec(path)
+                    .filter(now -> !now.postgresql().version().equals(spec.postgresql().version()))
+                    .isPresent())
+        .ifPresent(shared.frame()::open);
   }
 
   /// Reuses the plan's connections. Another host, such as a node that is being replaced, is

@@ -131,6 +131,18 @@ public final class OperationsView extends StackPane {
                       upkeep.checkForUpdates();
                     })));
     rows.get("disk").with(upkeep.disk);
+    cluster
+        .file()
+        .ifPresent(
+            file ->
+                addTask(
+                        "upgrade",
+                        Icon.UP,
+                        "upgrade.card",
+                        Message.of("upgrade.card.line", cluster.spec().postgresql().version()))
+                    .with(
+                        note(Message.of("upgrade.card.state")),
+                        upkeep.upgrade(cluster.spec(), file)));
     addTask("replace", Icon.HOSTS, "operation.card.node", Message.of("checklist.replace"))
         .with(note(Message.of("operation.card.node.state")), upkeep.replacement);
     addTask("remove", Icon.POWER, "operation.card.remove", Message.of("checklist.remove"))

@@ -24,10 +24,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 
-/// The long-term upkeep of the open cluster: updates, the data disk, node replacement and removal.
-/// Each has its own card, and therefore its own operation. Use on the JavaFX thread only.
+/// The long-term upkeep of the open cluster: updates, upgrades, the data disk, node replacement and
+/// removal. Each has its own card, and therefore its own operation. Use on the JavaFX thread only.
 public final class UpkeepModel {
   final OperationModel updates;
+  final OperationModel upgrade;
   final OperationModel disk;
   final OperationModel replacement;
   final OperationModel removal;
@@ -42,6 +43,7 @@ public final class UpkeepModel {
   public UpkeepModel(Supplier<OperationWorker> workers, Path home) {
     this.home = home;
     this.updates = new OperationModel(workers.get());
+    this.upgrade = new OperationModel(workers.get());
     this.disk = new OperationModel(workers.get());
     this.replacement = new OperationModel(workers.get());
     this.removal = new OperationModel(workers.get());
@@ -120,9 +122,22 @@ public final class UpkeepModel {
     removal.propose(Message.of("operation.card.remove"), new Remove(eraseData));
   }
 
+  /// Calls back when the user closes the result of an upgrade or a rollback, which might have
+  /// changed the spec file.
+  public void onUpgradeClosed(Runnable callback) {
+    upgrade
+        .state()
+        .addListener(
+            (_, before, now) -> {
+              if (now.isEmpty() && before.orElse(null) instanceof OperationState.Ended) {
+                callback.run();
+              }
+            });
+  }
+
   /// The operation of each card.
   public List<OperationModel> all() {
-    return List.of(updates, disk, replacement, removal);
+    return List.of(updates, upgrade, disk, replacement, removal);
   }
 
   public boolean isBusy() {

@@ -1,9 +1,11 @@
 package futago.ui.operations;
 
+import futago.spec.ClusterSpec;
 import futago.ui.plan.OperationModel;
 import futago.ui.plan.OperationPanel;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
+import java.nio.file.Path;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -53,11 +55,19 @@ public final class UpkeepViews {
 
   private Node content(OperationPanel panel, Button... buttons) {
     var row = new FlowPane(8, 6, buttons);
-    // The node lock would refuse a second operation anyway.
-    language.observe(
-        () -> row.setDisable(model.isBusy()),
-        model.all().stream().map(OperationModel::state).toArray(ObservableValue<?>[]::new));
+    disableWhileBusy(row, model, language);
     return new VBox(8, row, panel);
+  }
+
+  /// The node lock would refuse a second operation anyway.
+  static void disableWhileBusy(Node buttons, UpkeepModel model, Language language) {
+    language.observe(
+        () -> buttons.setDisable(model.isBusy()),
+        model.all().stream().map(OperationModel::state).toArray(ObservableValue<?>[]::new));
+  }
+
+  Node upgrade(ClusterSpec spec, Path file) {
+    return new UpgradeView(model, spec, file, language);
   }
 
   private Button button(String key, Runnable action, String id) {

@@ -98,7 +98,7 @@ class OperationsViewTest {
   void theEndOfSupportHasARowOnlyWhileThereIsANotice() throws Exception {
     assertThat(supportRow(on("2025-12-01", language)).isVisible()).isFalse();
     assertThat(String.join(" ", visibleTexts(supportRow(on("2027-06-01", language)))))
-        .contains("Debian 12", "PostgreSQL 15 ends on 2027-11-11", "Plan the move");
+        .contains("Debian 12", "PostgreSQL 15 ends on 2027-11-11", "Upgrade PostgreSQL");
   }
 
   private static Node supportRow(OperationsView view) {

@@ -69,6 +69,14 @@ class UpkeepScreenshots {
             }));
   }
 
+  @Test
+  void upgrade() throws Exception {
+    Picturing.of(
+        Map.of(
+            "upkeep-upgrade",
+            () -> page(new ScriptedNode("alice"), new ScriptedNode("bob"), _ -> {}, 1)));
+  }
+
   private static Picturing.Shown removal() {
     ScriptedHosts hosts = ScriptedHosts.blank();
     return page(hosts.alice, hosts.bob, model -> model.remove(true), 1);
@@ -152,7 +160,7 @@ class UpkeepScreenshots {
     var view =
         new OperationsView(
             OperationsPages.context(SPEC),
-            OperationsPages.opened(SPEC, "updates", "remove"),
+            OperationsPages.opened(SPEC, "updates", "upgrade", "remove"),
             Optional.empty(),
             Optional.empty(),
             language);
