@@ -219,6 +219,15 @@ final class RecommendedCluster implements BeforeAllCallback, AfterAllCallback {
     return cluster.futagoWith(SECRETS, LabCluster.words(command, specFile(), options));
   }
 
+  /// Runs `futago upgrade`, and takes over its change to `cluster.json`.
+  LabCluster.Result upgrade(String... options) throws Exception {
+    Path file = specFile();
+    LabCluster.Result result =
+        cluster.futagoWith(SECRETS, LabCluster.words("upgrade", file, options));
+    spec = read(file);
+    return result;
+  }
+
   /// Runs a command that must succeed, and returns its output.
   String succeeds(String command, String... options) throws Exception {
     LabCluster.Result result = futago(command, options);

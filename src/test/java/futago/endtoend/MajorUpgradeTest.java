@@ -1,0 +1,268 @@
+package futago.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.command.Run;
+import futago.operation.upgrade.UpgradeProgram;
+import futago.platform.Platforms;
+import futago.spec.ClusterSpec;
+import futago.spec.ExampleSpec;
+import futago.spec.PlatformName;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The node's part of `futago upgrade`, from PostgreSQL 15 to 18, with a real Pacemaker. Its
+/// configuration names 15 throughout.
+@Tag("failover")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@ExtendWith(StopAtFirstFailure.class)
+class MajorUpgradeTest {
+  private static final String DATA = "/mnt/pgsql-data/data";
+  private static final String HASH = "SELECT md5(string_agg(name, ',' ORDER BY id)) FROM person";
+
+  private static TwoHosts hosts;
+  private static Futago futago;
+  private static UpgradeProgram program;
+  private static String hash;
+
+  @BeforeAll
+  static void buildCluster() throws Exception {
+    ClusterSpec spec = ExampleSpec.template(PlatformName.DEBIAN_COROSYNC);
+    hosts = new TwoHosts();
+    futago = new Futago(hosts, spec);
+    program = new UpgradeProgram(spec, Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec));
+    futago.build();
+    for (String host : hosts.on()) {
+      hosts.host(host).sh(TwoHosts.script("second-version.sh"));
+    }
+    futago.awaitHealthy();
+    futago.sql("CREATE ROLE app LOGIN PASSWORD 'app'");
+    futago.sql(
+        "CREATE DATABASE app OWNER app TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'de'");
+    futago.sql("ALTER SYSTEM SET work_mem = '5MB'");
+    asClient(
+        """
+        CREATE EXTENSION pg_trgm;
+        CREATE TABLE person (id serial PRIMARY KEY, name text UNIQUE, code text COLLATE "C" UNIQUE);
+        INSERT INTO person (name) SELECT md5(n::text) FROM generate_series(1, 1000) n;
+        CREATE UNLOGGED TABLE cache AS SELECT 1 AS id;
+        CREATE MATERIALIZED VIEW people AS SELECT count(*) FROM person;
+        CREATE FUNCTION shout(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN upper($1); END';
+        CREATE INDEX ON person (shout(name));
+        CREATE TABLE harmless (relation regclass);
+        SELECT lo_from_bytea(0, 'large');
+        """);
+    activeHost()
+        .sh(
+            "cd %s && install -d -o postgres conf.d && echo \"application_name = 'kept'\" >conf.d/own.conf && echo \"include_dir 'conf.d'\" >>postgresql.conf"
+                .formatted(DATA));
+    hash = asClient(HASH);
+  }
+
+  @AfterAll
+  static void stopHosts() throws Exception {
+    hosts.close();
+  }
+
+  @BeforeEach
+  void clusterIsHealthy() throws Exception {
+    futago.awaitHealthy();
+    activeHost().sh("crm_resource --wait --timeout=60s");
+  }
+
+  @Test
+  @Order(1)
+  void allObstaclesAreListedAtOnce() throws Exception {
+    futago.sql("CREATE DATABASE closed ALLOW_CONNECTIONS false");
+    futago.sql("ALTER ROLE app SET force_parallel_mode = off");
+    asClient(
+        """
+        CREATE TABLE hooks (handlers regproc[]);
+        CREATE FUNCTION loud(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN shout($1); END';
+        CREATE INDEX ON person (loud(name));
+        """);
+
+    assertThat(obstacles())
+        .map(line -> line.split("\t", -1)[1])
+        .containsExactlyInAnyOrder("closed", "setting", "column", "search-path");
+
+    futago.sql("DROP DATABASE closed");
+    futago.sql("ALTER ROLE app RESET ALL");
+    asClient("DROP TABLE hooks; ALTER FUNCTION loud SET search_path = public");
+    assertThat(obstacles()).isEmpty();
+  }
+
+  @Test
+  @Order(2)
+  void aRehearsalFindsAViewThatCouldNoLongerBeRefreshed() throws Exception {
+    String server = futago.server();
+    asClient(
+        """
+        CREATE FUNCTION total() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN count(*) FROM person; END';
+        CREATE MATERIALIZED VIEW totals AS SELECT total();
+        """);
+
+    assertThat(job("rehearse", "18").output()).contains("failed\tsearch-path", "app.public.totals");
+
+    asClient("ALTER FUNCTION total SET search_path = public");
+    assertThat(succeeds("rehearse", "18")).contains("rows-equal", "rehearsed");
+    assertThat(futago.server()).isEqualTo(server);
+    assertThat(activeHost().sh("ls -A /mnt/pgsql-data/futago-upgrade/work")).isBlank();
+  }
+
+  @Test
+  @Order(3)
+  void theOldVersionServesAgainIfTheJobIsKilled() throws Exception {
+    String active = futago.active();
+    pauseUpgradeAt("pg_upgrade");
+
+    activeHost().sh("kill -KILL $(cat /run/futago-pgsql/hold)");
+
+    assertServes("15");
+    assertThat(futago.active()).isEqualTo(active);
+    assertThat(activeHost().run(Run.asRoot("pgrep", "pg_upgrade")).status()).isOne();
+    activeHost().sh("rm /run/pause-* /tmp/paused");
+    assertThat(activeHost().sh("crm_mon -1 -f")).doesNotContain("fail-count");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pg_upgrade", "mv"})
+  @Order(4)
+  void theOldVersionServesOnThePeerAfterAPowerCut(String moment) throws Exception {
+    String active = futago.active();
+    pauseUpgradeAt(moment);
+    // Without this, the power cut would also undo the first rename.
+    activeHost().sh("rm /tmp/paused; sync -f /mnt/pgsql-data");
+
+    hosts.powerOff(active);
+
+    assertServes("15");
+    hosts.powerOn(active);
+    hosts.host(active).sh("rm -f /run/pause-* /tmp/paused");
+    futago.boot(active);
+  }
+
+  /// The private server of the upgrade does not listen, so only the real start fails.
+  @Test
+  @Order(5)
+  void theOldVersionReturnsIfTheNewOneDoesNotStart() throws Exception {
+    pauseUpgradeAt("mv");
+    activeHost()
+        .sh(
+            "echo \"listen_addresses = '192.0.2.1'\""
+                + " >>/mnt/pgsql-data/futago-upgrade/next/postgresql.auto.conf; rm /run/pause-*"
+                + " /tmp/paused");
+
+    assertThat(outcome().output()).contains("failed\tundone");
+    assertServes("15");
+  }
+
+  @Test
+  @Order(6)
+  void anUpgradeKeepsDataAndSettingsOnBothNodes() throws Exception {
+    asClient("TRUNCATE cache; INSERT INTO cache VALUES (1)");
+
+    String output = succeeds("upgrade", "18");
+
+    assertThat(output).contains("equal", "resumed\t18", "reindexed\tapp\t");
+    assertServes("18");
+    assertThat(activeHost().sh("crm_mon -1 -f")).doesNotContain("fail-count");
+    assertThat(activeHost().run(UpgradeProgram.callAsPostgres("analyze")).status()).isZero();
+    futago.switchOver();
+    assertServes("18");
+    assertThat(asClient("SELECT current_setting('work_mem'), count(*) FROM cache"))
+        .isEqualTo("5MB|1");
+    assertThat(futago.sql("SELECT setting FROM pg_file_settings WHERE name = 'application_name'"))
+        .isEqualTo("kept");
+  }
+
+  @Test
+  @Order(7)
+  void aRollbackDiscardsLaterChanges() throws Exception {
+    asClient("UPDATE person SET name = name || '!'");
+    futago.awaitCondition(
+        "the statistics have the change",
+        () -> activeHost().run(program.inspect("changes")).output().contains("changed\tapp\t100"));
+
+    succeeds("rollback", "15");
+
+    assertServes("15");
+    assertThat(activeHost().run(UpgradeProgram.call("delete_kept")).status()).isZero();
+    assertThat(activeHost().sh("ls /mnt/pgsql-data")).doesNotContain("futago-upgrade");
+  }
+
+  private static List<String> obstacles() throws Exception {
+    KernelNode.Result result = activeHost().run(program.inspect("obstacles", "18"));
+    assertThat(result.answer().strip()).as(result.output()).endsWith("end");
+    return result.answer().lines().filter(line -> line.startsWith("result: obstacle")).toList();
+  }
+
+  private static void start(String mode, String version) throws Exception {
+    for (Run run : List.of(program.install(), UpgradeProgram.call("start", mode, version))) {
+      KernelNode.Result result = activeHost().run(run);
+      assertThat(result.status()).as(result.output()).isZero();
+    }
+  }
+
+  private static KernelNode.Result job(String mode, String version) throws Exception {
+    start(mode, version);
+    return outcome();
+  }
+
+  private static KernelNode.Result outcome() throws Exception {
+    futago.awaitCondition(
+        "the job has ended", () -> activeHost().run(UpgradeProgram.call("poll")).status() == 0);
+    return activeHost().run(UpgradeProgram.call("outcome"));
+  }
+
+  private static String succeeds(String mode, String version) throws Exception {
+    KernelNode.Result result = job(mode, version);
+    LabCluster.log(result.output());
+    assertThat(result.status()).as(result.output()).isZero();
+    return result.output();
+  }
+
+  private static void pauseUpgradeAt(String command) throws Exception {
+    activeHost().sh("touch /run/pause-" + command);
+    start("upgrade", "18");
+    futago.awaitCondition(
+        "the job has reached " + command,
+        () -> activeHost().run(Run.script("[ -e /tmp/paused ]")).status() == 0);
+    assertThat(tryAsClient("SELECT 1").status()).isNotZero();
+  }
+
+  private static void assertServes(String version) throws Exception {
+    futago.awaitCondition("a client gets an answer", () -> tryAsClient("SELECT 1").status() == 0);
+    assertThat(asClient("SHOW server_version")).startsWith(version + ".");
+    assertThat(asClient(HASH)).isEqualTo(hash);
+  }
+
+  private static KernelNode activeHost() throws Exception {
+    return hosts.host(futago.active());
+  }
+
+  private static String asClient(String statement) throws Exception {
+    KernelNode.Result result = tryAsClient(statement);
+    assertThat(result.status()).as(result.output()).isZero();
+    assertThat(result.error()).as("warnings, such as that of a collation mismatch").isEmpty();
+    return result.answer().strip();
+  }
+
+  private static KernelNode.Result tryAsClient(String statement) throws Exception {
+    String target =
+        "host=%s user=app dbname=app password=app connect_timeout=5".formatted(futago.address());
+    return hosts
+        .network()
+        .run(Run.asRoot("/usr/lib/postgresql/15/bin/psql", "-XAtq", target, "-c", statement));
+  }
+}
