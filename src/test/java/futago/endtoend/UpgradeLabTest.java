@@ -152,7 +152,15 @@ class UpgradeLabTest {
     for (Process process : ProcessBuilder.startPipeline(List.of(pack, unpack))) {
       assertThat(process.waitFor()).isZero();
     }
-    machines.run(node, "bash -c " + Shell.quote(TwoHosts.script("second-version.sh")) + " && sync");
+    machines.run(node, "bash -c " + Shell.quote(TwoHosts.script("second-version.sh")));
+    // In the sandbox of a restore drill, a program cannot look for libraries relative to itself.
+    machines.run(
+        node,
+        """
+        ldd /var/cache/futago/postgresql/18/bin/postgres | while read -r name _ path _; do
+          case $path in /var/cache/*) ldconfig -p | grep -qF "$name " || cp "$path" /usr/local/lib ;; esac
+        done; ldconfig && sync
+        """);
   }
 
   private void assertVersion(String version) throws Exception {
