@@ -121,7 +121,18 @@ class TextValuesTest {
   }
 
   private static Stream<String> keys(Site site) {
-    return site.keys().stream().filter(key -> !key.startsWith("*")).flatMap(TextValuesTest::like);
+    return site.keys().stream()
+        .filter(key -> !key.startsWith("*"))
+        .flatMap(TextValuesTest::like)
+        .filter(key -> !isOtherPartOfSlide(site, key));
+  }
+
+  /// The keys of a slide's parts are all computed by one method, but `LiveScript` asks only for
+  /// results.
+  private static boolean isOtherPartOfSlide(Site site, String key) {
+    return site.file().equals("LiveScript.java")
+        && key.startsWith("talk.page.")
+        && !key.contains(".result");
   }
 
   /// Expands a computed key to all matching keys that no call site names literally.

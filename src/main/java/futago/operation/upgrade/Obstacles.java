@@ -133,7 +133,11 @@ record Obstacles(
             "upgrade.obstacle.space",
             StorageMessages.size(obstacle.number(0)),
             StorageMessages.size(obstacle.number(1)))
-        : Finding.of("upgrade.obstacle." + obstacle.code(), obstacle.arguments());
+        : Finding.of(
+            "upgrade.obstacle." + obstacle.code(),
+            obstacle.value(0),
+            obstacle.value(1),
+            obstacle.value(2));
   }
 
   /// Lists the findings, one per line and each with its remedy; empty if there are none.

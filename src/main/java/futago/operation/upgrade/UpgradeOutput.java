@@ -11,7 +11,6 @@ import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /// Translates the results of the node's program.
 final class UpgradeOutput implements OutputReader {
@@ -51,11 +50,6 @@ final class UpgradeOutput implements OutputReader {
     long number(int index) {
       return Long.parseLong(value(index));
     }
-
-    /// Returns as many values as any message has placeholders.
-    Object[] arguments() {
-      return IntStream.range(0, 5).mapToObj(this::value).toArray();
-    }
   }
 
   /// Starts a step that runs the program on the active node.
@@ -80,7 +74,9 @@ final class UpgradeOutput implements OutputReader {
         .map(Result::inner)
         .filter(result -> FAILURES.contains(result.code()))
         .findFirst()
-        .map(result -> Finding.of("upgrade.failed." + result.code(), result.arguments()));
+        .map(
+            result ->
+                Finding.of("upgrade.failed." + result.code(), result.value(0), result.value(1)));
   }
 
   @Override
@@ -92,7 +88,15 @@ final class UpgradeOutput implements OutputReader {
   public List<Message> notices(CommandResult result) {
     return results(result.output()).stream()
         .filter(each -> NOTICES.contains(each.code()))
-        .map(each -> Message.of("upgrade.result." + each.code(), each.arguments()))
+        .map(
+            each ->
+                Message.of(
+                    "upgrade.result." + each.code(),
+                    each.value(0),
+                    each.value(1),
+                    each.value(2),
+                    each.value(3),
+                    each.value(4)))
         .toList();
   }
 
