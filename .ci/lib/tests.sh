@@ -55,7 +55,8 @@ display_tests() {
   install_packages xvfb xauth fonts-noto-cjk
   # -r turns key repeat off: a busy machine may release a key late.
   local maven_prefix=(xvfb-run -a -s "-screen 0 1920x1200x24 -r")
-  run_tests "$1" -Dtest='futago.ui.**.*Test' -Dfutago.jvm=-XX:TieredStopAtLevel=1
+  # The windows of finished tests stay in memory, so each class gets its own JVM.
+  run_tests "$1" -Dtest='futago.ui.**.*Test' -DreuseForks=false -Dfutago.jvm=-XX:TieredStopAtLevel=1
 }
 
 # lab_tests GROUP LAB [OPTIONS...]: runs tests in the practice lab, on the Debian release $FUTAGO_LAB_SUITE.
