@@ -52,7 +52,7 @@ public final class VersionEdit {
   }
 
   /// Keeps the user's layout by replacing only the digits. A file in which that does not give the
-  /// wanted spec, such as one in UTF-16, is written anew.
+  /// wanted spec, such as one in UTF-16, is rewritten.
   private static byte[] edited(byte[] original, ClusterSpec wanted) throws IOException {
     String text = new String(original, StandardCharsets.ISO_8859_1);
     for (MatchResult field : FIELD.matcher(text).results().toList()) {
