@@ -29,6 +29,10 @@ export -n TMPDIR
 . "$PARTS/start.sh"
 # shellcheck source=upgrade.sh
 . "$PARTS/upgrade.sh"
+# shellcheck source=../upgrade/collation.sh
+. "$PARTS/collation.sh"
+# shellcheck source=reindex.sh
+. "$PARTS/reindex.sh"
 
 # Arguments: the exit status, the reason that Pacemaker records.
 fail() {

@@ -7,27 +7,31 @@ readonly START_SECONDS=3500
 # A start that fails within this time is repeated to learn the reason. After that, the server's own log has it.
 readonly EARLY_FAILURE_SECONDS=30
 readonly START_LOG=$SOCKET_DIRECTORY/futago-start.log
+readonly WITHOUT_PAM=(setpriv --reuid=postgres --regid=postgres --init-groups)
 
-# Arguments: the file for the server's standard error, then the command that changes the user.
+# Arguments: the file for the server's standard error, then the command that changes the user. $server_options
+# override the usual ones.
 launch() {
   # Sessions that outlived their postmaster hold the shared memory, and the PID file might be the peer's.
   read_uptime
   kill_server $((now + STOP_SECONDS)) && rm -f "$DATA/postmaster.pid" || return
   "${@:2}" "$PROGRAMS/pg_ctl" start -s -w -t "$START_SECONDS" -D "$DATA" -l "$1" \
-    -o "${OCF_RESKEY_start_opt:-} -p $PORT -c unix_socket_directories=$SOCKET_DIRECTORY" </dev/null {timer}>&-
+    -o "${OCF_RESKEY_start_opt:-} -p $PORT -c unix_socket_directories=$SOCKET_DIRECTORY ${server_options:-}" </dev/null {timer}>&-
 }
 
 # runuser applies the owner's resource limits through PAM. The second attempt works without PAM.
 start_server() {
-  local began=$SECONDS without_pam=(setpriv --reuid=postgres --regid=postgres --init-groups)
+  local began
+  rebuild_collated_indexes || return
+  began=$SECONDS
   rm -f "$START_LOG"
   ! launch /dev/null runuser -u postgres -- || return 0
-  ((SECONDS - began < EARLY_FAILURE_SECONDS)) && launch "$START_LOG" "${without_pam[@]}" || return 1
+  ((SECONDS - began < EARLY_FAILURE_SECONDS)) && launch "$START_LOG" "${WITHOUT_PAM[@]}" || return 1
   # A server that logs to its standard error would fill that file system.
   find_postmaster
   read_uptime
   shut_down "$IDLE_SECONDS" $((now + SHUTDOWN_SECONDS))
-  launch /dev/null "${without_pam[@]}"
+  launch /dev/null "${WITHOUT_PAM[@]}"
 }
 
 failure_reason() {

@@ -161,6 +161,11 @@ resolve_items() {
   done
 }
 
+# After a system upgrade has begun, the resource agent rebuilds the indexes for another library; see agent/reindex.sh.
+without_watched_collations() {
+  if [ -e "$mount/futago-check-collations" ]; then grep -v '^collation|'; else cat; fi
+}
+
 # Old databases often have functions whose library or symbol is long gone. What does not work on this node is no
 # reason to stay here.
 without_broken_items() {
@@ -187,6 +192,6 @@ print_requirements() {
   printf 'program|%s|%s\n' "$programs/postgres" "$version"
   printf 'owner|%s|%s\n' "$(stat -L -c %u "$data")" "$data"
   ! is_running || printf 'port|%s|\n' "$port"
-  printf '%s\n' "$items" | resolve_items | without_broken_items
+  printf '%s\n' "$items" | resolve_items | without_watched_collations | without_broken_items
   echo end
 }

@@ -6,7 +6,7 @@
 apt_get() {
   DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -q -y -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0 \
     -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
-    -o APT::Get::Never-Include-Phased-Updates=true "$@"
+    -o APT::Get::Never-Include-Phased-Updates=true "${APT_OPTIONS[@]}" "$@"
 }
 
 # If only one variant of a kernel is ruled out, apt installs another.
@@ -25,14 +25,19 @@ print_pins() {
   [ ! -e /etc/apt/preferences ] || cat /etc/apt/preferences
 }
 
-# Unlike dist-upgrade, this never removes a package. A pin leaves nothing behind after a crash, as a hold would.
-apt_upgrade() {
+# A pin leaves nothing behind after a crash, as a hold would.
+apt_with_pins() {
   local pins=()
   if [ -n "$EXCLUDED$REJECTED_KERNELS" ]; then
     print_pins >"$RUN_DIRECTORY/preferences" || return
     pins=(-o "Dir::Etc::Preferences=$RUN_DIRECTORY/preferences")
   fi
-  apt_get "${pins[@]}" --with-new-pkgs --no-install-recommends --fix-broken --no-remove "$@" upgrade
+  apt_get "${pins[@]}" "$@"
+}
+
+# Unlike dist-upgrade, this never removes a package.
+apt_upgrade() {
+  apt_with_pins --with-new-pkgs --no-install-recommends --fix-broken --no-remove "$@" upgrade
 }
 
 installed_version() {

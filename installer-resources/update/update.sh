@@ -10,6 +10,8 @@ PG_BIN={{programs}}
 EXCLUDED={{excluded}}
 STATE_DIRECTORY=/var/lib/futago/update
 VERSIONS=$STATE_DIRECTORY/previous-versions
+# See release.sh.
+RELEASE_STATE=/var/lib/futago/release
 REJECTED_KERNELS_FILE=$STATE_DIRECTORY/rejected-kernels
 REJECTED_KERNELS=$(cat "$REJECTED_KERNELS_FILE" 2>/dev/null)
 CODENAME=$(sed -n 's/^VERSION_CODENAME="\?\([a-z]*\).*/\1/p' /etc/os-release)
@@ -109,6 +111,7 @@ do_survey() {
   if grep -q '^package linux-image-[0-9][^ ]* - ' <<<"$pending"; then check_boot_space || exit; fi
   [ -z "$interrupted" ] || echo interrupted
   [ ! -e "$STATE_DIRECTORY/in-progress" ] || echo in-progress
+  [ ! -e "$RELEASE_STATE/unverified" ] || echo release-upgrade
   ! runs_replaced_program || echo restart
   if reboot_is_due || includes_reboot_package <<<"$pending"; then echo reboot; fi
   [ ! -e /proc/drbd ] || sed -n 's/^version: \([0-9]*\).*/drbd \1/p' /proc/drbd
@@ -141,23 +144,22 @@ do_begin() {
   mkdir -p "$STATE_DIRECTORY" && : >"$VERSIONS" && touch "$STATE_DIRECTORY/in-progress" && sync
 }
 
-# Package scripts would start the cluster software while it is half installed, and a crash of it gets the node fenced.
-# These drop-in files make systemd skip such a start. They vanish at a reboot, and do nothing without the flag.
+# block_cluster_start /run|/etc FLAG: package scripts would start the cluster software while it is half installed, and a
+# crash of it gets the node fenced. These drop-in files make systemd skip such a start while the flag exists.
 block_cluster_start() {
   local service directory
   for service in corosync corosync-qdevice pacemaker; do
-    directory=/run/systemd/system/$service.service.d
-    mkdir -p "$directory" &&
-      printf '[Unit]\nConditionPathExists=!%s\n' "$RUN_DIRECTORY/blocked" >"$directory/futago-update.conf" || return
+    directory=$1/systemd/system/$service.service.d
+    mkdir -p "$directory" && printf '[Unit]\nConditionPathExists=!%s\n' "$2" >"$directory/futago-update.conf" || return
   done
-  touch "$RUN_DIRECTORY/blocked" && systemctl daemon-reload
+  touch "$2" && systemctl daemon-reload
 }
 
 install_packages() {
   local pending
   trap 'rm -f "$RUN_DIRECTORY/blocked"' EXIT
   date '+futago update, %F %T %Z'
-  block_cluster_start && systemctl stop pacemaker && systemctl stop corosync || return
+  block_cluster_start /run "$RUN_DIRECTORY/blocked" && systemctl stop pacemaker && systemctl stop corosync || return
   keep_installed "${CLUSTER_PACKAGES[@]}"
   pending=$(list_pending)
   record_versions <<<"$pending"
@@ -166,20 +168,19 @@ install_packages() {
   upgrade_all && sync && rm "$STATE_DIRECTORY/installing" && sync
 }
 
-# install [KERNEL...]: the arguments are the kernel releases that the peer has rejected. The installation runs as a
-# systemd service, so that losing the SSH connection cannot interrupt it.
-do_install() {
-  local script=$RUN_DIRECTORY/install.sh size pid kernel
+require_standby() {
   [[ $(</proc/mounts) != *" $MOUNT "* ]] || fail "$MOUNT is mounted, so this node is not the standby."
-  wait_for_installation
-  for kernel; do add_line "$REJECTED_KERNELS_FILE" "$kernel" || exit; done
-  REJECTED_KERNELS=$(cat "$REJECTED_KERNELS_FILE" 2>/dev/null)
+}
+
+# run_as_service FUNCTION: shows its output. Losing the SSH connection cannot interrupt a systemd service.
+run_as_service() {
+  local script=$RUN_DIRECTORY/install.sh size pid
   {
-    echo 'set -u -o pipefail; export LC_ALL=C'
-    declare -p EXCLUDED STATE_DIRECTORY VERSIONS RUN_DIRECTORY REBOOT_MARK REBOOT_PACKAGES
-    declare -p REJECTED_KERNELS CODENAME CLUSTER_PACKAGES
+    echo 'set -u -o pipefail; shopt -s nullglob; export LC_ALL=C'
+    declare -p EXCLUDED STATE_DIRECTORY RELEASE_STATE VERSIONS RUN_DIRECTORY REBOOT_MARK REBOOT_PACKAGES
+    declare -p REJECTED_KERNELS CODENAME CLUSTER_PACKAGES "${SERVICE_VARIABLES[@]}"
     declare -f
-    echo "install_packages >>$LOG 2>&1 && touch $RUN_DIRECTORY/installed"
+    echo "$1 >>$LOG 2>&1 && touch $RUN_DIRECTORY/installed"
   } >"$script" || exit
   rm -f "$RUN_DIRECTORY/installed"
   touch "$LOG" && size=$(stat -c %s "$LOG") || exit
@@ -189,6 +190,16 @@ do_install() {
   ((pid == 0)) || tail --pid="$pid" --bytes="+$((size + 1))" --follow "$LOG"
   wait_for_installation
   [ -e "$RUN_DIRECTORY/installed" ] || fail "$(tail -c "+$((size + 1))" "$LOG" | grep -Ev '^(pm|dl)status:' | tail -n 12)"
+}
+
+# install [KERNEL...]: the arguments are the kernel releases that the peer has rejected.
+do_install() {
+  local kernel
+  require_standby
+  wait_for_installation
+  for kernel; do add_line "$REJECTED_KERNELS_FILE" "$kernel" || exit; done
+  REJECTED_KERNELS=$(cat "$REJECTED_KERNELS_FILE" 2>/dev/null)
+  run_as_service install_packages
 }
 
 do_reboot_is_due() {

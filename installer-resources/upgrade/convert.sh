@@ -100,12 +100,16 @@ count_facts() {
   cut -f 2 "$work/new.facts" | grep -acx "$1"
 }
 
-icu_library() {
-  ldd "${programs_pattern/VERSION/$1}/postgres" | grep -o -m 1 'libicuuc\.so\.[0-9]*' | head -n 1
+icu_version() {
+  collation_versions "${programs_pattern/VERSION/$1}" | grep '^icu '
 }
 
 rebuild_icu_indexes() {
-  sql "$ICU_INDEXES_SQL" | results reindexed
+  sql "$COLLATED_INDEXES_SQL
+    SELECT format('REINDEX INDEX %s', id::regclass) FROM unnest(:'indexes'::oid[]) id \\gexec
+    $REFRESH_COLLATIONS_SQL
+    SELECT current_database(), cardinality(:'indexes'::oid[]) WHERE cardinality(:'indexes'::oid[]) > 0" \
+    -v libc=false -v icu=true | results reindexed
 }
 
 # convert DIRECTORY [OPTION...]: compares the result with old.facts, and leaves its server running.
@@ -117,7 +121,8 @@ convert() {
   describe new "$QUICK_FACTS_SQL"
   compare_facts
   # The two servers can be linked to different versions of ICU, which sort differently.
-  [ "$(icu_library "$old_version")" = "$(icu_library "$new_version")" ] || step reindex for_each_database rebuild_icu_indexes
+  [ "$(icu_version "$old_version")" = "$(icu_version "$new_version")" ] || step reindex for_each_database rebuild_icu_indexes
+  [ ! -e "$work/new/$COLLATION_RECORD" ] || step reindex sed -i "s/^icu .*/$(icu_version "$new_version")/" "$work/new/$COLLATION_RECORD"
 }
 
 # prepare VERSION: what can be done while the database serves.

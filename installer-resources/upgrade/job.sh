@@ -158,3 +158,14 @@ root_delete_kept() {
   done
   delete_directory "$upgrade/next" && delete_directory "$work" && rm -rf "$upgrade"
 }
+
+do_record_collations() {
+  collation_versions "${programs_pattern/VERSION/$(version_of "$data")}" >"$data/$COLLATION_RECORD"
+}
+
+# From now on, the resource agent rebuilds the indexes before it starts the server with other libraries.
+root_watch_collations() {
+  is_mounted || fail_with no-database
+  [ ! -e "$mount/$COLLATION_WATCH" ] || return 0
+  "${AS_POSTGRES[@]}" record_collations && sync -f "$data" && touch "$mount/$COLLATION_WATCH" && sync -f "$data"
+}

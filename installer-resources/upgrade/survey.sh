@@ -112,3 +112,25 @@ do_changes() {
   connect_to_live_server
   for_each_database count_changes && echo end
 }
+
+describe_collated_indexes() {
+  sql "$COLLATED_INDEXES_SQL
+    SELECT 'collated', current_database(), count(*), sum(pg_relation_size(id)), max(pg_relation_size(id))
+      FROM unnest(:'indexes'::oid[]) id HAVING count(*) > 0;
+    SELECT 'invalid', current_database(), indexrelid::regclass FROM pg_index JOIN pg_class c ON c.oid = indexrelid
+      WHERE relkind = 'i' AND indisready AND NOT indisvalid;
+    SELECT DISTINCT 'partitioned', current_database(), partrelid::regclass
+      FROM pg_partitioned_table JOIN pg_collation l ON l.oid = ANY (partcollation::oid[]), pg_database
+      WHERE partstrat = 'r' AND datname = current_database()
+        AND CASE collprovider WHEN 'd' THEN datcollate ELSE collcollate END !~ '^(C|POSIX)(\\.|\$)'" \
+    -v libc=true -v "icu=$1" | results index
+}
+
+# collations true|false: what another C library affects, and if true, also what another ICU affects.
+do_collations() {
+  connect_to_live_server
+  result free "$(($(free_bytes) - $(floor_bytes)))"
+  sql "SELECT datname FROM pg_database WHERE NOT datallowconn AND datname <> 'template0'
+    AND datcollate !~ '^(C|POSIX)(\\.|\$)'" | results closed &&
+    for_each_database describe_collated_indexes "$1" && echo end
+}

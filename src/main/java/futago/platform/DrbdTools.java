@@ -60,6 +60,12 @@ public record DrbdTools(
         DrbdSeries.NINE, packages, List.of(), CREATE, "drbdadm status", handlers, true);
   }
 
+  /// Returns a copy with the wrappers that work with any version of Pacemaker.
+  public DrbdTools withWrappers() {
+    return new DrbdTools(
+        series, packages, module, createOptions, status, FUTAGO_HANDLERS, callsUnfence);
+  }
+
   /// Returns the handler that prevents Pacemaker from promoting the peer.
   public String fencePeer() {
     return handlers + "/" + series.handler("crm-fence-peer");

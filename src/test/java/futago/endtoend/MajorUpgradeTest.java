@@ -44,6 +44,7 @@ class MajorUpgradeTest {
     futago.build();
     for (String host : hosts.on()) {
       hosts.host(host).sh(TwoHosts.script("second-version.sh"));
+      hosts.host(host).sh("set -- 18\n" + TwoHosts.script("pause-upgrade.sh"));
     }
     futago.awaitHealthy();
     futago.sql("CREATE ROLE app LOGIN PASSWORD 'app'");
@@ -199,6 +200,53 @@ class MajorUpgradeTest {
     assertServes("15");
     assertThat(activeHost().run(UpgradeProgram.call("delete_kept")).status()).isZero();
     assertThat(activeHost().sh("ls /mnt/pgsql-data")).doesNotContain("futago-upgrade");
+  }
+
+  /// The record stands in for a node with other libraries.
+  @Test
+  @Order(8)
+  void aStartRebuildsOnlyWhatAnotherLibraryHasSorted() throws Exception {
+    futago.sql("CREATE DATABASE bytes TEMPLATE template0 LOCALE 'C'");
+    activeHost()
+        .sh(
+            "cd /; runuser -u postgres -- /usr/lib/postgresql/15/bin/psql -Xq bytes -c 'CREATE"
+                + " TABLE word (word text PRIMARY KEY)'");
+    asClient(
+        """
+        CREATE TABLE broken AS SELECT 'a'::text AS name;
+        CREATE FUNCTION fragile(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1; END';
+        CREATE INDEX fragile ON broken (fragile(name));
+        CREATE OR REPLACE FUNCTION fragile(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RAISE ''no''; END';
+        """);
+    assertThat(activeHost().run(program.install()).status()).isZero();
+    assertThat(activeHost().run(UpgradeProgram.call("watch_collations")).status()).isZero();
+    List<String> before = indexFiles();
+
+    futago.switchOver();
+    assertServes("15");
+    assertThat(indexFiles()).as("with equal libraries").isEqualTo(before);
+
+    activeHost().sh("sed -i 's/^icu .*/icu 1/' %s/futago-collations".formatted(DATA));
+    futago.switchOver();
+    assertServes("15");
+
+    assertThat(indexFiles())
+        .filteredOn(line -> !before.contains(line))
+        .map(line -> line.split("\\|", -1)[0])
+        .containsExactlyInAnyOrder("person_name_key", "person_shout_idx", "person_loud_idx");
+    assertThat(activeHost().run(program.inspect("collations", "true")).answer())
+        .contains("index\tcollated\tapp\t3\t", "index\tinvalid\tapp\tpublic.fragile")
+        .doesNotContain("bytes");
+    assertThat(activeHost().sh("cat %s/futago-collations".formatted(DATA)))
+        .doesNotContain("icu 1\n");
+  }
+
+  private static List<String> indexFiles() throws Exception {
+    return asClient(
+            "SELECT relname, relfilenode FROM pg_class WHERE relkind = 'i' AND relnamespace ="
+                + " 'public'::regnamespace ORDER BY 1")
+        .lines()
+        .toList();
   }
 
   private static List<String> obstacles() throws Exception {

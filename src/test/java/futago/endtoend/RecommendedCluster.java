@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
 import futago.practice.lab.Lab;
+import futago.practice.lab.SpareMachines;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -81,7 +82,7 @@ final class RecommendedCluster implements BeforeAllCallback, AfterAllCallback {
       build();
     }
     application = Optional.of(RunningApplication.start(this, cluster));
-    if (BUILT_BY.isPresent() || hasSnapshot) {
+    if (!isRunning && (BUILT_BY.isPresent() || hasSnapshot)) {
       succeeds("apply", "--yes");
     }
     application().assertHealthyAndComplete();
@@ -226,6 +227,30 @@ final class RecommendedCluster implements BeforeAllCallback, AfterAllCallback {
         cluster.futagoWith(SECRETS, LabCluster.words("upgrade", file, options));
     spec = read(file);
     return result;
+  }
+
+  /// Runs `futago upgrade`, which must succeed, and returns its output.
+  String upgradeSucceeds(String... options) throws Exception {
+    LabCluster.Result result = upgrade(options);
+    LabCluster.log(result.output());
+    assertThat(result.status()).isZero();
+    return result.output();
+  }
+
+  /// Returns the major version of a node's operating system.
+  String release(String node) throws Exception {
+    return machines.run(node, ". /etc/os-release; echo $VERSION_ID");
+  }
+
+  /// Boots a blank machine, and puts it into `cluster.json` in place of a node.
+  void putSpareInPlaceOf(String old, String name) throws Exception {
+    SpareMachines.Addresses addresses = machines.addSpare(name);
+    prepare(name, diskMiB(peerOf(old)));
+    var node = (ObjectNode) spec.withArray("nodes").get(nodes().indexOf(old));
+    node.put("name", name).put("address", addresses.cluster());
+    node.withObject("/ssh").put("host", addresses.cluster());
+    node.withObject("/replication").put("address", addresses.replication());
+    node.withObject("/fencing/options").put("ip", addresses.fenceDevice());
   }
 
   /// Runs a command that must succeed, and returns its output.

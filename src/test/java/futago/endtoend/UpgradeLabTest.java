@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -18,9 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Upgrades the recommended cluster on Debian 13 to PostgreSQL 18 while an application writes, and
-/// goes back. The lab has no PGDG repository, so the nodes get conda-forge's build.
+/// Takes the recommended cluster from Debian 12 and PostgreSQL 15 to Debian 13 and PostgreSQL 17
+/// while an application writes, with power cuts and the ways back.
 @Tag("lifecycle")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
@@ -28,54 +31,130 @@ class UpgradeLabTest {
   /// Enough for a second copy of the data.
   private static final int DISK_MIB = 1000;
 
-  private static final String[] UPGRADE = {"--postgresql", "18", "--confirm", "pgha"};
+  private static final String[] SYSTEM = {"--os", "--confirm", "pgha"};
+  private static final String[] POSTGRESQL = {"--postgresql", "17", "--confirm", "pgha"};
 
   @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
+  private static final LocaleDatabase NAMES = new LocaleDatabase(CLUSTER);
 
-  private static String beforeTheUpgrade;
+  private static String beforeTheMajorUpgrade;
 
   private final RunningApplication application = CLUSTER.application();
   private final ApplicationClient client = CLUSTER.client();
   private final LabMachines machines = CLUSTER.machines();
 
+  private String active;
+  private String standby;
+  private Instant start;
+
   @BeforeAll
-  static void prepareNodes() throws Exception {
-    for (String node : CLUSTER.nodes()) {
-      installNewVersion(node);
-      CLUSTER.extendDisk(node, DISK_MIB);
+  static void prepareCluster() throws Exception {
+    NAMES.create();
+    if (CLUSTER.diskMiB(CLUSTER.nodes().getFirst()) < DISK_MIB) {
+      LabMachines.inParallel(CLUSTER.nodes(), node -> CLUSTER.extendDisk(node, DISK_MIB));
+      CLUSTER.succeeds("grow", "--yes");
     }
-    CLUSTER.succeeds("grow", "--yes");
-    // Debian's 17 is a later minor release, with a column option that conda-forge's 18 does not
-    // know yet.
-    CLUSTER
-        .machines()
-        .run(
-            CLUSTER.client().servingHost(),
-            """
-            cd /; for database in app crm postgres; do
-              runuser -u postgres -- psql -Xq -d $database -c "UPDATE pg_attribute SET attoptions = NULL
-                WHERE attrelid >= 16384 AND attoptions::text LIKE '%pg_attver%'" || exit
-            done
-            """);
+  }
+
+  @BeforeEach
+  void findRoles() throws Exception {
+    active = client.servingHost();
+    standby = CLUSTER.peerOf(active);
+    start = Instant.now();
   }
 
   @Test
   @Order(1)
-  void aPowerCutBetweenTheRenamesLeavesTheOldVersion() throws Exception {
+  void firstNode() throws Exception {
+    LocaleDatabase.IndexFiles before = NAMES.indexFiles();
 
-    String active = client.servingHost();
-    machines.run(active, "touch /run/pause-mv");
+    assertThat(CLUSTER.upgradeSucceeds(SYSTEM)).contains("indexes: 1,", "Try your applications");
+
+    application.longestPauseSince(start);
+    assertThat(client.servingHost()).isEqualTo(standby);
+    assertThat(CLUSTER.release(standby)).isEqualTo("13");
+    assertThat(CLUSTER.release(active)).isEqualTo("12");
+    assertThat(NAMES.indexFiles().text()).isNotEqualTo(before.text());
+    assertThat(NAMES.indexFiles().number()).isEqualTo(before.number());
+    NAMES.assertSound();
+    application.assertComplete(client);
+    assertThat(CLUSTER.futago("status").output()).contains("it cannot rejoin the cluster");
+    assertThat(CLUSTER.futago("update", "--yes").output()).contains("is not finished");
+  }
+
+  @Test
+  @Order(2)
+  void switchBack() throws Exception {
+    LocaleDatabase.IndexFiles before = NAMES.indexFiles();
+
+    CLUSTER.upgradeSucceeds("--os", "--rollback", "--yes");
+
+    application.longestPauseSince(start);
+    assertThat(CLUSTER.release(client.servingHost())).isEqualTo("12");
+    assertThat(NAMES.indexFiles().text()).isNotEqualTo(before.text());
+    NAMES.assertSound();
+    application.assertComplete(client);
+  }
+
+  /// Nobody has planned this move, and the old node cannot rejoin afterward.
+  @Test
+  @Order(3)
+  void powerCutBetweenTheReleases() throws Exception {
+    application.awaitRedundancy();
+    LocaleDatabase.IndexFiles before = NAMES.indexFiles();
+
+    CLUSTER.lab().powerOff(active);
+
+    application.longestPauseSince(start);
+    assertThat(CLUSTER.release(client.servingHost())).isEqualTo("13");
+    assertThat(NAMES.indexFiles().text()).isNotEqualTo(before.text());
+    NAMES.assertSound();
+    application.assertComplete(client);
+    await("the old node is back", RECOVERY_TIMEOUT, () -> machines.bootId(active).isPresent());
+  }
+
+  @Test
+  @Order(4)
+  void secondNode() throws Exception {
+    String serverStart = client.serverStartTime();
+
+    assertThat(CLUSTER.upgradeSucceeds(SYSTEM)).contains("Both nodes run Debian 13. PostgreSQL 15");
+
+    application.longestPauseSince(start);
+    assertThat(client.serverStartTime()).isEqualTo(serverStart);
+    assertThat(CLUSTER.release(standby)).isEqualTo("13");
+    application.assertHealthyAndComplete();
+    assertThat(CLUSTER.upgradeSucceeds(SYSTEM)).contains("Nothing to do");
+    CLUSTER.succeeds("apply", "--yes");
+    assertThat(client.serverStartTime()).isEqualTo(serverStart);
+  }
+
+  @Test
+  @Order(5)
+  void rehearsal() throws Exception {
+    assertThat(CLUSTER.upgradeSucceeds("--postgresql", "17", "--rehearse", "--yes"))
+        .contains("Expected downtime");
+
+    assertVersion("15");
+    for (String node : CLUSTER.nodes()) {
+      String script = TwoHosts.script("pause-upgrade.sh");
+      machines.run(node, Shell.quote(List.of("bash", "-c", script, "pause", "17")) + " && sync");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pg_upgrade", "mv"})
+  @Order(6)
+  void powerCutDuringTheMajorUpgrade(String command) throws Exception {
+    machines.run(active, "touch /run/pause-" + command);
 
     try (var background = Executors.newSingleThreadExecutor()) {
-      Future<LabCluster.Result> upgrade = background.submit(() -> CLUSTER.upgrade(UPGRADE));
+      Future<LabCluster.Result> upgrade = background.submit(() -> CLUSTER.upgrade(POSTGRESQL));
+      String isPaused = "rm /tmp/paused && sync -f /mnt/pgsql-data";
       await(
-          "the first rename is done",
+          "the job has reached " + command,
           Duration.ofMinutes(20),
-          () ->
-              upgrade.isDone()
-                  || machines
-                      .tryRun(active, "rm /tmp/paused && sync -f /mnt/pgsql-data")
-                      .isPresent());
+          () -> upgrade.isDone() || machines.tryRun(active, isPaused).isPresent());
       assertThat(upgrade.isDone()).as(() -> upgrade.resultNow().output()).isFalse();
       CLUSTER.lab().powerOff(active);
       LabCluster.log(upgrade.get().output());
@@ -83,95 +162,76 @@ class UpgradeLabTest {
     }
 
     application.assertHealthyAndComplete();
-    assertVersion("17");
+    assertVersion("15");
   }
 
   @Test
-  @Order(2)
-  void theSameCommandFinishesTheUpgrade() throws Exception {
-    String standby = CLUSTER.peerOf(client.servingHost());
-    beforeTheUpgrade = client.query("app", "SELECT now()");
+  @Order(7)
+  void majorUpgrade() throws Exception {
+    beforeTheMajorUpgrade = client.query("app", "SELECT now()");
     application.awaitWrites();
-    Instant start = Instant.now();
 
-    assertThat(succeeds(UPGRADE)).contains("Equal in both versions", "[backup.drill]");
+    assertThat(CLUSTER.upgradeSucceeds(POSTGRESQL))
+        .contains("Equal in both versions", "[backup.drill]");
 
     application.longestPauseSince(start);
     application.assertHealthyAndComplete();
-    assertVersion("18");
+    assertVersion("17");
     assertThat(client.servingHost()).isEqualTo(standby);
+    NAMES.assertSound();
     machines.run(
         standby,
-        "cd /; runuser -u postgres -- /usr/lib/postgresql/18/bin/pg_amcheck -h /var/run/postgresql"
-            + " --install-missing --heapallindexed crm");
-    assertThat(succeeds(UPGRADE)).contains("Nothing to do");
+        "cd /; runuser -u postgres -- /usr/lib/postgresql/17/bin/pg_amcheck"
+            + " --install-missing --heapallindexed -d app -d crm -d names");
+    assertThat(CLUSTER.upgradeSucceeds(POSTGRESQL)).contains("Nothing to do");
   }
 
   @Test
-  @Order(3)
-  void aTableComesBackFromABackupOfTheOldVersion() throws Exception {
+  @Order(8)
+  void restoreFromTheOldVersion() throws Exception {
     CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
 
-    CLUSTER.succeeds("restore", "--table", "film_actor", "--to", beforeTheUpgrade);
+    CLUSTER.succeeds("restore", "--table", "film_actor", "--to", beforeTheMajorUpgrade);
 
-    application.assertHealthyAndComplete();
+    application.assertComplete(client);
   }
 
   @Test
-  @Order(4)
-  void aRollbackDiscardsWhatCameAfterTheUpgrade() throws Exception {
+  @Order(9)
+  void applyAndPowerCut() throws Exception {
+    String serverStart = client.serverStartTime();
+    CLUSTER.spec().withObject("/postgresql/settings").put("work_mem", "8MB");
+    CLUSTER.succeeds("apply", "--yes");
+    assertThat(client.serverStartTime()).isEqualTo(serverStart);
+
+    CLUSTER.lab().powerOff(active);
+
+    application.longestPauseSince(start);
+    application.assertHealthyAndComplete();
+    assertThat(client.servingHost()).isEqualTo(standby);
+    assertThat(client.query("app", "SHOW work_mem")).isEqualTo("8MB");
+  }
+
+  @Test
+  @Order(10)
+  void rollback() throws Exception {
     List<String> hashes = client.rowHashes();
     CLUSTER.asSuperuser("DELETE FROM film_actor");
 
-    assertThat(succeeds("--rollback", "--confirm", "pgha"))
+    assertThat(CLUSTER.upgradeSucceeds("--rollback", "--confirm", "pgha"))
         .contains("DISCARDED", "in the database app", "[backup.drill]");
 
     await("the database answers", RECOVERY_TIMEOUT, client::canConnect);
-    assertVersion("17");
+    assertVersion("15");
     assertThat(client.rowHashes()).isEqualTo(hashes);
-    succeeds("--delete-old-data", "--confirm", "pgha");
+    NAMES.assertSound();
+    CLUSTER.upgradeSucceeds("--delete-old-data", "--confirm", "pgha");
     assertThat(machines.run(client.servingHost(), "ls /mnt/pgsql-data"))
         .doesNotContain("futago-upgrade");
   }
 
-  private static void installNewVersion(String node) throws Exception {
-    LabMachines machines = CLUSTER.machines();
-    if (machines.tryRun(node, "[ -e /usr/lib/postgresql/18 ]").isPresent()) {
-      return;
-    }
-    var pack =
-        new ProcessBuilder(
-            "tar",
-            "-C",
-            "/",
-            "-c",
-            "--exclude=include",
-            "--exclude=*.a",
-            "var/cache/futago/postgresql/18");
-    var unpack = new ProcessBuilder(CLUSTER.lab().sshCommand(node, List.of("tar -C / -x")));
-    for (Process process : ProcessBuilder.startPipeline(List.of(pack, unpack))) {
-      assertThat(process.waitFor()).isZero();
-    }
-    machines.run(node, "bash -c " + Shell.quote(TwoHosts.script("second-version.sh")));
-    // In the sandbox of a restore drill, a program cannot look for libraries relative to itself.
-    machines.run(
-        node,
-        """
-        ldd /var/cache/futago/postgresql/18/bin/postgres | while read -r name _ path _; do
-          case $path in /var/cache/*) ldconfig -p | grep -qF "$name " || cp "$path" /usr/local/lib ;; esac
-        done; ldconfig && sync
-        """);
-  }
-
   private void assertVersion(String version) throws Exception {
     assertThat(client.query("app", "SHOW server_version")).startsWith(version + ".");
-    assertThat(CLUSTER.spec().at("/postgresql/version").asString()).isEqualTo(version);
-  }
-
-  private static String succeeds(String... options) throws Exception {
-    LabCluster.Result result = CLUSTER.upgrade(options);
-    LabCluster.log(result.output());
-    assertThat(result.status()).isZero();
-    return result.output();
+    assertThat(CLUSTER.spec().at("/postgresql/version").asString("15")).isEqualTo(version);
   }
 }

@@ -12,6 +12,7 @@ import futago.operation.upgrade.DeleteKeptData;
 import futago.operation.upgrade.MajorUpgrade;
 import futago.operation.upgrade.MajorUpgrade.Mode;
 import futago.operation.upgrade.Rollback;
+import futago.operation.upgrade.SystemUpgrade;
 import futago.text.AsciiNormalizer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `futago upgrade`: moves the cluster to another major version of PostgreSQL, or back.
+/// `futago upgrade`: moves the cluster to another major version of PostgreSQL or of Debian, or
+/// back.
 @Command
 public final class UpgradeCommand implements Callable<Integer> {
   private final Cli cli;
@@ -31,6 +33,9 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   @Option(names = "--postgresql", paramLabel = "VERSION", descriptionKey = "upgrade-postgresql")
   private Optional<String> version = Optional.empty();
+
+  @Option(names = "--os", descriptionKey = "upgrade-os")
+  private boolean system;
 
   @Option(names = "--check", descriptionKey = "upgrade-check")
   private boolean check;
@@ -58,13 +63,23 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Operation operation = operation();
+    Operation operation = system ? systemUpgrade() : majorUpgrade();
     try (var runner = new OperationRunner(cli, options)) {
       return runner.run(operation, Consent.yes(yes).with(Subject.CLUSTER, confirm));
     }
   }
 
-  private Operation operation() throws CliFailure {
+  private Operation systemUpgrade() throws CliFailure {
+    if (version.isPresent() || rehearse || deleteOldData || (check && rollback)) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.upgrade.os-alone");
+    }
+    if (rollback) {
+      return new SystemUpgrade(SystemUpgrade.Mode.ROLLBACK);
+    }
+    return new SystemUpgrade(check ? SystemUpgrade.Mode.CHECK : SystemUpgrade.Mode.UPGRADE);
+  }
+
+  private Operation majorUpgrade() throws CliFailure {
     long tasks =
         Stream.of(version.isPresent(), rollback, deleteOldData).filter(given -> given).count();
     if (tasks != 1 || (check && rehearse) || ((check || rehearse) && version.isEmpty())) {

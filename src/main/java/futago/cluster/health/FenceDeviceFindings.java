@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Findings about fence devices: whether they respond, and whether fencing has succeeded.
-final class FenceDeviceFindings {
+public final class FenceDeviceFindings {
   private FenceDeviceFindings() {}
 
   /// Whether the resource is a node's fence device. This class reports the failures of such
@@ -25,6 +25,11 @@ final class FenceDeviceFindings {
         .map(NodeReport::node)
         .map(ResourceNames::fenceDevice)
         .anyMatch(resource::equals);
+  }
+
+  /// Returns a problem with a fence device; empty if there is none.
+  public static Optional<Finding> first(ClusterStatus status) {
+    return status.currentView().flatMap(view -> of(status, view).stream().findFirst());
   }
 
   static List<Finding> of(ClusterStatus status, PacemakerView view) {

@@ -21,7 +21,28 @@ public final class TakeoverFindings {
     var findings = new ArrayList<Finding>();
     status.evidence().takeover().ifPresent(takeover -> findings.addAll(of(takeover)));
     findings.addAll(ofOtherDevices(status));
+    ofReleases(status).ifPresent(findings::add);
     return findings;
+  }
+
+  /// A node cannot join a cluster that a newer Pacemaker coordinates. Other distributions change
+  /// their version with each minor release.
+  private static Optional<Finding> ofReleases(ClusterStatus status) {
+    List<NodeReport> debian =
+        status.nodes().stream()
+            .filter(node -> node.system().filter(os -> os.id().equals("debian")).isPresent())
+            .toList();
+    List<String> versions =
+        debian.stream().map(node -> node.system().orElseThrow().versionId()).distinct().toList();
+    return versions.size() < 2
+        ? Optional.empty()
+        : Optional.of(
+            Finding.of(
+                "health.releases-differ",
+                debian.getFirst().node(),
+                versions.getFirst(),
+                debian.getLast().node(),
+                versions.getLast()));
   }
 
   private static List<Finding> of(Takeover takeover) {

@@ -29,7 +29,7 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
   static final String SPLIT_BRAIN_DUMPS = "/var/lib/futago-split-brain";
 
   /// Timeout for a switchover, which took 35 s on emulated machines.
-  private static final int MOVE_SECONDS = 300;
+  static final Duration MOVE_TIMEOUT = Duration.ofMinutes(5);
 
   private static final int SU_OR_STATEMENT_FAILED = 1;
   private static final int PSQL_CONNECTION_FAILED = 2;
@@ -103,7 +103,12 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
 
   /// Moves the resource group to a node and waits until it runs there.
   public Run move(Service service, String to) {
-    return shell().moveAndWait(service.group(), service.members(), List.of(to), MOVE_SECONDS);
+    return move(service, to, MOVE_TIMEOUT);
+  }
+
+  Run move(Service service, String to, Duration timeout) {
+    return shell()
+        .moveAndWait(service.group(), service.members(), List.of(to), (int) timeout.toSeconds());
   }
 
   /// Runs a `drbdadm` subcommand on the cluster's DRBD resource.

@@ -21,6 +21,17 @@ public final class SwitchoverStep {
   /// @param accepted the differences between the disks that the user has accepted
   public static Step of(
       String id, ClusterContext cluster, Platform platform, NodeSpec to, DiskDifferences accepted) {
+    return of(id, cluster, platform, to, accepted, ActionCommands.MOVE_TIMEOUT);
+  }
+
+  /// Returns the same step for a database that can take unusually long to start.
+  public static Step of(
+      String id,
+      ClusterContext cluster,
+      Platform platform,
+      NodeSpec to,
+      DiskDifferences accepted,
+      Duration timeout) {
     var commands = new ActionCommands(cluster.spec(), platform);
     NodeSpec from = cluster.spec().peerOf(to);
     return StepBuilder.of(id, to)
@@ -30,7 +41,7 @@ public final class SwitchoverStep {
             ActionGuards.allowing(
                 cluster, new ActionRequest.Switchover(Optional.of(to.name())), accepted, SETTLE))
         .guardedBy(new ReadinessCheck(cluster, commands.programs(), from.name(), to.name()))
-        .runs(commands.checkpoint(), commands.move(Service.OURS, to.name()))
+        .runs(commands.checkpoint(), commands.move(Service.OURS, to.name(), timeout))
         .readBy(new MoveOutput(to.name()));
   }
 }

@@ -17,6 +17,7 @@ public record HostState(
     Map<String, String> clusterVersions, List<String> rejectedKernels, List<Finding> obstacles) {
 
   static final String OTHER_RELEASE = "updates.refused.source";
+  static final String RELEASE_UPGRADE = "updates.refused.release-upgrade";
 
   public HostState {
     clusterVersions = Map.copyOf(clusterVersions);
@@ -30,14 +31,22 @@ public record HostState(
             .records("other-release", 2)
             .distinct()
             .map(words -> Finding.of(OTHER_RELEASE, node, words.get(0), words.get(1)));
-    Optional<Finding> fullBoot =
-        survey.records("boot-full", 2).findFirst().map(words -> fullBoot(node, words));
+    Stream<Finding> releaseUpgrade =
+        survey.has("release-upgrade")
+            ? Stream.of(Finding.of(RELEASE_UPGRADE, node))
+            : Stream.empty();
     return new HostState(
         survey
             .records("installed", 2)
             .collect(Collectors.toMap(words -> words.get(0), words -> words.get(1))),
         survey.values("rejected-kernel").toList(),
-        Stream.concat(otherReleases, fullBoot.stream()).toList());
+        Stream.of(releaseUpgrade, otherReleases, fullBoot(node, survey).stream())
+            .flatMap(each -> each)
+            .toList());
+  }
+
+  static Optional<Finding> fullBoot(String node, SurveyOutput survey) {
+    return survey.records("boot-full", 2).findFirst().map(words -> fullBoot(node, words));
   }
 
   private static Finding fullBoot(String node, List<String> words) {

@@ -27,6 +27,14 @@ record UpdatePlanner(
     UpdateSteps steps, ClusterStatus status, PendingUpdates pending, List<Message> warnings) {
 
   Proposal propose() {
+    // The node with the older release could not rejoin the cluster after its update.
+    Optional<Finding> releaseUpgrade =
+        pending.obstacles().stream()
+            .filter(each -> each.what().key().equals(HostState.RELEASE_UPGRADE))
+            .findFirst();
+    if (releaseUpgrade.isPresent()) {
+      return new Proposal.Refused(releaseUpgrade.get(), false);
+    }
     if (pending.nodes().stream()
         .flatMap(node -> node.packages().stream())
         .anyMatch(PackageUpdate::startsReleaseUpgrade)) {

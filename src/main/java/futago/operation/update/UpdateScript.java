@@ -117,18 +117,20 @@ record UpdateScript(ClusterSpec spec, Platform platform) {
   }
 
   private Run call(String... arguments) {
+    return callWith("", arguments);
+  }
+
+  /// Calls a verb of the script with further functions.
+  Run callWith(String functions, String... arguments) {
     Map<String, String> values =
         Map.of(
-            "mount",
-            Shell.quote(spec.drbd().mount()),
-            "programs",
-            Shell.quote(programs()),
-            "version",
-            spec.postgresql().version(),
-            "excluded",
-            hasRepositoryHost() ? PGBACKREST : "");
+            "mount", Shell.quote(spec.drbd().mount()),
+            "programs", Shell.quote(programs()),
+            "version", spec.postgresql().version(),
+            "excluded", hasRepositoryHost() ? PGBACKREST : "");
     String script =
         Template.render(usesApt() ? "update/apt.sh" : "update/dnf.sh", values)
+            + functions
             + Template.render("update/update.sh", values);
     return Run.asRoot(Stream.concat(Stream.of("bash", "-s", "--"), Stream.of(arguments)).toList())
         .withInput(new Content.Text(script))

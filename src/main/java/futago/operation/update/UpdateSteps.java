@@ -26,10 +26,10 @@ import java.util.function.Function;
 /// @param differences the differences between the disks when the update was proposed
 record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences differences) {
   /// How long a guard waits for the cluster to settle.
-  private static final Duration SETTLE = Duration.ofMinutes(5);
+  static final Duration SETTLE = Duration.ofMinutes(5);
 
   /// A server can spend many minutes in its firmware.
-  private static final Duration REBOOT = Duration.ofMinutes(20);
+  static final Duration REBOOT = Duration.ofMinutes(20);
 
   /// Downloads on both nodes first, so that a failing mirror cannot leave them with different
   /// versions.
@@ -91,19 +91,25 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences 
 
   /// Tests an updated node and returns it to the cluster.
   List<Step> rejoin(NodeSpec node) {
+    return List.of(test(node), start(node), verify(node));
+  }
+
+  Step test(NodeSpec node) {
+    return StepBuilder.of("update.test", node).always().runs(script.testPostgresql());
+  }
+
+  /// Starts the cluster software, and waits until the node's disk is up to date.
+  Step start(NodeSpec node) {
     var services = new ArrayList<>(List.of("systemctl", "start", "corosync", "pacemaker"));
     cluster.spec().witness().ifPresent(_ -> services.add("corosync-qdevice"));
-    return List.of(
-        StepBuilder.of("update.test", node).always().runs(script.testPostgresql()),
-        StepBuilder.of("update.rejoin", node)
-            .always()
-            .runs(
-                Run.asRoot(services),
-                joined(node),
-                shell().online(node.name()),
-                replication("updates.wait.connected", "*/UpToDate", SETTLE),
-                replication("stage.wait.up-to-date", "UpToDate/UpToDate", Duration.ofDays(1))),
-        verify(node));
+    return StepBuilder.of("update.rejoin", node)
+        .always()
+        .runs(
+            Run.asRoot(services),
+            joined(node),
+            shell().online(node.name()),
+            replication("updates.wait.connected", "*/UpToDate", SETTLE),
+            replication("stage.wait.up-to-date", "UpToDate/UpToDate", Duration.ofDays(1)));
   }
 
   /// Marks the update of a node as finished, as soon as the cluster is healthy.
@@ -147,7 +153,7 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences 
     return SwitchoverStep.of("update.switchover", cluster, script.platform(), to, differences);
   }
 
-  private Guard guard(Function<UpdateGuards, Optional<Finding>> problem) {
+  Guard guard(Function<UpdateGuards, Optional<Finding>> problem) {
     return cluster.guard(SETTLE, status -> problem.apply(new UpdateGuards(cluster.spec(), status)));
   }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record UpgradeProgram(ClusterSpec spec, Platform platform) {
   private static final String PATH = "/run/futago-upgrade/program";
   private static final List<String> PARTS =
-      List.of("common", "survey", "convert", "rehearse", "job");
+      List.of("common", "collation", "survey", "convert", "rehearse", "job");
 
   /// Each of these files becomes a constant of the program, such as `ROWS_SQL`. The comparison is
   /// that of an import.
@@ -31,7 +31,8 @@ public record UpgradeProgram(ClusterSpec spec, Platform platform) {
           "import/rows.sql",
           "import/catalog.sql",
           "upgrade/sizes.sql",
-          "upgrade/icu-indexes.sql");
+          "upgrade/collated-indexes.sql",
+          "upgrade/refresh-collations.sql");
 
   private static final String INSTALL =
       """

@@ -68,6 +68,11 @@ record UpgradeSite(
     return spec().peerOf(active);
   }
 
+  /// Returns this site with the nodes' roles exchanged.
+  UpgradeSite afterSwitchover() {
+    return new UpgradeSite(cluster, versionInFile, status, standby(), state);
+  }
+
   UpgradeProgram program() {
     return program(cluster, status);
   }

@@ -2,6 +2,7 @@ package futago.operation.upgrade;
 
 import futago.command.Action;
 import futago.command.WaitFor;
+import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.Target;
 import futago.operation.action.DiskDifferences;
@@ -61,7 +62,7 @@ record UpgradeSteps(UpgradeSite site, PlanInput input) {
     steps.addAll(
         StepBuilder.inOrder(
             new DatabaseSoftware(input.platform(), version).extensions(extensions)));
-    steps.addAll(fromInstallation(input, NODE_PROGRAMS));
+    steps.addAll(nodePrograms());
     steps.add(sendProgram(site).guardedBy(new TargetReadiness(site, version)));
     return steps;
   }
@@ -110,15 +111,10 @@ record UpgradeSteps(UpgradeSite site, PlanInput input) {
       steps.add(
           UpgradeOutput.step("upgrading.analyze").runs(UpgradeProgram.callAsPostgres("analyze")));
     }
-    steps.addAll(fromInstallation(input, NODE_PROGRAMS));
+    steps.addAll(nodePrograms());
     steps.addAll(fromInstallation(input, Set.of("verify.record")));
-    if (input.backedUp()) {
-      Stream.of(BackupStages.followUpgrade(), BackupStages.backUp(true), BackupStages.drill())
-          .flatMap(stage -> stage.steps().stream())
-          // The installation's step has just updated the backup program.
-          .filter(step -> !step.id().value().equals("backup.update"))
-          .forEach(steps::add);
-    }
+    steps.addAll(
+        backups(BackupStages.followUpgrade(), BackupStages.backUp(true), BackupStages.drill()));
     steps.add(
         SwitchoverStep.of(
             "upgrading.switchover",
@@ -133,7 +129,22 @@ record UpgradeSteps(UpgradeSite site, PlanInput input) {
     return steps;
   }
 
-  private static List<Step> fromInstallation(PlanInput hosts, Set<String> ids) {
+  /// Brings Futago's programs on the nodes up to date.
+  List<Step> nodePrograms() {
+    return fromInstallation(input, NODE_PROGRAMS);
+  }
+
+  /// Returns the steps of these stages, or none if the cluster has no backups. They must follow
+  /// {@link #nodePrograms}.
+  List<Step> backups(Stage... stages) {
+    return Stream.of(stages)
+        .filter(_ -> input.backedUp())
+        .flatMap(stage -> stage.steps().stream())
+        .filter(step -> !step.id().value().equals("backup.update"))
+        .toList();
+  }
+
+  static List<Step> fromInstallation(PlanInput hosts, Set<String> ids) {
     return Plans.installation(hosts).steps().stream()
         .filter(step -> ids.contains(step.id().value()))
         .toList();

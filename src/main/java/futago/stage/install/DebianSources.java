@@ -8,6 +8,7 @@ import futago.command.WriteFile;
 import futago.engine.Step;
 import futago.spec.PlatformName;
 import futago.stage.AutomationGuards;
+import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import java.util.ArrayList;
@@ -92,12 +93,19 @@ record DebianSources(PlanInput input) {
   private StepBuilder pgdgRepository() {
     List<String> needed = List.of("ca-certificates");
     Probe installed = input.platform().packages().installed(needed);
+    // A system upgrade keeps the previous release's server, which the repository would replace.
+    Probe kept =
+        Probe.yesOrNo(
+            "server-kept",
+            "[ -d %s/release ] && [ ! -e %s ] && [ -x %s ]"
+                .formatted(NodePaths.STATE, PGDG_SOURCES, input.postgresql("postgres")));
     var actions = new ArrayList<>(input.platform().packages().install(needed));
     pgdgSource().ifPresent(text -> actions.add(WriteFile.text(PGDG_SOURCES, text)));
     actions.addAll(input.platform().packages().refresh());
     return StepBuilder.of("install.postgresql-archive")
         .plannedIf(pgdgSource().isPresent())
-        .probing(installed)
+        .probing(installed, kept)
+        .doneWhen(context -> context.yes(kept))
         .rule(context -> RequiredPackages.missingFrom(needed, installed, context))
         .runs(actions);
   }

@@ -20,7 +20,12 @@ public final class AgentFiles {
           "monitor.sh",
           "stop.sh",
           "start.sh",
-          "upgrade.sh");
+          "upgrade.sh",
+          "reindex.sh");
+
+  /// The upgrade's program uses these too.
+  private static final List<String> SHARED_PARTS =
+      List.of("collation.sh", "collated-indexes.sql", "refresh-collations.sql");
 
   private AgentFiles() {}
 
@@ -29,6 +34,8 @@ public final class AgentFiles {
     var files = new ArrayList<WriteFile>();
     files.add(part("superuser.sh", PostgresqlScripts.part("superuser")));
     PARTS.forEach(name -> files.add(part(name, Template.render("agent/" + name, Map.of()))));
+    SHARED_PARTS.forEach(
+        name -> files.add(part(name, Template.render("upgrade/" + name, Map.of()))));
     String program =
         Template.render(
             "agent/futago-pgsql.sh",

@@ -5,6 +5,7 @@ import futago.operation.upgrade.DeleteKeptData;
 import futago.operation.upgrade.MajorUpgrade;
 import futago.operation.upgrade.MajorUpgrade.Mode;
 import futago.operation.upgrade.Rollback;
+import futago.operation.upgrade.SystemUpgrade;
 import futago.spec.ClusterSpec;
 import futago.spec.VersionEdit;
 import futago.text.Message;
@@ -19,7 +20,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/// The controls of a major upgrade, and the panel of its operation.
+/// The controls of the two major upgrades, and the panel of their operation.
 final class UpgradeView extends VBox {
   private final UpkeepModel model;
   private final Language language;
@@ -47,8 +48,25 @@ final class UpgradeView extends VBox {
             button("upgrade.card.start", () -> upgrade(Mode.UPGRADE, file)),
             button("upgrade.card.rollback", () -> new Rollback(file)),
             button("upgrade.card.delete", DeleteKeptData::new));
+    var system =
+        new FlowPane(
+            8,
+            6,
+            button("upgrade.card.system-check", () -> new SystemUpgrade(SystemUpgrade.Mode.CHECK)),
+            button(
+                "upgrade.card.system-start", () -> new SystemUpgrade(SystemUpgrade.Mode.UPGRADE)),
+            button(
+                "upgrade.card.system-rollback",
+                () -> new SystemUpgrade(SystemUpgrade.Mode.ROLLBACK)));
     UpkeepViews.disableWhileBusy(row, model, language);
-    Widgets.setChildren(this, choice, row, OperationPanel.of("upgrade", model.upgrade, language));
+    UpkeepViews.disableWhileBusy(system, model, language);
+    Widgets.setChildren(
+        this,
+        choice,
+        row,
+        Widgets.label(language.bind("upgrade.card.system")),
+        system,
+        OperationPanel.of("upgrade", model.upgrade, language));
   }
 
   private Operation upgrade(Mode mode, Path file) {
