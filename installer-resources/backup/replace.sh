@@ -53,6 +53,13 @@ is_copy_current() {
   read_catalog && [ "$(<"$into/fingerprint")" = "$(repository_fingerprint)" ]
 }
 
+# If the indexes were rebuilt after the backup, the WAL can have them in either sort order. An empty record makes the
+# resource agent rebuild them; see agent/reindex.sh.
+forget_outdated_collations() {
+  local live=$data/futago-collations restored=$into/data/futago-collations
+  [ "$(stat -c %Y "$live" 2>/dev/null)" = "$(stat -c %Y "$restored" 2>/dev/null)" ] || : >"$restored"
+}
+
 # prepare LABEL MOMENT
 do_prepare() {
   local old new time kind accepted
@@ -78,7 +85,7 @@ do_prepare() {
   else
     fit_memory || exit
   fi
-  disable_unusable_settings || exit
+  disable_unusable_settings && forget_outdated_collations || exit
   if [ "$old" != "$new" ] || is_read_only; then
     time=$(last_transaction_time)
     note "$into/origin" archived "$(date -d "${time:-@0}" +%s)" 000000000000000000000000 &&

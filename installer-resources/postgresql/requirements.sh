@@ -163,7 +163,7 @@ resolve_items() {
 
 # After a system upgrade has begun, the resource agent rebuilds the indexes for another library; see agent/reindex.sh.
 without_watched_collations() {
-  if [ -e "$mount/futago-check-collations" ]; then grep -v '^collation|'; else cat; fi
+  if [ -e "$data/futago-collations" ]; then grep -v '^collation|'; else cat; fi
 }
 
 # Old databases often have functions whose library or symbol is long gone. What does not work on this node is no

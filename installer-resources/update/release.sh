@@ -5,11 +5,15 @@
 OLD_RELEASE={{oldRelease}}
 NEW_RELEASE={{newRelease}}
 NEW_VERSION_ID={{newVersionId}}
-# What to install, or to remove if the name ends with a minus, in addition to the upgrade.
 EXTRA_PACKAGES=({{extraPackages}})
+# The fence agents whose packages are among those.
+FENCE_AGENTS=({{fenceAgents}})
+# The database, the cluster or the login would not work without these.
+NEEDED_PACKAGES='^((postgresql|pacemaker|corosync|drbd|fence-agents-).*|crmsh|resource-agents|pgbackrest|openssh-server|sudo)$'
+CIB_FILE=/var/lib/pacemaker/cib/cib.xml
 # The new release's sources and package lists, until the upgrade of this node begins.
 CANDIDATE=/var/cache/futago/release
-SERVICE_VARIABLES=(OLD_RELEASE NEW_RELEASE EXTRA_PACKAGES CANDIDATE)
+SERVICE_VARIABLES=(OLD_RELEASE NEW_RELEASE EXTRA_PACKAGES FENCE_AGENTS NEEDED_PACKAGES CIB_FILE CANDIDATE)
 # For unpacking, two initial RAM disks and the logs.
 SPARE_MIB=500
 
@@ -44,8 +48,37 @@ use_candidate() {
     -o "Dir::Cache::srcpkgcache=$CANDIDATE/srcpkgcache.bin" -o APT::Default-Release=)
 }
 
+# Whether the extra packages have every fence agent that the cluster uses.
+has_all_fence_agents() {
+  local agents agent
+  ((${#FENCE_AGENTS[@]} > 0)) && agents=$(sed -n '/class="stonith"/s/.* type="\([^"]*\)".*/\1/p' "$CIB_FILE") || return
+  for agent in $agents; do
+    [[ " ${FENCE_AGENTS[*]} " == *" $agent "* ]] || return
+  done
+}
+
+# In the new release, the package fence-agents brings every agent, with 800 MB of cloud libraries. A minus removes it.
 full_upgrade() {
-  apt_with_pins --no-install-recommends -o APT::Get::AutomaticRemove=false "$@" full-upgrade "${EXTRA_PACKAGES[@]}"
+  local packages=("${EXTRA_PACKAGES[@]}")
+  ! has_all_fence_agents || packages+=(fence-agents-)
+  apt_with_pins --no-install-recommends -o APT::Get::AutomaticRemove=false "$@" full-upgrade "${packages[@]}"
+}
+
+repair_dependencies() {
+  apt_with_pins --no-install-recommends -o APT::Get::AutomaticRemove=false "$@" --fix-broken install
+}
+
+# Reads a simulation, and prints "needed NAME" or "removed NAME" for each package that it removes.
+classify_removals() {
+  awk -v needed="$NEEDED_PACKAGES" '$1 == "Remv" && $2 != "fence-agents" { print ($2 ~ needed ? "needed" : "removed"), $2 }'
+}
+
+# without_losses COMMAND...: the new release could not install the old PostgreSQL again.
+without_losses() {
+  local removals
+  removals=$("$@" --simulate | classify_removals) || return
+  ! grep '^needed ' <<<"$removals" || { echo "apt would remove the packages above, which the cluster needs."; return 1; }
+  "$@"
 }
 
 free_mib() {
@@ -76,7 +109,7 @@ check_release_space() {
 # Pacemaker 3 drops these. Futago writes none of them.
 print_dropped_configuration() {
   local cib
-  cib=$(cibadmin --query --scope configuration 2>/dev/null || cat /var/lib/pacemaker/cib/cib.xml) || return
+  cib=$(cibadmin --query --scope configuration 2>/dev/null || cat "$CIB_FILE") || return
   grep -oE '<(master|lifetime)[ >]|class="(nagios|upstart)"|name="stonith-action" value="poweroff"' <<<"$cib" |
     tr -d '<>' | sort -u | sed 's/^/dropped /'
   return 0
@@ -90,7 +123,7 @@ print_simulation() {
   fi
   grep -qE "^Inst base-files \[[^]]*\] \($NEW_VERSION_ID\." <<<"$simulation" || { echo no-source; return; }
   echo "packages $(grep -c '^Inst ' <<<"$simulation")"
-  awk '$1 == "Remv" { print "removed", $2 }' <<<"$simulation"
+  classify_removals <<<"$simulation"
   check_release_space
 }
 
@@ -157,28 +190,31 @@ switch_sources() {
     [ -e "$RELEASE_STATE/$OLD_RELEASE/$file" ] || { cp -pL "/etc/apt/$file" "$RELEASE_STATE/$OLD_RELEASE/$file" && sync; } || return
     rename_suites <"$RELEASE_STATE/$OLD_RELEASE/$file" >"/etc/apt/$file" || return
   done < <(source_files)
-  grep -lsE "Default-Release[[:blank:]]+\"$OLD_RELEASE\"" /etc/apt/apt.conf /etc/apt/apt.conf.d/* |
-    xargs --no-run-if-empty -d '\n' sed -i "/Default-Release/s/$OLD_RELEASE/$NEW_RELEASE/"
+  grep -ls Default-Release /etc/apt/apt.conf /etc/apt/apt.conf.d/* |
+    xargs --no-run-if-empty -d '\n' sed -i -E "/Default-Release/s/$OLD_RELEASE|oldstable/$NEW_RELEASE/g"
   find "$CANDIDATE/lists" -maxdepth 1 -type f ! -name lock -exec cp -p -t /var/lib/apt/lists {} + || refresh_lists
 }
 
 # The cluster software stays blocked across reboots, until the upgraded node has been tested.
 install_release() {
   date "+futago upgrade --os, %F %T %Z"
+  APT_OPTIONS=(-o APT::Default-Release=)
   systemctl stop pacemaker && systemctl stop corosync || return
   mkdir -p "$RELEASE_STATE" && touch "$RELEASE_STATE"/{started,unverified} || return
   block_cluster_start /etc "$RELEASE_STATE/blocked" && sync || return
   if [ ! -e "$RELEASE_STATE/prepared" ]; then
     keep_installed "${CLUSTER_PACKAGES[@]}"
     pin_interface_names && keep_sysctl_settings && switch_sources && sync && touch "$RELEASE_STATE/prepared" && sync || return
+    # The survey has simulated this.
+    full_upgrade -o APT::Status-Fd=3 3>&1 || return
   else
-    # The repository might no longer have what an attempt long ago has left to download.
+    # Each repair can fail because of what the next one cures.
     DEBIAN_FRONTEND=noninteractive dpkg --configure -a --force-confdef --force-confold
     refresh_lists
-    apt_with_pins --no-install-recommends --fix-broken -o APT::Get::AutomaticRemove=false install
+    without_losses repair_dependencies
+    without_losses full_upgrade -o APT::Status-Fd=3 3>&1 || return
   fi
-  full_upgrade -o APT::Status-Fd=3 3>&1 && sync || return
-  cp /proc/sys/kernel/random/boot_id "$RELEASE_STATE/installed" && rm -rf "$CANDIDATE" && sync
+  sync && cp /proc/sys/kernel/random/boot_id "$RELEASE_STATE/installed" && rm -rf "$CANDIDATE" && sync
 }
 
 do_release_install() {

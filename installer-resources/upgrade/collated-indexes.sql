@@ -11,15 +11,19 @@ collations AS MATERIALIZED (
     :icu AND provider = 'i' OR :libc AND provider = 'c' AND lc_collate !~ '^(C|POSIX)(\.|$)' AS sorts,
     :icu AND provider = 'i' OR :libc AND coalesce(lc_ctype !~ '^(C|POSIX)$', false) AS classifies
   FROM locales),
--- A B-tree compares the strings inside these types without naming a collation.
+-- A B-tree compares the strings inside jsonb and composite values without naming a collation, and a range has its own.
 indexes AS MATERIALIZED (
-  SELECT indexrelid, indcollation::oid[] AS keys, indexprs IS NOT NULL AS has_expression, amname = 'btree' AS is_btree,
-    amname = 'btree' AND EXISTS (SELECT FROM pg_opclass o
-      WHERE o.oid = ANY (indclass::oid[]) AND opcintype IN ('jsonb'::regtype, 'record'::regtype)) AS has_nested_text,
-    ARRAY(SELECT id[1]::oid FROM regexp_matches(concat(indexprs, indpred), ':inputcollid (\d+)', 'g') id) AS inputs
+  SELECT indexrelid, indisunique, relpages, indexprs IS NOT NULL AS has_expression, amname = 'btree' AS is_btree,
+    ARRAY(SELECT unnest(indcollation::oid[]) UNION ALL SELECT rngcollation FROM pg_attribute, pg_range r
+      WHERE attrelid = indexrelid AND rngcollation <> 0 AND atttypid::text IN (rngtypid::text, to_jsonb(r) ->> 'rngmultitypid')) AS keys,
+    amname = 'btree' AND EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
+        JOIN pg_type element ON element.oid IN (t.oid, t.typelem, t.typbasetype)
+      WHERE attrelid = indexrelid AND (element.oid = 'jsonb'::regtype OR element.typtype = 'c')) AS has_nested_text,
+    ARRAY(SELECT id::oid FROM regexp_matches(concat(indexprs, indpred), ':inputcollids? (?:\(o )?([\d ]*\d)', 'g') ids,
+      unnest(string_to_array(ids[1], ' ')) id) AS inputs
   FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_am a ON a.oid = relam
   WHERE relkind = 'i' AND relpersistence <> 't' AND indisvalid AND c.oid >= 16384)
-SELECT coalesce(array_agg(indexrelid ORDER BY pg_relation_size(indexrelid)), '{}') AS indexes FROM indexes
+SELECT coalesce(array_agg(indexrelid ORDER BY indisunique DESC, relpages), '{}') AS indexes FROM indexes
 WHERE keys && ARRAY(SELECT oid FROM collations WHERE sorts)
   OR (inputs || CASE WHEN NOT is_btree THEN keys END) && ARRAY(SELECT oid FROM collations WHERE sorts OR classifies)
   OR EXISTS (SELECT FROM collations WHERE is_default AND (sorts AND has_nested_text OR (sorts OR classifies) AND has_expression)) \gset

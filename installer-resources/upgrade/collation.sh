@@ -1,11 +1,10 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2034 # The resource agent and the upgrade's program use these names.
+# shellcheck disable=SC2034 # The resource agent and the upgrade's program use it.
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # Records which libraries have sorted the indexes.
 
-# On the data disk. It exists once "futago upgrade --os" has begun, and stays because of the older backups.
-readonly COLLATION_WATCH=futago-check-collations
-# In the data directory, and so in every backup: the output of collation_versions. A missing line means "unknown".
+# In the data directory, once "futago upgrade --os" has begun: the output of collation_versions. A missing line means
+# that the version is unknown.
 readonly COLLATION_RECORD=futago-collations
 
 # collation_versions PROGRAMS: prints one line for each library that the server in that directory uses.

@@ -104,7 +104,11 @@ icu_version() {
   collation_versions "${programs_pattern/VERSION/$1}" | grep '^icu '
 }
 
+# An index's function can depend on the date style that clients get.
 rebuild_icu_indexes() {
+  local -x PGOPTIONS=$PGOPTIONS
+  superuser_inherit DateStyle
+  superuser_inherit IntervalStyle
   sql "$COLLATED_INDEXES_SQL
     SELECT format('REINDEX INDEX %s', id::regclass) FROM unnest(:'indexes'::oid[]) id \\gexec
     $REFRESH_COLLATIONS_SQL

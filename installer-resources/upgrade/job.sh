@@ -159,13 +159,13 @@ root_delete_kept() {
   delete_directory "$upgrade/next" && delete_directory "$work" && rm -rf "$upgrade"
 }
 
-do_record_collations() {
-  collation_versions "${programs_pattern/VERSION/$(version_of "$data")}" >"$data/$COLLATION_RECORD"
-}
-
 # From now on, the resource agent rebuilds the indexes before it starts the server with other libraries.
-root_watch_collations() {
+do_watch_collations() {
+  local directory version versions
   is_mounted || fail_with no-database
-  [ ! -e "$mount/$COLLATION_WATCH" ] || return 0
-  "${AS_POSTGRES[@]}" record_collations && sync -f "$data" && touch "$mount/$COLLATION_WATCH" && sync -f "$data"
+  for directory in "$data" "$upgrade/previous"; do
+    [[ -d $directory && ! -e $directory/$COLLATION_RECORD ]] || continue
+    version=$(version_of "$directory") && versions=$(collation_versions "${programs_pattern/VERSION/$version}") &&
+      echo "$versions" >"$directory/$COLLATION_RECORD" && sync -f "$directory" || exit
+  done
 }

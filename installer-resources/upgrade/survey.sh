@@ -126,11 +126,12 @@ describe_collated_indexes() {
     -v libc=true -v "icu=$1" | results index
 }
 
-# collations true|false: what another C library affects, and if true, also what another ICU affects.
+# What a system upgrade affects. It keeps Debian's server, but replaces PGDG's with one that uses another ICU.
 do_collations() {
+  local icu=false
   connect_to_live_server
+  [[ $(program "$old_version" postgres --version) != *pgdg* ]] || icu=true
   result free "$(($(free_bytes) - $(floor_bytes)))"
-  sql "SELECT datname FROM pg_database WHERE NOT datallowconn AND datname <> 'template0'
-    AND datcollate !~ '^(C|POSIX)(\\.|\$)'" | results closed &&
-    for_each_database describe_collated_indexes "$1" && echo end
+  sql "SELECT datname FROM pg_database WHERE NOT datallowconn AND datname <> 'template0'" | results closed &&
+    for_each_database describe_collated_indexes "$icu" && echo end
 }

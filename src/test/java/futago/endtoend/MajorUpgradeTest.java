@@ -206,26 +206,34 @@ class MajorUpgradeTest {
   @Test
   @Order(8)
   void aStartRebuildsOnlyWhatAnotherLibraryHasSorted() throws Exception {
-    futago.sql("CREATE DATABASE bytes TEMPLATE template0 LOCALE 'C'");
-    activeHost()
-        .sh(
-            "cd /; runuser -u postgres -- /usr/lib/postgresql/15/bin/psql -Xq bytes -c 'CREATE"
-                + " TABLE word (word text PRIMARY KEY)'");
+    futago.sql("ALTER SYSTEM SET max_prepared_transactions = 2");
+    futago.sql("ALTER DATABASE app SET datestyle = 'ISO, DMY'");
     asClient(
         """
         CREATE TABLE broken AS SELECT 'a'::text AS name;
         CREATE FUNCTION fragile(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1; END';
         CREATE INDEX fragile ON broken (fragile(name));
         CREATE OR REPLACE FUNCTION fragile(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RAISE ''no''; END';
+        CREATE TYPE words AS RANGE (subtype = text);
+        CREATE FUNCTION day(text) RETURNS date IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1::date; END';
+        CREATE TABLE odd AS SELECT 1 AS id, '03/04/2020'::text AS day, words('a', 'b') AS span, '{}'::jsonb[] AS list;
+        CREATE INDEX by_day ON odd (day(day));
+        CREATE INDEX by_span ON odd USING gist (span);
+        CREATE INDEX by_list ON odd (list);
+        CREATE INDEX by_row ON odd (id) WHERE (day, day) > ('a', 'b');
+        CREATE INDEX by_number ON odd (id) WHERE id > 0;
+        CREATE TABLE locked (name text PRIMARY KEY);
         """);
     assertThat(activeHost().run(program.install()).status()).isZero();
-    assertThat(activeHost().run(UpgradeProgram.call("watch_collations")).status()).isZero();
+    assertThat(activeHost().run(UpgradeProgram.callAsPostgres("watch_collations")).status())
+        .isZero();
     List<String> before = indexFiles();
 
     futago.switchOver();
     assertServes("15");
     assertThat(indexFiles()).as("with equal libraries").isEqualTo(before);
 
+    asClient("BEGIN; INSERT INTO locked VALUES ('a'); PREPARE TRANSACTION 'pending'");
     activeHost().sh("sed -i 's/^icu .*/icu 1/' %s/futago-collations".formatted(DATA));
     futago.switchOver();
     assertServes("15");
@@ -233,12 +241,25 @@ class MajorUpgradeTest {
     assertThat(indexFiles())
         .filteredOn(line -> !before.contains(line))
         .map(line -> line.split("\\|", -1)[0])
-        .containsExactlyInAnyOrder("person_name_key", "person_shout_idx", "person_loud_idx");
-    assertThat(activeHost().run(program.inspect("collations", "true")).answer())
-        .contains("index\tcollated\tapp\t3\t", "index\tinvalid\tapp\tpublic.fragile")
-        .doesNotContain("bytes");
+        .containsExactlyInAnyOrder(
+            "person_name_key",
+            "person_shout_idx",
+            "person_loud_idx",
+            "by_day",
+            "by_span",
+            "by_list",
+            "by_row");
+    assertThat(asClient("SELECT indexrelid::regclass FROM pg_index WHERE NOT indisvalid"))
+        .isEqualTo("fragile");
+    assertThat(
+            asClient("SET enable_seqscan = off; SELECT id FROM odd WHERE day(day) = '2020-04-03'"))
+        .isEqualTo("1");
+    assertThat(asClient("SELECT count(*) FROM pg_extension WHERE extname = 'amcheck'"))
+        .isEqualTo("0");
+    assertThat(activeHost().run(program.inspect("collations")).answer())
+        .contains("index\tinvalid\tapp\tpublic.fragile");
     assertThat(activeHost().sh("cat %s/futago-collations".formatted(DATA)))
-        .doesNotContain("icu 1\n");
+        .doesNotContainPattern("icu 1\\b");
   }
 
   private static List<String> indexFiles() throws Exception {

@@ -76,11 +76,18 @@ record ReleaseScript(UpdateScript update) {
 
   /// Each fence agent has its own package in the new release.
   private List<String> extraPackages() {
-    Stream<String> agents =
-        update.spec().nodes().stream()
-            .flatMap(node -> node.fencing().stream())
-            .flatMap(device -> NEW.fencePackages().of(device.agent()).stream());
-    return Stream.concat(SPLIT_OFF.stream(), agents).distinct().toList();
+    Stream<String> ofAgents =
+        packagedAgents().stream().flatMap(agent -> NEW.fencePackages().of(agent).stream());
+    return Stream.concat(SPLIT_OFF.stream(), ofAgents).distinct().toList();
+  }
+
+  private List<String> packagedAgents() {
+    return update.spec().nodes().stream()
+        .flatMap(node -> node.fencing().stream())
+        .map(device -> device.agent())
+        .filter(agent -> !NEW.fencePackages().of(agent).isEmpty())
+        .distinct()
+        .toList();
   }
 
   private Run call(String verb) {
@@ -88,10 +95,16 @@ record ReleaseScript(UpdateScript update) {
         Template.render(
             "update/release.sh",
             Map.of(
-                "oldRelease", OLD.codename(),
-                "newRelease", NEW.codename(),
-                "newVersionId", NodeRelease.NEW_VERSION,
-                "extraPackages", Shell.quote(extraPackages())));
+                "oldRelease",
+                OLD.codename(),
+                "newRelease",
+                NEW.codename(),
+                "newVersionId",
+                NodeRelease.NEW_VERSION,
+                "extraPackages",
+                Shell.quote(extraPackages()),
+                "fenceAgents",
+                Shell.quote(packagedAgents())));
     return update.callWith(functions, "release-" + verb);
   }
 }

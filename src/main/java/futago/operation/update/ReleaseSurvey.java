@@ -11,18 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The result of simulating the upgrade to Debian 13 on a node.
 ///
 /// @param notes what the user should know before confirming
 public record ReleaseSurvey(List<Finding> obstacles, List<Message> notes) {
-  /// The database, the cluster or the login would not work without these.
-  private static final Pattern NEEDED =
-      Pattern.compile(
-          "(postgresql|pacemaker|corosync|drbd|fence-agents).*"
-              + "|crmsh|resource-agents|pgbackrest|openssh-server|sudo");
 
   public ReleaseSurvey {
     obstacles = List.copyOf(obstacles);
@@ -66,7 +60,7 @@ public record ReleaseSurvey(List<Finding> obstacles, List<Message> notes) {
         .ifPresent(names -> found.add(Finding.of("release.obstacle.held", node, names)));
     joined(survey.values("dropped"))
         .ifPresent(names -> found.add(Finding.of("release.obstacle.dropped", node, names)));
-    joined(survey.values("removed").filter(NEEDED.asMatchPredicate()))
+    joined(survey.values("needed"))
         .ifPresent(names -> found.add(Finding.of("release.obstacle.removed", node, names)));
     survey
         .values("source")

@@ -13,18 +13,11 @@ import java.util.stream.Stream;
 /// The indexes that the resource agent rebuilds when the database moves between two releases of the
 /// operating system; see `agent/reindex.sh`.
 record CollatedIndexes(List<Result> results) {
-  /// A PostgreSQL version that Debian 12 lacks comes from PGDG, whose build for Debian 13 uses
-  /// another ICU library. Debian's own build stays as it is.
-  private static final String KEPT_VERSION = "15";
-
-  /// The new index, its sort files and its WAL.
-  private static final int SPACE_FACTOR = 3;
 
   private static final int LISTED = 10;
 
   static CollatedIndexes read(UpgradeSite site) throws RemoteException, InterruptedException {
-    boolean icuChanges = !site.state().version().equals(KEPT_VERSION);
-    return new CollatedIndexes(site.inspect("collations", Boolean.toString(icuChanges)));
+    return new CollatedIndexes(site.inspect("collations"));
   }
 
   /// Says what a move to the node costs, and what Futago cannot rebuild.
@@ -52,10 +45,12 @@ record CollatedIndexes(List<Result> results) {
     return objects("invalid").map(names -> Message.of("release.note.invalid", names));
   }
 
-  /// Present if the data disk has no room to rebuild the largest index.
+  /// Present if the data disk has no room for the WAL of all indexes, which piles up if archiving
+  /// is slow, and for the largest index with its sort files.
   Optional<Finding> lackOfSpace() {
     long needed =
-        SPACE_FACTOR * ofIndexes("collated").mapToLong(each -> each.number(3)).max().orElse(0);
+        ofIndexes("collated").mapToLong(each -> each.number(2)).sum()
+            + 2 * ofIndexes("collated").mapToLong(each -> each.number(3)).max().orElse(0);
     long free = Math.max(0, of("free").mapToLong(each -> each.number(0)).sum());
     return needed <= free
         ? Optional.empty()

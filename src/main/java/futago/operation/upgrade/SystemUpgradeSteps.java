@@ -38,7 +38,8 @@ record SystemUpgradeSteps(UpgradeSite site) {
     steps.addAll(shared.nodePrograms());
     steps.add(UpgradeSteps.sendProgram(site));
     steps.add(
-        UpgradeOutput.step("releasing.collations").runs(UpgradeProgram.call("watch_collations")));
+        UpgradeOutput.step("releasing.collations")
+            .runs(UpgradeProgram.callAsPostgres("watch_collations")));
     steps.addAll(shared.backups(BackupStages.backUp(false), BackupStages.drill()));
     return steps;
   }

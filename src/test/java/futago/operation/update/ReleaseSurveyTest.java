@@ -29,7 +29,7 @@ class ReleaseSurveyTest {
             dropped class="nagios"
             interrupted
             packages 400
-            removed postgresql-15-postgis-3
+            needed postgresql-15-postgis-3
             space /usr 1800 900
             boot-full 20 90
             end
@@ -93,7 +93,7 @@ class ReleaseSurveyTest {
         Signed-By: /keys/debian-archive-bookworm-stable.gpg
         """;
 
-    assertThat(renamed(sources))
+    assertThat(filter("rename_suites", sources))
         .isEqualTo(
             """
             deb http://example.org/debian trixie main
@@ -108,18 +108,40 @@ class ReleaseSurveyTest {
             """);
   }
 
-  private static String renamed(String sources) throws Exception {
+  @Test
+  void onlyTheRemovalOfAClusterPackageIsALoss() throws Exception {
+    String simulation =
+        """
+        Remv postgresql-15-postgis-3 [3.3.2]
+        Remv libpacemaker1 [2.1.5]
+        Remv fence-agents [4.12.1]
+        Remv sudoku [1.0]
+        Inst corosync [3.1.7] (3.1.9 Debian:13.1/stable [amd64])
+        """;
+
+    assertThat(filter("classify_removals", simulation).lines())
+        .containsExactly(
+            "needed postgresql-15-postgis-3", "removed libpacemaker1", "removed sudoku");
+  }
+
+  private static String filter(String function, String text) throws Exception {
     String functions =
         Template.render(
             "update/release.sh",
             Map.of(
-                "oldRelease", "bookworm",
-                "newRelease", "trixie",
-                "newVersionId", "13",
-                "extraPackages", ""));
-    Process bash = new ProcessBuilder("bash", "-c", functions + "rename_suites").start();
+                "oldRelease",
+                "bookworm",
+                "newRelease",
+                "trixie",
+                "newVersionId",
+                "13",
+                "extraPackages",
+                "",
+                "fenceAgents",
+                ""));
+    Process bash = new ProcessBuilder("bash", "-c", functions + function).start();
     try (OutputStream input = bash.getOutputStream()) {
-      input.write(sources.getBytes(StandardCharsets.UTF_8));
+      input.write(text.getBytes(StandardCharsets.UTF_8));
     }
     return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }

@@ -23,7 +23,7 @@ class CollatedIndexesTest {
   void theAnnouncementNamesWhatIsRebuiltAndWhatIsNot() {
     CollatedIndexes indexes =
         of(
-            "free 3000",
+            "free 4048",
             "closed archive",
             "index collated shop 2 1500 1000",
             "index collated crm 3 548 500",
@@ -39,8 +39,8 @@ class CollatedIndexesTest {
   }
 
   @Test
-  void theLargestIndexMustFit() {
-    assertThat(of("free 2999", "index collated shop 2 1500 1000").lackOfSpace()).isPresent();
+  void theWalAndTheLargestIndexMustFit() {
+    assertThat(of("free 3499", "index collated shop 2 1500 1000").lackOfSpace()).isPresent();
   }
 
   private static CollatedIndexes of(String... lines) {
