@@ -20,6 +20,7 @@ import java.util.Optional;
 /// behavior of the packages.
 record DebianSources(PlanInput input) {
   static final String CREATE_CLUSTER = "/etc/postgresql-common/createcluster.conf";
+  static final String KEPT_PACKAGES = "/etc/apt/apt.conf.d/60futago-keep";
   static final String PGDG_SOURCES = "/etc/apt/sources.list.d/futago-pgdg.sources";
 
   List<Step> inOrder() {
@@ -67,13 +68,15 @@ record DebianSources(PlanInput input) {
 
   /// Prevents Debian's PostgreSQL packages from creating and starting a default database cluster
   /// (`create_main_cluster` in createcluster.conf, see pg_createcluster(1)). Futago creates its own
-  /// on DRBD.
+  /// on DRBD, which `apt autoremove` does not know about.
   private StepBuilder disableDefaultCluster() {
     var other = new OtherDatabases(input);
     return StepBuilder.of("install.no-default-database")
         .probing(other.probe())
         .rule(other::conflict)
-        .runs(WriteFile.text(CREATE_CLUSTER, input.configuration("createcluster.conf", Map.of())));
+        .runs(
+            WriteFile.text(CREATE_CLUSTER, input.configuration("createcluster.conf", Map.of())),
+            WriteFile.text(KEPT_PACKAGES, input.configuration("apt-keep.conf", Map.of())));
   }
 
   /// Returns the apt source for the PGDG repository, if the distribution does not package the

@@ -20,7 +20,8 @@ public final class PackagingRemoval {
   public static StepBuilder step() {
     return step(
         CommonProbes.isOurs(DebianSources.CREATE_CLUSTER),
-        List.of(DebianSources.CREATE_CLUSTER, DebianSources.PGDG_SOURCES),
+        List.of(
+            DebianSources.CREATE_CLUSTER, DebianSources.KEPT_PACKAGES, DebianSources.PGDG_SOURCES),
         "");
   }
 
