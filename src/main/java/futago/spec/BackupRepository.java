@@ -1,6 +1,7 @@
 package futago.spec;
 
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,13 +43,22 @@ public record BackupRepository(Kind kind, String user, String host, int port, St
           "(?:(?<kind>(?i:sftp|ssh|s3|pgbackrest)):(?://)?)?(?<user>\\w[\\w.@+-]*)@(?<host>\\w[\\w.-]*|\\[[0-9A-Fa-f:]+])(?::(?<port>[0-9]{1,5})?)?/?"
               + PATH);
 
+  /// An S3 address with the bucket in its host name, at AWS, Wasabi, Backblaze or Scaleway. For
+  /// other services, a bucket cannot be distinguished from the rest of the name.
+  private static final Pattern BUCKET_IN_HOST =
+      Pattern.compile(
+          "(?i)(?<start>s3:[^@]+@)(?<bucket>[a-z0-9][a-z0-9.-]*)\\."
+              + "(?<endpoint>s3(?:-fips)?(?:\\.dualstack)?(?:[.-][a-z]{2}(?:-[a-z]+)+(?:-\\d+)?)?\\."
+              + "(?:amazonaws\\.com(?:\\.cn)?|wasabisys\\.com|backblazeb2\\.com|scw\\.cloud)"
+              + "(?::[0-9]+)?)(?<directory>/.*)?");
+
   /// Parses a repository location; empty if the text is not valid.
   public static Optional<BackupRepository> parse(String text) {
     Matcher share = SHARE.matcher(text);
     if (share.matches()) {
       return Optional.of(new BackupRepository(Kind.SHARE, "", "", 0, share.group("path")));
     }
-    Matcher remote = REMOTE.matcher(text);
+    Matcher remote = REMOTE.matcher(withBucketInPath(text));
     if (!remote.matches()) {
       return Optional.empty();
     }
@@ -63,6 +73,17 @@ public record BackupRepository(Kind kind, String user, String host, int port, St
         .filter(
             repository ->
                 IntRange.PORT.contains(port) && (!s3 || repository.path.matches("[\\w./-]+")));
+  }
+
+  private static String withBucketInPath(String text) {
+    Matcher address = BUCKET_IN_HOST.matcher(text);
+    return address.matches()
+        ? address.group("start")
+            + address.group("endpoint")
+            + "/"
+            + address.group("bucket").toLowerCase(Locale.ROOT)
+            + Objects.requireNonNullElse(address.group("directory"), "")
+        : text;
   }
 
   /// Returns the host, in brackets if it is an IPv6 address, so that a port can follow.

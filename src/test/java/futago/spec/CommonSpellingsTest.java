@@ -53,9 +53,39 @@ class CommonSpellingsTest {
 
   @ParameterizedTest
   @CsvSource({
+    "pg.s3.eu-west-1.amazonaws.com/a/b, s3.eu-west-1.amazonaws.com, /pg/a/b",
+    "pg.s3.eu-west-1.amazonaws.com, s3.eu-west-1.amazonaws.com, /pg",
+    "PG.s3.amazonaws.com:443/, s3.amazonaws.com, /pg",
+    "pg.s3-us-gov-west-1.amazonaws.com/A, s3-us-gov-west-1.amazonaws.com, /pg/A",
+    "my.s3.pg.s3.dualstack.us-east-1.amazonaws.com, s3.dualstack.us-east-1.amazonaws.com,"
+        + " /my.s3.pg",
+    "pg.s3.cn-north-1.amazonaws.com.cn/a, s3.cn-north-1.amazonaws.com.cn, /pg/a",
+    "pg.s3.ap-northeast-1.wasabisys.com/a, s3.ap-northeast-1.wasabisys.com, /pg/a",
+    "pg.s3.us-west-004.backblazeb2.com/a, s3.us-west-004.backblazeb2.com, /pg/a",
+    "pg.s3.fr-par.scw.cloud/a, s3.fr-par.scw.cloud, /pg/a",
+    // These host names contain no bucket.
+    "s3.eu-west-1.amazonaws.com/pg/a, s3.eu-west-1.amazonaws.com, /pg/a",
+    "s3.dualstack.eu-west-1.amazonaws.com/pg, s3.dualstack.eu-west-1.amazonaws.com, /pg",
+    "minio.s3.example.com/pg, minio.s3.example.com, /pg",
+    "a.s3.amazonaws.com.example.com/pg, a.s3.amazonaws.com.example.com, /pg",
+    "bucket.vpce-1.s3.us-east-1.vpce.amazonaws.com/pg,"
+        + " bucket.vpce-1.s3.us-east-1.vpce.amazonaws.com, /pg"
+  })
+  void aBucketIsReadFromTheHostNameOfAKnownProvider(String typed, String host, String path)
+      throws Exception {
+    ClusterSpec spec =
+        SpecReader.parse(spec("eth0", ", \"backup\": {\"to\": \"s3://KEY@" + typed + "\"}"));
+
+    assertThat(spec.backup().orElseThrow().repository())
+        .isEqualTo(new BackupRepository(BackupRepository.Kind.S3, "KEY", host, 443, path));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "sftp:backup@nas:relative, sftp://USER@HOST",
     "s3:s3.amazonaws.com/bucket, s3://KEY-ID@HOST",
     "sftp:backup:canary@nas:/pg, password",
+    "s3://KEY:canary@pg.s3.amazonaws.com/a, password",
     "sftp://backup:canary@nas/pg, password"
   })
   void aRefusedRepositoryIsToldItsCause(String typed, String cause) {
