@@ -132,9 +132,9 @@ class ConnectScreenshots {
       model.text(FormField.linkAddress(node)).set("10.0.0." + (node + 1));
     }
     model.text(FormField.WITNESS).set("192.168.137.9");
-    model.choose(0, FenceDeviceKind.ALL.get(1));
+    model.choose(0, FenceDeviceKind.of("fence_pve", Map.of("ip", "", "username", "", "plug", "")));
     model.choose(1, FenceDeviceKind.OTHER);
-    model.text(FormField.fenceAgent(1)).set("fence_pve");
+    model.text(FormField.fenceAgent(1)).set("fence_ilo5");
     model.text(FormField.fenceOption(0, "ip")).set("192.168.137.11");
   }
 

@@ -109,6 +109,21 @@ class ProtectionModelTest {
   }
 
   @Test
+  void theProxmoxPresetAddsTheOptionsThatTheAgentNeeds() {
+    model.choose(0, kind("fence_pve"));
+    for (int node = 0; node < 2; node++) {
+      type(FormField.fenceOption(node, "ip"), "pve.example.com");
+      type(FormField.fenceOption(node, "username"), "fence@pve");
+      type(FormField.fenceOption(node, "plug"), "10" + node);
+    }
+
+    assertThat(fencing(1).options())
+        .hasToString(
+            "{ip=pve.example.com, plug=101, pve_node_auto=1, username=fence@pve, vmtype=qemu}");
+    assertThat(fencing(1).secret()).contains("password");
+  }
+
+  @Test
   void aSwitchForOneNodeAloneIsSaidAtTheOther() {
     model.choose(0, kind("fence_gce"));
     model.choose(1, FenceDeviceKind.NONE);
