@@ -47,6 +47,11 @@ install_cluster_packages() {
     locales libxml2-utils
 }
 
+# Installs the fence agents, and the two tools that validate their options.
+install_fencing_packages() {
+  install_packages fence-agents pacemaker crmsh pcs
+}
+
 # Installs what docs/lab.md lists, and the tests' database client.
 install_lab_packages() {
   install_packages qemu-system-x86 qemu-utils mmdebstrap debian-archive-keyring openipmi uidmap slirp4netns \

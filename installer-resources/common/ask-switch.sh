@@ -1,6 +1,7 @@
 # Asks a power switch for the state of a node, which switches nothing. Arguments: the node, the agent, the name of
 # the secret option or nothing, what the login is told apart from ("plug" or nothing), and the options as name=value.
 # The secret comes on standard input: on a command line anybody on the node could read it.
+# Needs the functions of scripts/fence-connection.sh.
 futago_node=$1 futago_agent=$2 futago_secret=$3 futago_plug=$4
 shift 4
 if ! command -v "$futago_agent" >/dev/null; then
@@ -35,6 +36,14 @@ esac
 futago_why=$(printf '%s\n' "$futago_said" | sed -n 's/.*ERROR: *//p' | head -n 1)
 futago_why=${futago_why:-$(printf '%s\n' "$futago_said" | tail -n 1)}
 case $futago_status:$futago_said in
+*'Unable to connect/login'*)
+  futago_fault=$(fence_connection_fault "$futago_node" "$futago_agent" "$@")
+  echo "${futago_fault:-[switch-login] the fence device of $futago_node rejected the login: Unable to connect/login to fencing device}"
+  ;;
+*'certificate verify failed'* | *'CertificateError'*)
+  futago_fault=$(fence_connection_fault "$futago_node" "$futago_agent" "$@")
+  echo "${futago_fault:-[switch-certificate] the fence device of $futago_node has an untrusted certificate: $futago_why}"
+  ;;
 124:* | *'timed out'* | *'onnection lost'* | *'onnection refused'* | *'establish a new connection'* | *'o route to host'* | *'unreachable'* | *'esolve'*)
   echo "[switch-silent] the fence device of $futago_node is not responding: $futago_why"
   ;;
@@ -46,7 +55,8 @@ case $futago_status:$futago_said in
     echo "[switch-login] the fence device of $futago_node rejected the login: $futago_why"
   fi
   ;;
-*'login'* | *'assword'* | *'privileges'* | *'PowerState'* | *'power information'* | *' 401'* | *' 403'* | *'uthoriz'* | *'uthentic'*)
+*"KeyError: 'Members'"* | *'login'* | *'assword'* | *'privileges'* | *'PowerState'* | *'power information'* | *' 401'* | *' 403'* | *'uthoriz'* | *'uthentic'*)
+  # fence_redfish ignores the HTTP status, and fails when it finds no members or power state in the error document.
   echo "[switch-login] the fence device of $futago_node rejected the login: $futago_why"
   ;;
 *) echo "[switch-state] the fence device of $futago_node reported no power state: $futago_why" ;;

@@ -26,6 +26,7 @@ public record Diagnosis(Predicate<String> hasText) {
       switch-off: ^\\[switch-off]
       switch-swapped: ^\\[switch-swapped]
       switch-silent: ^\\[switch-silent]
+      switch-certificate: ^\\[switch-certificate]
       switch-plug: ^\\[switch-plug]
       switch-login: ^\\[switch-login]
       switch-state: ^\\[switch-state]

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// Suggests the intended name for a misspelled one.
-final class NearestName {
+public final class NearestName {
   /// Longer names are not typos, and comparing them would be slow.
   private static final int MAX_LENGTH = 40;
 
@@ -14,7 +14,7 @@ final class NearestName {
 
   /// Returns the candidate with the smallest edit distance, if that is at most a third of the
   /// name's length (but at least 1). Case is ignored.
-  static Optional<String> to(String name, Collection<String> candidates) {
+  public static Optional<String> to(String name, Collection<String> candidates) {
     if (name.length() > MAX_LENGTH) {
       return Optional.empty();
     }

@@ -1,12 +1,17 @@
 package futago.stage;
 
+import futago.platform.Platform;
 import futago.platform.ResourceNames;
 import futago.spec.FencingSpec;
 import futago.spec.NodeSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The fence device of a node, as configured for Pacemaker and the fence agent.
@@ -16,6 +21,21 @@ import java.util.stream.Stream;
 public record FenceDevice(NodeSpec node, FencingSpec spec) {
   /// The directory in which Pacemaker looks for secrets.
   public static final String SECRETS = "/var/lib/pacemaker/lrm/secrets/";
+
+  /// The values that fence agents read as false.
+  private static final Set<String> FALSE = Set.of("0", "no", "off", "false");
+
+  /// Agents that use plain HTTP unless they get one of the `ssl` options.
+  private static final Set<String> TLS_ON_REQUEST =
+      Set.of(
+          "fence_cisco_ucs",
+          "fence_nutanix_ahv",
+          "fence_ovm",
+          "fence_rhevm",
+          "fence_skalar",
+          "fence_vmware_rest",
+          "fence_vmware_soap",
+          "fence_vmware_vcloud");
 
   /// Returns the fence device of a node, which must have one.
   public static FenceDevice of(NodeSpec node) {
@@ -41,19 +61,46 @@ public record FenceDevice(NodeSpec node, FencingSpec spec) {
         .or(() -> Optional.ofNullable(spec.options().get("port")));
   }
 
-  /// Returns the options as `NAME=VALUE` lines, which the fence agent reads.
-  public List<String> options() {
-    return spec.options().entrySet().stream()
-        .map(each -> each.getKey() + "=" + each.getValue())
-        .toList();
+  /// Returns the options that Pacemaker gets, without the secret.
+  public SortedMap<String, String> options(Platform platform) {
+    var options = new TreeMap<>(spec.options());
+    keepCertificateChecks(options);
+    addRequiredDefaults(options, RenamedOptions.of(platform));
+    return options;
+  }
+
+  /// Omits a false `ssl_insecure`, because the agents test only whether that option is present. Its
+  /// presence also enables TLS, which must stay enabled.
+  private void keepCertificateChecks(SortedMap<String, String> options) {
+    if (FALSE.contains(options.getOrDefault("ssl_insecure", "").toLowerCase(Locale.ROOT))) {
+      options.remove("ssl_insecure");
+      if (TLS_ON_REQUEST.contains(spec.agent())) {
+        options.put("ssl", "1");
+      }
+    }
+  }
+
+  /// Adds the options that the configuration tool requires although the agent has a default. They
+  /// are listed here because a plan is built before the agent is installed. The list is complete
+  /// for fence-agents 4.12 and 4.16. Nothing else is added, so a configuration that has been loaded
+  /// stays the same.
+  private void addRequiredDefaults(SortedMap<String, String> options, RenamedOptions renamed) {
+    switch (spec.agent()) {
+      case "fence_pve" -> {
+        options.putIfAbsent("vmtype", "qemu");
+        if (renamed != RenamedOptions.NOT_REQUIRED && !options.containsKey("login")) {
+          options.putIfAbsent("username", "root@pam");
+        }
+      }
+      case "fence_rcd_serial" -> options.putIfAbsent("serial_port", "/dev/ttyS0");
+      default -> {}
+    }
   }
 
   /// Returns the resource parameters for the cluster shell. A device with several plugs needs
   /// `pcmk_host_map`, because Pacemaker would otherwise pass the node name as the plug.
-  ///
-  /// @param quoted formats a name and a value in the syntax of the cluster shell
-  public List<String> parameters(BinaryOperator<String> quoted) {
-    var parameters = new LinkedHashMap<>(spec.options());
+  public String parameters(Platform platform) {
+    var parameters = new LinkedHashMap<>(options(platform));
     spec.secret().ifPresent(option -> parameters.put(option, "lrm://"));
     parameters.put("pcmk_host_list", node.name());
     plug()
@@ -62,8 +109,8 @@ public record FenceDevice(NodeSpec node, FencingSpec spec) {
                 parameters.put(
                     "pcmk_host_map", node.name() + ":" + plug.replaceAll("[\\\\;:= ]", "\\\\$0")));
     return parameters.entrySet().stream()
-        .map(each -> quoted.apply(each.getKey(), each.getValue()))
-        .toList();
+        .map(each -> platform.shell().quoted(each.getKey(), each.getValue()))
+        .collect(Collectors.joining(" "));
   }
 
   /// Whether both devices address the same target, which would fence the wrong node or both nodes.

@@ -8,6 +8,8 @@ import futago.command.Run;
 import futago.command.Secret;
 import futago.engine.Step;
 import futago.engine.StepState;
+import futago.platform.Platform;
+import futago.platform.Platforms;
 import futago.spec.PlatformName;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the installation steps for a cluster with a fence device for each node.
 class FenceDeviceTest {
-  private static final String ALICE = ipmi("192.168.137.11");
+  static final String ALICE = ipmi("192.168.137.11");
   private static final String BOB = ipmi("192.168.137.12");
 
   private static String ipmi(String address) {
@@ -30,7 +32,7 @@ class FenceDeviceTest {
         .formatted(address);
   }
 
-  private static PlanInput input(String alice, String bob) {
+  static PlanInput input(String alice, String bob) {
     PlanInput plain =
         StageFixture.input(
             PlatformName.DEBIAN_COROSYNC,
@@ -75,6 +77,50 @@ class FenceDeviceTest {
         .isEqualTo(StepState.satisfied());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          fence_pve         | "ssl_insecure": false   | {username=root@pam, vmtype=qemu}
+          fence_pve         | "login": "a", "vmtype": "lxc" | {login=a, vmtype=lxc}
+          fence_redfish     | "ssl_insecure": "No"    | {}
+          fence_redfish     | "ssl_insecure": true    | {ssl_insecure=1}
+          fence_vmware_rest | "ssl_insecure": 0       | {ssl=1}
+          fence_vmware_rest | "ipport": 80            | {ipport=80}
+          fence_ipmilan     | "lanplus": false        | {lanplus=0}
+          """)
+  void optionsAreAdjustedOnlyIfNecessary(String agent, String options, String expected) {
+    String device = "{\"agent\": \"%s\", \"options\": {%s}}".formatted(agent, options);
+    Platform debian13 = Platforms.planned(PlatformName.DEBIAN_COROSYNC, "17");
+
+    assertThat(FenceDevice.of(input(device, device).act()).options(debian13)).hasToString(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1                                  | 1 | 1 | missing switch-secret
+          0                                  | 0 | 1 | conflict
+          0 <resource-agent><parameters>     | 0 | 1 | conflict
+          0 <resource-agent/>                | 0 | 1 | conflict
+          0 <resource-agent/>                | 1 | 0 | conflict
+          0 <resource-agent/>                | 0 | 0 | satisfied
+          """)
+  void theMetadataCountsUnlessTheDeviceAlreadyWorksInPacemaker(
+      String metadata, String responds, String loaded, String expected) {
+    PlanInput input = input(ALICE, BOB);
+    var answers =
+        Map.of("fence-metadata", metadata, "power-switch", responds, "fence-loaded", loaded);
+
+    StepState state =
+        StageFixture.check(TalkFixture.step(input, "ossettings.switch"), input.act(), answers);
+
+    assertThat(StageFixture.described(state)).isEqualTo(expected);
+  }
+
   /// Maps the output of `fence_ipmilan` (fence-agents 4.12.1), captured against `ipmi_sim`, to
   /// diagnoses.
   @ParameterizedTest
@@ -90,8 +136,6 @@ class FenceDeviceTest {
             + " correct plug status or plug is not available",
         "0 | WARNING:root:Parse error: Ignoring unknown option 'ipp=3' | fence_it has no such"
             + " option: ipp",
-        "1 | ERROR: Unable to connect/login to fencing device | [switch-login] the fence device of"
-            + " bob rejected the login: Unable to connect/login to fencing device",
       })
   void saysWhatIsWrongWithASwitch(int status, String said, String expected, @TempDir Path bin)
       throws Exception {

@@ -8,6 +8,7 @@ import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Secret;
 import futago.command.Shell;
+import futago.command.Template;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
 import futago.engine.StepState;
@@ -16,7 +17,9 @@ import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
 import futago.stage.CheckContext;
 import futago.stage.FenceDevice;
+import futago.stage.NodePaths;
 import futago.stage.PlanInput;
+import futago.stage.RenamedOptions;
 import futago.stage.StepBuilder;
 import futago.stage.Witness;
 import futago.text.Message;
@@ -29,13 +32,20 @@ import java.util.stream.Stream;
 
 /// Checks that the fence devices and the witness respond before the cluster depends on them.
 record ProtectionSteps(PlanInput input) {
-  /// Queries the status of the peer's fence device from each node, which fences nothing, and then
-  /// stores the device's secret. This precedes the first step that changes a running cluster, so
-  /// that Pacemaker never gets an unresponsive fence device.
+  /// Validates the options of the peer's fence device on each node, queries its status, which
+  /// fences nothing, and then stores the device's secret. This precedes the first step that changes
+  /// a running cluster, so that Pacemaker never gets an unresponsive fence device.
   StepBuilder fenceDevice() {
     return StepBuilder.of("ossettings.switch")
         .plannedIf(input.spec().hasFenceDevices())
-        .probing(node -> List.of(hasSecret(node), responds(node)))
+        .probing(
+            node ->
+                List.of(
+                    hasSecret(node),
+                    responds(node),
+                    metadata(node),
+                    isLoaded(input.act()),
+                    isLoaded(input.sby())))
         .rule(context -> Optional.of(state(context)))
         .runs(this::queryStatus);
   }
@@ -46,12 +56,57 @@ record ProtectionSteps(PlanInput input) {
     if (FenceDevice.of(node).isSameAs(FenceDevice.of(peer))) {
       return context.refused("stage.conflict.same-switch", peer.name()).orElseThrow();
     }
+    // A device that works in Pacemaker stays accepted, even if an update has changed the metadata.
+    boolean works = context.yes(responds(node)) && context.anyYes(isLoaded(peer));
+    Optional<StepState> conflict = works ? Optional.empty() : conflictWithMetadata(context);
+    if (conflict.isPresent()) {
+      return conflict.get();
+    }
     if (context.yes(responds(node))) {
       return StepState.satisfied();
     }
     return context.yes(hasSecret(node))
         ? StepState.missing("stage.missing.switch", context.text(responds(node)))
         : StepState.missing("stage.missing.switch-secret", peer.name());
+  }
+
+  /// Finds nothing until the agent is installed. The engine checks this step again after that.
+  private Optional<StepState> conflictWithMetadata(CheckContext context) {
+    if (!context.yes(metadata(context.node()))) {
+      return Optional.empty();
+    }
+    FenceDevice device = peerDevice(context.node());
+    String agent = device.spec().agent();
+    Optional<FenceMetadata> metadata = FenceMetadata.parse(context.text(metadata(context.node())));
+    if (metadata.isEmpty()) {
+      return context.refused("stage.conflict.fence-metadata", agent);
+    }
+    return metadata
+        .get()
+        .problems(
+            device.options(input.platform()).keySet(),
+            device.spec().secret(),
+            RenamedOptions.of(input.platform()))
+        .stream()
+        .reduce((one, other) -> Message.of("stage.fence-option.and", one, other))
+        .flatMap(
+            all ->
+                context.refused("stage.conflict.fence-options", device.node().name(), agent, all));
+  }
+
+  private Probe metadata(NodeSpec node) {
+    return FenceMetadata.probe(peerDevice(node).spec().agent());
+  }
+
+  /// Probes whether Pacemaker has been given these parameters for a node's fence device. Only the
+  /// node that loaded the configuration has a copy.
+  private Probe isLoaded(NodeSpec fenced) {
+    return Probe.yesOrNo(
+        "fence-loaded:" + fenced.name(),
+        "[ -e %1$s ] || exit 1; grep -qF -e %2$s %1$s"
+            .formatted(
+                NodePaths.loadedResources(input.platform()),
+                Shell.quote(FenceDevice.of(fenced).parameters(input.platform()))));
   }
 
   private FenceDevice peerDevice(NodeSpec node) {
@@ -81,21 +136,24 @@ record ProtectionSteps(PlanInput input) {
   }
 
   private String script() {
-    return input.sharedConfiguration("ask-switch.sh", Map.of());
+    return Template.render("scripts/fence-connection.sh", Map.of())
+        + input.sharedConfiguration("ask-switch.sh", Map.of());
   }
 
   private String fromFile(FenceDevice other) {
     return "exec <" + Shell.quote(other.secretFile().orElse("/dev/null")) + "\n" + script();
   }
 
-  private static String[] arguments(FenceDevice other) {
+  private String[] arguments(FenceDevice other) {
     return Stream.concat(
             Stream.of(
                 other.node().name(),
                 other.spec().agent(),
                 other.spec().secret().orElse(""),
                 other.plug().isPresent() ? "plug" : ""),
-            other.options().stream())
+            other.options(input.platform()).entrySet().stream()
+                .filter(option -> !FenceMetadata.IS_FOR_PACEMAKER.test(option.getKey()))
+                .map(option -> option.getKey() + "=" + option.getValue()))
         .toArray(String[]::new);
   }
 

@@ -102,8 +102,7 @@ record Configuration(PlanInput input) {
                     "device", each.resourceId(),
                     "node", each.node().name(),
                     "agent", each.spec().agent(),
-                    "parameters",
-                        String.join(" ", each.parameters(input.platform().shell()::quoted))))
+                    "parameters", each.parameters(input.platform())))
         .toList();
   }
 }

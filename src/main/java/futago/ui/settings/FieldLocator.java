@@ -39,15 +39,20 @@ public final class FieldLocator {
           case "stage.conflict.witness-name" -> FormField.NAME;
           case "stage.conflict.witness-silent", "stage.conflict.witness-system" ->
               FormField.WITNESS;
-          case "stage.conflict.same-switch",
-              "stage.conflict.no-fence-agent",
+          // Each node tests the fence device of its peer.
+          case "stage.conflict.no-fence-agent",
+              "stage.conflict.fence-options",
+              "stage.conflict.fence-metadata",
               "diagnosis.fence-option",
+              "diagnosis.switch-certificate",
               "diagnosis.switch-off",
               "diagnosis.switch-swapped",
               "diagnosis.switch-silent",
               "diagnosis.switch-plug",
               "diagnosis.switch-login",
-              "diagnosis.switch-state",
+              "diagnosis.switch-state" ->
+              FormField.fenceAgent(1 - node);
+          case "stage.conflict.same-switch",
               "spec.advice.add-switch",
               "spec.advice.add-switch-or-witness" ->
               FormField.fenceAgent(node);

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Simulates `fence_ipmilan` of fence-agents 4.12, with its options on standard input. The messages
 /// were captured from the real agent running against `ipmi_sim`.
@@ -46,6 +47,14 @@ public final class FenceAgent implements Program {
       return Machine.notModelled(call);
     }
     Map<String, String> options = options(call);
+    if ("metadata".equals(options.get("action"))) {
+      call.out().println("<resource-agent name=\"fence_ipmilan\"><parameters>");
+      Stream.concat(OPTIONS.stream(), OTHERS.stream())
+          .sorted()
+          .forEach(name -> call.out().println("<parameter name=\"" + name + "\"/>"));
+      call.out().println("</parameters></resource-agent>");
+      return 0;
+    }
     PowerSwitches switches = call.machine().part(PowerSwitches.class);
     Optional<Machine> target = switches.at(options.getOrDefault("ip", ""));
     timeline.sleep(target.isPresent() ? ASKING : TIMEOUT);
