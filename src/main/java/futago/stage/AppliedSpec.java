@@ -31,8 +31,12 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
 
   /// Prints the relevant configuration lines, each prefixed with its source. No line contains a
   /// secret.
-  static final Probe PROBE =
+  public static final Probe PROBE =
       Probe.text("applied-spec", "(?s)(.*\\n)?end", CommonProbes.shell("applied-spec", Map.of()));
+
+  /// A fence device has a parameter `ip` too, which is followed by others than the netmask.
+  private static final String VIRTUAL_IP =
+      "(?:params )?ip=\"([^\"]+)\"(?: \\\\|.* cidr_netmask=.*)";
 
   private static final Map<String, Pattern> SINGLE_VALUES =
       Map.of(
@@ -41,7 +45,7 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
           "drbd.device", line("drbd", "device (\\S+);"),
           "drbd.port", line("drbd", "address .*:(\\d+);"),
           "drbd.mount", line("pacemaker", ".*\\bdirectory=\"([^\"]+)\".*"),
-          "virtualIp.address", line("pacemaker", "(?:params )?ip=\"([^\"]+)\".*"),
+          "virtualIp.address", line("pacemaker", VIRTUAL_IP),
           "virtualIp.prefix", line("pacemaker", ".*cidr_netmask=\"(\\d+)\".*"),
           "postgresql.port", line("pacemaker", ".*\\bpgport=\"(\\d+)\".*"),
           "postgresql.version", line("version", "(\\S+)"));
@@ -75,7 +79,7 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
   }
 
   /// Reads the answer to [#PROBE].
-  static AppliedSpec parse(String answer) {
+  public static AppliedSpec parse(String answer) {
     var fields = new HashMap<String, String>();
     boolean recorded = answer.lines().anyMatch(("record " + HEADER)::equals);
     if (recorded) {
