@@ -5,6 +5,7 @@ import futago.cli.build.CheckCommand;
 import futago.cli.build.DemoCommand;
 import futago.cli.build.InitCommand;
 import futago.cli.build.PlanCommand;
+import futago.cli.build.RecoverSpecCommand;
 import futago.cli.build.RemoveCommand;
 import futago.cli.build.SchemaCommand;
 import futago.cli.cluster.AlertsCommand;
@@ -25,6 +26,8 @@ import futago.cli.operations.GrowCommand;
 import futago.cli.operations.ImportCommand;
 import futago.cli.operations.ReplaceNodeCommand;
 import futago.cli.operations.RestoreCommand;
+import futago.cli.operations.StartCommand;
+import futago.cli.operations.StopCommand;
 import futago.cli.operations.UpdateCommand;
 import futago.cli.operations.UpgradeCommand;
 import futago.cli.operations.VerifyDisksCommand;
@@ -145,6 +148,7 @@ public final class FutagoCommand implements Callable<Integer> {
   private static Map<String, Function<Cli, Object>> commands() {
     var all = new LinkedHashMap<String, Function<Cli, Object>>();
     all.put("init", InitCommand::new);
+    all.put("recover-spec", RecoverSpecCommand::new);
     all.put("schema", SchemaCommand::new);
     all.put("plan", PlanCommand::new);
     all.put("check", CheckCommand::new);
@@ -153,6 +157,8 @@ public final class FutagoCommand implements Callable<Integer> {
     all.put("status", StatusCommand::new);
     all.put("history", HistoryCommand::new);
     all.putAll(ActionSubcommands.all());
+    all.put("stop", StopCommand::new);
+    all.put("start", StartCommand::new);
     all.put("verify-disks", VerifyDisksCommand::new);
     all.put("update", UpdateCommand::new);
     all.put("upgrade", UpgradeCommand::new);

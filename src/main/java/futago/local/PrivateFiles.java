@@ -25,6 +25,19 @@ public final class PrivateFiles {
     Files.createFile(file, permissions(file, "rw-------"));
   }
 
+  /// Creates a file with this text, or leaves none behind.
+  ///
+  /// @throws java.nio.file.FileAlreadyExistsException if the file exists
+  public static void writeNew(Path file, String text) throws IOException {
+    create(file);
+    try {
+      Files.writeString(file, text);
+    } catch (IOException e) {
+      Files.deleteIfExists(file);
+      throw e;
+    }
+  }
+
   /// Makes an existing file readable and writable only by the user.
   public static void restrict(Path file) throws IOException {
     if (supportsPosix(file)) {

@@ -14,6 +14,10 @@ public final class ResourceNames {
   /// promoted. The DRBD resource name and the clone name follow it.
   public static final String FENCE = "drbd-fence-by-handler";
 
+  /// The constraint that keeps the database down during `futago stop`, and the transient node
+  /// attribute without which it has no effect.
+  public static final String PLANNED_STOP = "futago-stop";
+
   /// The file system on the DRBD device.
   public static final String FILE_SYSTEM = "filesystem";
 

@@ -93,7 +93,7 @@ final class SpecMapper {
             address, fields.has("ssh") ? Optional.of(ssh(fields, address)) : Optional.empty()));
   }
 
-  private static SshSpec ssh(FieldReader node, String address) {
+  static SshSpec ssh(FieldReader node, String address) {
     FieldReader fields = node.optionalSection("ssh", "host port user identity jump sudo");
     // The default, the node's address, is always valid as an explicit value too.
     Rule host = value -> value.equals(address) ? Optional.empty() : SshRules.HOST.validate(value);

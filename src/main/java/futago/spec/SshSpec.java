@@ -22,4 +22,9 @@ public record SshSpec(
   public SshSpec(String host) {
     this(host, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
   }
+
+  /// Returns the same login for another host.
+  public SshSpec at(String otherHost) {
+    return new SshSpec(otherHost, port, user, identity, jump, sudo);
+  }
 }

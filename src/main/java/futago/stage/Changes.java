@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// Compares `cluster.json` with the running cluster and determines the impact of each difference.
 public record Changes(AppliedSpec applied, ClusterSpec spec) {
   /// The prefix of the fields that are compared with PostgreSQL's own settings instead.
-  static final String SETTINGS = "postgresql.settings.";
+  public static final String SETTINGS = "postgresql.settings.";
 
   /// Returns every field that differs, sorted by path.
   public List<Change> all() {

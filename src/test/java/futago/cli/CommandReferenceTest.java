@@ -10,13 +10,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Keeps the generated part of `docs/commands.md` equal to what `--help` prints.
+/// Keeps the generated part of `docs/commands.md` equal to what `--help` prints. The global options
+/// are listed only once.
 class CommandReferenceTest {
   private static final Path PAGE = Path.of("docs/commands.md");
   private static final String MARKER =
       "<!-- Generated below: mvn -q test -Dtest=CommandReferenceTest -Dfutago.golden=write -->\n";
 
   private static final Pattern SUBCOMMAND = Pattern.compile("(?m)^  ([a-z][a-z-]*)  ");
+
+  /// An option's entry, whose continuation lines are indented further than any option.
+  private static final Pattern GLOBAL_OPTION =
+      Pattern.compile("(?m)^ +(-h, --help|--debug|--lang=|--no-color).*\\n( {7,}.*\\n)*");
 
   @TempDir private Path home;
 
@@ -33,6 +38,10 @@ class CommandReferenceTest {
     String[] arguments =
         Stream.concat(command.stream(), Stream.of("--help", "--lang", "en")).toArray(String[]::new);
     String help = new TestCli(home).run(arguments).out().replaceAll("(?m) +$", "").strip();
+    if (!command.isEmpty()) {
+      help =
+          GLOBAL_OPTION.matcher(help + "\n").replaceAll("").replaceAll("\\n{3,}", "\n\n").strip();
+    }
     String title = ("futago " + String.join(" ", command)).strip();
     var text = new StringBuilder("\n## %s\n\n```text\n%s\n```\n".formatted(title, help));
     for (String name : subcommands(help)) {

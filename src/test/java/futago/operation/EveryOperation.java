@@ -77,6 +77,12 @@ public record EveryOperation(
             "verify-disks --repair --overwrite bob",
             "verify-repair"),
         of("update", EveryOperation::outdated, "update", "update-start"),
+        of(
+            "stop",
+            () -> new PoweredHosts("healthy").hosts,
+            "stop --power-off",
+            "cluster-power-off"),
+        of("start", () -> PoweredHosts.stopped().hosts, "start", "cluster-start"),
         of("grow", EveryOperation::enlarged, "grow", "grow-start"),
         of(
             "replace-node",

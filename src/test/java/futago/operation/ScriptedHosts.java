@@ -17,6 +17,7 @@ import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.spec.NodeSpec;
 import futago.spec.SpecWriter;
+import futago.spec.WitnessSpec;
 import futago.stage.backup.BackupKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -92,6 +94,13 @@ public final class ScriptedHosts {
                 node.answers("unavailable", 0, "end").answers("missing-locales", 0, "ja_JP.UTF-8"));
   }
 
+  public ScriptedHosts withWitness() {
+    spec =
+        spec.withHosts(
+            spec.nodes(), Optional.of(new WitnessSpec("192.168.137.9", Optional.empty())));
+    return this;
+  }
+
   private ScriptedHosts withBackupSection() throws InvalidSpecException {
     spec = BackupExample.spec("{\"to\": \"/mnt/nas\"}");
     return this;
@@ -131,7 +140,7 @@ public final class ScriptedHosts {
     return this;
   }
 
-  ScriptedHosts withoutAlice() {
+  public ScriptedHosts withoutAlice() {
     aliceIsOff = true;
     return this;
   }

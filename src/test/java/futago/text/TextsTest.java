@@ -69,7 +69,7 @@ class TextsTest {
 
   /// The remedy for a finding or a node error uses the same key with the suffix `.cure`.
   private static final String REMEDY =
-      "((?:alerts|backups|cluster|growth|health|import|operation|remote|replacement|storage|updates|upgrade)\\..*)\\.cure";
+      "((?:alerts|backups|cluster|growth|health|import|operation|power|remote|replacement|storage|updates|upgrade)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
       Pattern.compile(

@@ -2,6 +2,7 @@ package futago.cli.ask;
 
 import futago.cli.context.Cli;
 import futago.cluster.reading.ClusterNodes;
+import futago.cluster.reading.NodeAccess;
 import futago.command.Secret;
 import futago.remote.ssh.Credentials;
 import futago.remote.ssh.EnvironmentCredentials;
@@ -10,12 +11,14 @@ import futago.remote.ssh.NodeConnector;
 import futago.remote.ssh.SecretRequest;
 import futago.remote.ssh.UnknownHostKey;
 import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
 import futago.text.Message;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Prompts for SSH credentials and host key approval. Both nodes connect concurrently, so the
 /// prompts are serialized. Without a terminal, it records which nodes needed a prompt.
@@ -35,10 +38,15 @@ public final class LoginPrompts implements Credentials, HostKeyPolicy {
   /// Returns connections to the hosts that log in with the environment's credentials or these
   /// prompts. No host is contacted yet.
   public ClusterNodes connectOnDemand(ClusterSpec spec) {
+    return new ClusterNodes(spec, access());
+  }
+
+  /// Returns how to log in to any host, with the environment's credentials or these prompts.
+  public Function<NodeSpec, NodeAccess> access() {
     NodeConnector connector = cli.context().connector();
     connector.prepare();
     Credentials credentials = new EnvironmentCredentials(cli.context().environment()).orElse(this);
-    return new ClusterNodes(spec, node -> () -> connector.connect(node, credentials, this));
+    return node -> () -> connector.connect(node, credentials, this);
   }
 
   @Override

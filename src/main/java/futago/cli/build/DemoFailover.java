@@ -7,8 +7,10 @@ import futago.cluster.health.StatusText;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
+import futago.local.OperatingSystem;
 import futago.practice.simulation.SimulatedHosts;
 import futago.practice.simulation.SimulationAccess;
+import futago.text.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -53,8 +55,15 @@ record DemoFailover(Cli cli, SimulatedHosts simulation, SimulationAccess access)
       cli.out(cli.style().good(cli.text("cli.demo.back", lost, seconds(start))));
       show(after);
       cli.out("");
-      cli.out(cli.text("cli.overview"));
+      cli.out(cli.texts().format(overview(OperatingSystem.CURRENT)));
     }
+  }
+
+  /// Returns the first commands to try. The lab runs only on Linux.
+  static Message overview(OperatingSystem system) {
+    return Message.of(
+        "cli.overview",
+        Message.of(system == OperatingSystem.LINUX ? "cli.overview.lab" : "cli.overview.vagrant"));
   }
 
   private void announce(String key, String node) {

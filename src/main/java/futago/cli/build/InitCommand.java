@@ -4,28 +4,52 @@ import futago.cli.ask.PlatformOption;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.practice.workshop.VagrantRecipe;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
 import futago.spec.SpecWriter;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/// `futago init`: prints an example of `cluster.json`.
+/// `futago init`: prints an example of `cluster.json`, or writes one with a Vagrantfile.
 @Command
 public final class InitCommand implements Callable<Integer> {
   private final Cli cli;
 
   @Mixin private final PlatformOption platform = new PlatformOption();
 
+  @Option(names = "--vagrant", paramLabel = "DIR", descriptionKey = "vagrant")
+  private Optional<Path> vagrant = Optional.empty();
+
   public InitCommand(Cli cli) {
     this.cli = cli;
   }
 
   @Override
-  public Integer call() throws CliFailure {
+  public Integer call() throws CliFailure, IOException {
+    if (vagrant.isPresent()) {
+      return writeVagrantRecipe(vagrant.get());
+    }
     PlatformName wanted = platform.platform().orElse(PlatformName.DEBIAN_COROSYNC);
     cli.context().out().print(SpecWriter.write(ExampleSpec.template(wanted)));
     return ExitStatus.DONE;
+  }
+
+  private int writeVagrantRecipe(Path directory) throws CliFailure, IOException {
+    if (platform.platform().filter(name -> name != PlatformName.DEBIAN_COROSYNC).isPresent()) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.init.vagrant-platform");
+    }
+    try {
+      cli.out(cli.texts().format(VagrantRecipe.writeTo(directory)));
+      return ExitStatus.DONE;
+    } catch (FileAlreadyExistsException e) {
+      throw new CliFailure(ExitStatus.REFUSED, "workshop.vagrant.exists", e.getFile());
+    }
   }
 }

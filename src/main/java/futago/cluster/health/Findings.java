@@ -24,6 +24,9 @@ public final class Findings {
 
   /// Returns all findings; empty for a healthy two-node cluster.
   public static List<Finding> of(ClusterStatus status) {
+    if (PlannedStop.isComplete(status)) {
+      return PlannedStop.of(status).stream().toList();
+    }
     var findings = new ArrayList<Finding>();
     ManualCommands commands = ManualCommands.of(status.platform());
     if (status.splitBrain()) {
@@ -44,6 +47,7 @@ public final class Findings {
                           check))
               .orElseGet(() -> Finding.of("cluster.finding.partitioned", check)));
     }
+    PlannedStop.of(status).ifPresent(findings::add);
     findings.addAll(StorageFindings.ofFaults(status));
     findings.addAll(GuardFindings.ofLostClients(status));
     // If Pacemaker or futago-guard has detected the outage, their findings are more specific.

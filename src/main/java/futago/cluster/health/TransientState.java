@@ -77,6 +77,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
     if (status.splitBrain()
         || (status.partitioned() && status.isolatedNode().isEmpty())
         || StorageFindings.isFull(status)
+        || PlannedStop.of(status).isPresent()
         || status.pacemaker().filter(PacemakerView::maintenanceMode).isPresent()) {
       return Optional.empty();
     }

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 /// @param fencing the fencing history, latest first
 /// @param fencingDelay how long the standby waits before it fences the active node; empty if
 ///   fencing is disabled
+/// @param stopping whether `futago stop` forbids a node to run the database
 /// @param text the human-readable output of `crm_mon -1 -r`
 public record PacemakerView(
     String seenFrom,
@@ -45,6 +46,7 @@ public record PacemakerView(
     Map<String, Integer> promotionScores,
     List<FencingEvent> fencing,
     @JsonIgnore Optional<Duration> fencingDelay,
+    @JsonIgnore boolean stopping,
     String text) {
   public PacemakerView {
     nodes = List.copyOf(nodes);
@@ -90,6 +92,7 @@ public record PacemakerView(
         promotionScores,
         this.fencing,
         fencingDelay,
+        stopping,
         text);
   }
 

@@ -5,6 +5,7 @@ import futago.cluster.model.FailedAction;
 import futago.cluster.model.FencingEvent;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
+import futago.platform.ResourceNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -80,7 +81,15 @@ final class CrmMonParser {
         PromotionScores.of(result, resources),
         fencing(result.child("fence_history")),
         fencingDelay(summary),
+        isStopping(result),
         text);
+  }
+
+  private static boolean isStopping(Xml result) {
+    return result.child("node_attributes").stream()
+        .flatMap(all -> all.children("node").stream())
+        .flatMap(node -> node.children("attribute").stream())
+        .anyMatch(each -> each.optional("name").equals(Optional.of(ResourceNames.PLANNED_STOP)));
   }
 
   private static boolean inMaintenance(Xml summary) throws UnreadableException {

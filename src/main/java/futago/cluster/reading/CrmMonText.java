@@ -117,6 +117,7 @@ final class CrmMonText {
         scores,
         List.of(),
         Optional.empty(),
+        false,
         TextAttributes.without(shown).strip());
   }
 

@@ -2,7 +2,9 @@ package futago.ui.frame;
 
 import futago.log.DebugLog;
 import futago.spec.ClusterSpec;
+import futago.spec.InvalidSpecException;
 import futago.spec.PlatformName;
+import futago.spec.SpecReader;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.nio.file.Path;
@@ -50,6 +52,23 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
                   frame.open(opened);
                   frame.showPage(page);
                 }));
+  }
+
+  /// Opens a stopped cluster where it can be started. Planning its build would prompt for a new
+  /// database password, because the database cannot be inspected.
+  void stopped(Path file) {
+    try {
+      ClusterSpec spec = SpecReader.read(file);
+      frame.confirmReplacing(
+          () -> {
+            var nodes = connector.connections(spec);
+            frame.watch(spec, Optional.of(file), nodes, nodes::close);
+            frame.cluster().ifPresent(cluster -> cluster.checklist().open("power"));
+            frame.showPage(ClusterPage.CARE);
+          });
+    } catch (InvalidSpecException e) {
+      frame.fail(e.locatedProblems());
+    }
   }
 
   /// Opens two simulated nodes.
@@ -102,6 +121,17 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
   private void begin(
       String messageKey, Operation operation, Optional<Path> file, Consumer<PlannedCluster> show) {
     Runnable back = frame.backAction();
+    Node waiting = showWaiting(messageKey, back);
+    Consumer<ClusterConnector.NotOpenedException> failed =
+        failure -> {
+          back.run();
+          failed(failure, file);
+        };
+    start(operation, () -> waiting.getScene() != null, show, failed);
+  }
+
+  /// Shows the waiting screen, which is in the scene for as long as the result is wanted.
+  Node showWaiting(String messageKey, Runnable back) {
     Language language = frame.language().branch();
     VBox waiting =
         Widgets.styled(
@@ -114,12 +144,7 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
     frame.show(waiting);
     // Keep the focus off the Cancel button, so that a second Enter does not cancel.
     waiting.requestFocus();
-    Consumer<ClusterConnector.NotOpenedException> failed =
-        failure -> {
-          back.run();
-          failed(failure, file);
-        };
-    start(operation, () -> waiting.getScene() != null, show, failed);
+    return waiting;
   }
 
   private void start(

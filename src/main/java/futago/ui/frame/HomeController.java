@@ -2,17 +2,21 @@ package futago.ui.frame;
 
 import futago.local.Folders;
 import futago.local.FutagoVersion;
+import futago.practice.workshop.VagrantRecipe;
 import futago.spec.PlatformName;
+import futago.text.Message;
 import futago.ui.ask.LoginDialogs;
 import futago.ui.home.ClusterCard;
 import futago.ui.home.DraftStore;
 import futago.ui.home.HomeModel;
 import futago.ui.home.HomeView;
 import futago.ui.home.KnownCluster;
+import futago.ui.theme.FileDialogs;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -30,9 +34,11 @@ final class HomeController {
   private final DraftStore draftStore;
   private final HomeModel model;
   private final LabController lab;
+  private final RecoveryController recovery;
 
   HomeController(Frame frame, ConnectTask connectTask, LoginDialogs dialogs) {
     this.lab = new LabController(frame, connectTask, dialogs);
+    this.recovery = new RecoveryController(frame, connectTask);
     this.frame = frame;
     this.connectTask = connectTask;
     WindowContext context = frame.context();
@@ -81,7 +87,7 @@ final class HomeController {
                 () -> practice(frame.presentation()::giveTalk),
                 () -> practice(frame::showExercises)),
             practiceOptions(language),
-            ownOptions(),
+            ownOptions(language),
             model.all().get().stream()
                 .map(each -> new ClusterCard(each, callbacks, language, clock.getZone()))
                 .toList());
@@ -108,7 +114,13 @@ final class HomeController {
     ClusterPage page = cluster.state().getValue().runs() ? ClusterPage.CLUSTER : ClusterPage.BUILD;
     switch (cluster.kind()) {
       case OPEN, LAB -> frame.showPage(page == ClusterPage.CLUSTER ? page : frame.currentPage());
-      case SAVED, BROKEN -> cluster.file().ifPresent(file -> connectTask.file(file, page));
+      case SAVED, BROKEN ->
+          cluster
+              .file()
+              .ifPresent(
+                  cluster.state().getValue().isStopped()
+                      ? connectTask::stopped
+                      : file -> connectTask.file(file, page));
       case DRAFT -> cluster.file().ifPresent(form()::open);
     }
   }
@@ -207,9 +219,13 @@ final class HomeController {
             "ui.welcome.lab",
             "ui.welcome.lab.text",
             "ui.welcome.lab.button",
-            lab.canDelete()
-                ? List.of(link(language.bind("workshop.lab.delete"), lab::delete, "#lab-delete"))
-                : List.of(),
+            List.of(
+                lab.canDelete()
+                    ? link(language.bind("workshop.lab.delete"), lab::delete, "#lab-delete")
+                    : link(
+                        language.bind("workshop.vagrant"),
+                        this::saveVagrantRecipe,
+                        "#lab-vagrant")),
             lab::start));
   }
 
@@ -219,7 +235,7 @@ final class HomeController {
     return link;
   }
 
-  private List<HomeView.StartOption> ownOptions() {
+  private List<HomeView.StartOption> ownOptions(Language language) {
     return List.of(
         new HomeView.StartOption(
             "hosts",
@@ -235,8 +251,35 @@ final class HomeController {
             "ui.welcome.saved",
             "ui.welcome.saved.text",
             "ui.welcome.saved.button",
-            List.of(),
+            List.of(link(language.bind("recover.link"), recovery::start, "#recover-spec")),
             this::choose));
+  }
+
+  private void saveVagrantRecipe() {
+    var question =
+        new FileDialogs.ChooserRequest(
+            frame.language().format("workshop.vagrant"),
+            VagrantRecipe.VAGRANTFILE,
+            Optional.empty(),
+            List.of());
+    frame
+        .context()
+        .files()
+        .save(question, frame.node().getScene().getWindow())
+        .map(file -> writeVagrantRecipe(file.toAbsolutePath().getParent()))
+        .ifPresent(
+            result ->
+                frame.dialogs().showMessage("workshop.vagrant", frame.language().format(result)));
+  }
+
+  private static Message writeVagrantRecipe(Path directory) {
+    try {
+      return VagrantRecipe.writeTo(directory);
+    } catch (FileAlreadyExistsException e) {
+      return Message.of("workshop.vagrant.exists", e.getFile());
+    } catch (IOException e) {
+      return Message.of("recover.not-written", directory.toString(), e.toString());
+    }
   }
 
   private void choose() {

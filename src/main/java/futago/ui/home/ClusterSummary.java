@@ -2,6 +2,7 @@ package futago.ui.home;
 
 import futago.cluster.health.BackupMessages;
 import futago.cluster.health.Headline;
+import futago.cluster.health.PlannedStop;
 import futago.cluster.health.ServiceState;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
@@ -23,6 +24,11 @@ public record ClusterSummary(
   /// Creates a neutral summary that has only a message.
   public static ClusterSummary plain(String key) {
     return new ClusterSummary(Tone.PLAIN, Message.of(key), List.of(), false, Optional.empty());
+  }
+
+  /// Whether the cluster exists, but runs on neither node.
+  public boolean isStopped() {
+    return message.arguments().contains(Message.of(PlannedStop.STOPPED));
   }
 
   /// Shows the progress of an unfinished installation instead of problems. Until Pacemaker has its

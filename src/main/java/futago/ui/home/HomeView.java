@@ -146,10 +146,10 @@ public final class HomeView extends VBox {
   }
 
   private Node strip(StartOption option, boolean explained) {
+    VBox text = text(option, explained);
+    text.getChildren().addAll(option.links());
     return Widgets.styled(
-        Widgets.row(12, Widgets.growWidth(text(option, explained)), button(option)),
-        "card",
-        "welcome-card");
+        Widgets.row(12, Widgets.growWidth(text), button(option)), "card", "welcome-card");
   }
 
   private VBox text(StartOption option, boolean explained) {

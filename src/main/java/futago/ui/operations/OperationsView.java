@@ -143,6 +143,8 @@ public final class OperationsView extends StackPane {
                     .with(
                         note(Message.of("upgrade.card.state")),
                         upkeep.upgrade(cluster.spec(), file)));
+    addTask("power", Icon.STOP, "power.card", Message.of("power.card.line"))
+        .with(note(Message.of("power.card.state")), upkeep.power);
     addTask("replace", Icon.HOSTS, "operation.card.node", Message.of("checklist.replace"))
         .with(note(Message.of("operation.card.node.state")), upkeep.replacement);
     addTask("remove", Icon.POWER, "operation.card.remove", Message.of("checklist.remove"))

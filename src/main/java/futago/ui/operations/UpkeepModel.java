@@ -5,6 +5,8 @@ import futago.cluster.model.Finding;
 import futago.operation.ClusterContext;
 import futago.operation.build.Remove;
 import futago.operation.grow.GrowDisk;
+import futago.operation.power.StartCluster;
+import futago.operation.power.StopCluster;
 import futago.operation.replace.ReplaceNode;
 import futago.operation.update.NodeUpdates;
 import futago.operation.update.PendingUpdates;
@@ -24,12 +26,14 @@ import java.util.Set;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
 
-/// The long-term upkeep of the open cluster: updates, upgrades, the data disk, node replacement and
-/// removal. Each has its own card, and therefore its own operation. Use on the JavaFX thread only.
+/// The long-term upkeep of the open cluster: updates, upgrades, the data disk, planned stops, node
+/// replacement and removal. Each has its own card, and therefore its own operation. Use on the
+/// JavaFX thread only.
 public final class UpkeepModel {
   final OperationModel updates;
   final OperationModel upgrade;
   final OperationModel disk;
+  final OperationModel power;
   final OperationModel replacement;
   final OperationModel removal;
   private final Path home;
@@ -45,6 +49,7 @@ public final class UpkeepModel {
     this.updates = new OperationModel(workers.get());
     this.upgrade = new OperationModel(workers.get());
     this.disk = new OperationModel(workers.get());
+    this.power = new OperationModel(workers.get());
     this.replacement = new OperationModel(workers.get());
     this.removal = new OperationModel(workers.get());
     updates
@@ -113,6 +118,14 @@ public final class UpkeepModel {
         Message.of("operation.card.disk.verification"), new VerifyDisks(repair, Optional.empty()));
   }
 
+  void stop(boolean powerOff) {
+    power.propose(Message.of("power.card.stop"), new StopCluster(powerOff));
+  }
+
+  void start() {
+    power.propose(Message.of("power.card.start"), new StartCluster());
+  }
+
   /// Proposes the replacement. The panel asks before anything on the new host is overwritten.
   void replaceNode() {
     replacement.propose(Message.of("operation.card.node"), new ReplaceNode(home, Set.of()));
@@ -137,7 +150,7 @@ public final class UpkeepModel {
 
   /// The operation of each card.
   public List<OperationModel> all() {
-    return List.of(updates, upgrade, disk, replacement, removal);
+    return List.of(updates, upgrade, disk, power, replacement, removal);
   }
 
   public boolean isBusy() {

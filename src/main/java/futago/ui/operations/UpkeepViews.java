@@ -18,6 +18,7 @@ public final class UpkeepViews {
   private final Language language;
   final Node updates;
   final Node disk;
+  final Node power;
   final Node replacement;
   final Node removal;
 
@@ -35,6 +36,12 @@ public final class UpkeepViews {
             button("operation.card.disk.start", model::grow, "#grow-start"),
             button("operation.card.disk.verify", () -> model.verifyDisks(false), "#verify-start"),
             button("operation.card.disk.repair", () -> model.verifyDisks(true), "#verify-repair"));
+    this.power =
+        content(
+            OperationPanel.of("power", model.power, language),
+            button("power.card.stop", () -> model.stop(false), "#cluster-stop"),
+            button("power.card.power-off", () -> model.stop(true), "#cluster-power-off"),
+            button("power.card.start", model::start, "#cluster-start"));
     this.replacement =
         content(
             OperationPanel.of("replace", model.replacement, language),

@@ -149,7 +149,7 @@ class BothFrontEndsTest {
     } else {
       window.on(
           () ->
-              List.of("backups", "updates", "disk", "import", "replace", "remove")
+              List.of("backups", "updates", "disk", "import", "power", "replace", "remove")
                   .forEach(controller.checklist()::open));
       window.turnTo(ClusterPage.CARE);
       window.draw();

@@ -8,6 +8,7 @@ import futago.ui.Picturing;
 import futago.ui.ScriptedRuns;
 import futago.ui.UiFixture;
 import futago.ui.ask.LoginDialogs;
+import futago.ui.theme.Scrolling;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javafx.application.Platform;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +105,27 @@ class Screenshots {
   private static Map<String, View> views() {
     var views = new LinkedHashMap<String, View>();
     views.put("welcome", new View(_ -> {}));
+    views.put(
+        "recover",
+        new View(
+            _ -> {},
+            window -> {
+              window.press(KeyCode.ESCAPE);
+              window.fire("#recover-spec");
+            }));
+    views.put(
+        "power",
+        new View(
+            scene -> {
+              scene.build();
+              scene.window().turnTo(ClusterPage.CARE);
+              scene.window().fire("#care-power");
+            },
+            window -> {
+              Node row = window.part(Node.class, "#row-power");
+              window.on(() -> Scrolling.to(row));
+              window.settle();
+            }));
     views.put("ready", new View(scene -> scene.openAt("drbd.resource")));
     views.put(
         "running",

@@ -1,0 +1,134 @@
+package futago.operation.power;
+
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.DrbdDevice;
+import futago.cluster.model.NodeReport;
+import futago.cluster.model.PacemakerView;
+import futago.engine.Plan;
+import futago.engine.Stage;
+import futago.engine.Step;
+import futago.operation.ClusterContext;
+import futago.operation.Operation;
+import futago.operation.PlanningException;
+import futago.operation.Proposal;
+import futago.operation.action.DiskDifferences;
+import futago.remote.RemoteException;
+import futago.spec.NodeSpec;
+import futago.text.Message;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Stops the database without a failover, and then the cluster software on both nodes.
+///
+/// The database stops while DRBD is still connected. Neither disk then misses a write, and DRBD has
+/// no reason to fence its peer.
+///
+/// @param powerOff whether to power the nodes off afterward
+public record StopCluster(boolean powerOff) implements Operation {
+  @Override
+  public String name() {
+    return "stop";
+  }
+
+  @Override
+  public Proposal propose(ClusterContext cluster)
+      throws PlanningException, RemoteException, InterruptedException {
+    ClusterStatus status = cluster.status();
+    var refusals = new PowerRefusals(status);
+    if (refusals.ofAccess().isPresent()) {
+      return refusals.ofAccess().get();
+    }
+    List<NodeServices> nodes = activeLast(NodeServices.read(cluster, status), status);
+    Optional<Proposal.Refused> refusal =
+        refusals.ofHosts(nodes).or(() -> refusals.ofStopping(nodes));
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    List<NodeSpec> present =
+        cluster.spec().nodes().stream()
+            .filter(NodeServices.where(nodes, _ -> true)::contains)
+            .toList();
+    String names = present.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
+    List<Step> steps = steps(new PowerSteps(cluster), status, nodes);
+    if (steps.isEmpty()) {
+      return new Proposal.NothingToDo(Message.of("power.stop.nothing", names));
+    }
+    var plan =
+        new Plan(
+            cluster.spec(), nodes.getLast().node(), List.of(new Stage("stop", steps)), present);
+    Proposal.Ready ready =
+        Proposal.ready(
+                plan,
+                List.of(
+                    Message.of("power.stop.expect", names),
+                    Message.of(powerOff ? "power.stop.expect.off" : "power.stop.expect.on")))
+            .concluding(() -> conclusion(status, names))
+            .advising(List.of(Message.of("power.stop.advice")));
+    return warning(status).map(ready::warning).orElse(ready);
+  }
+
+  private static List<NodeServices> activeLast(List<NodeServices> nodes, ClusterStatus status) {
+    return nodes.stream()
+        .sorted(
+            Comparator.comparing(
+                each ->
+                    status.report(each.node().name()).filter(NodeReport::isPrimary).isPresent()))
+        .toList();
+  }
+
+  private List<Step> steps(PowerSteps steps, ClusterStatus status, List<NodeServices> nodes) {
+    List<NodeSpec> alerting =
+        NodeServices.where(nodes, each -> !each.isStopped(NodeServices.ALERTS));
+    List<NodeSpec> members =
+        NodeServices.where(nodes, each -> !each.isStopped(NodeServices.PACEMAKER));
+    var all = new ArrayList<Step>();
+    if (!alerting.isEmpty()) {
+      all.add(steps.stopAlerts(alerting));
+    }
+    // Without quorum nothing runs, and the node's configuration must not overtake its peer's.
+    if (!members.isEmpty() && status.currentView().filter(PacemakerView::quorum).isPresent()) {
+      all.add(steps.stopDatabase(members));
+    }
+    if (areDisksEqual(status)) {
+      all.add(steps.verifyDisks(nodes.getLast().node()));
+    }
+    members.forEach(node -> all.add(steps.stopPacemaker(node)));
+    if (!members.isEmpty()
+        || !nodes.stream().allMatch(each -> each.isStopped(NodeServices.COROSYNC))) {
+      all.add(steps.stopCorosync(nodes));
+    }
+    if (powerOff) {
+      all.add(steps.powerOff());
+    }
+    all.addAll(steps.startAlertsAfterFailure("stop.alerts-again", alerting));
+    return all;
+  }
+
+  private static boolean areDisksEqual(ClusterStatus status) {
+    return !DiskDifferences.of(status).exist()
+        && status.nodes().stream()
+            .allMatch(report -> report.drbd().filter(DrbdDevice::isSameOnBoth).isPresent());
+  }
+
+  private static Optional<Message> warning(ClusterStatus status) {
+    Optional<NodeReport> absent = status.nodes().stream().filter(NodeReport::gone).findFirst();
+    if (absent.isPresent()) {
+      return Optional.of(Message.of("power.stop.warning.absent", absent.get().node()));
+    }
+    if (DiskDifferences.of(status).exist()) {
+      return Optional.of(Message.of("power.stop.warning.differences"));
+    }
+    boolean replicates = status.nodes().stream().anyMatch(report -> report.drbd().isPresent());
+    return Optional.of(Message.of("power.stop.warning.behind"))
+        .filter(_ -> replicates && !areDisksEqual(status));
+  }
+
+  private List<Message> conclusion(ClusterStatus before, String names) {
+    return List.of(
+        Message.of(areDisksEqual(before) ? "power.stop.done.equal" : "power.stop.done", names),
+        Message.of(powerOff ? "power.stop.next.off" : "power.stop.next.on"));
+  }
+}
