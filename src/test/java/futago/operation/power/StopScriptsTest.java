@@ -105,9 +105,10 @@ class StopScriptsTest {
                 Path.of("src/test/resources/cluster/corosync-3.1.7/quorumtool-witness-gone.txt"))
             .replaceFirst("(Nodes: +)2", "$1" + nodes)
             .replaceFirst("(Quorate: +)Yes", "$1" + quorate));
-    Files.writeString(directory.resolve("corosync-quorumtool"), "#!/bin/sh\ncat state\nexit 2\n")
-        .toFile()
-        .setExecutable(true);
+    Path tool =
+        Files.writeString(
+            directory.resolve("corosync-quorumtool"), "#!/bin/sh\ncat state\nexit 2\n");
+    assertThat(tool.toFile().setExecutable(true)).isTrue();
 
     assertThat(
             sh("PATH=$PWD:$PATH\nsleep() { :; }\n"
