@@ -12,13 +12,16 @@ import futago.operation.Operation;
 import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.action.DiskDifferences;
+import futago.platform.OsRelease;
 import futago.remote.RemoteException;
 import futago.spec.NodeSpec;
+import futago.spec.PlatformName;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Stops the database without a failover, and then the cluster software on both nodes.
@@ -41,7 +44,7 @@ public record StopCluster(boolean powerOff) implements Operation {
     if (refusals.ofAccess().isPresent()) {
       return refusals.ofAccess().get();
     }
-    List<NodeServices> nodes = activeLast(NodeServices.read(cluster, status), status);
+    List<NodeServices> nodes = inStopOrder(NodeServices.read(cluster, status), status);
     Optional<Proposal.Refused> refusal =
         refusals.ofHosts(nodes).or(() -> refusals.ofStopping(nodes));
     if (refusal.isPresent()) {
@@ -70,12 +73,23 @@ public record StopCluster(boolean powerOff) implements Operation {
     return warning(status).map(ready::warning).orElse(ready);
   }
 
-  private static List<NodeServices> activeLast(List<NodeServices> nodes, ClusterStatus status) {
+  /// The active node stops last. During a system upgrade, the older release does: it could not
+  /// rejoin once the newer Pacemaker had taken over the configuration.
+  private static List<NodeServices> inStopOrder(List<NodeServices> nodes, ClusterStatus status) {
+    Function<NodeServices, Optional<NodeReport>> report = each -> status.report(each.node().name());
+    Comparator<NodeServices> byRelease =
+        Comparator.comparing(
+            each ->
+                report
+                    .apply(each)
+                    .flatMap(NodeReport::system)
+                    .map(OsRelease::versionId)
+                    .orElse(""));
+    Comparator<NodeServices> activeLast =
+        Comparator.comparing(each -> report.apply(each).filter(NodeReport::isPrimary).isPresent());
+    boolean isDebian = status.platform().equals(Optional.of(PlatformName.DEBIAN_COROSYNC));
     return nodes.stream()
-        .sorted(
-            Comparator.comparing(
-                each ->
-                    status.report(each.node().name()).filter(NodeReport::isPrimary).isPresent()))
+        .sorted(isDebian ? byRelease.reversed().thenComparing(activeLast) : activeLast)
         .toList();
   }
 
