@@ -139,6 +139,21 @@ send_keepalive() {
   web_request "$secret"
 }
 
+# Any request to the URL itself might become a message, so only the server is tested.
+probe_server() {
+  [[ $secret =~ ^([A-Za-z]+://[^/?]+)? ]]
+  web_request "${BASH_REMATCH[0]}/" --head
+  [[ $code != [1-5]?? ]] || outcome=accepted
+}
+
+# ntfy checks the credentials at TOPIC/auth. It answers 401 if they are wrong, and 429 after many such attempts.
+# 403 is no fault: a token that may only publish gets it.
+probe_ntfy_login() {
+  local topic=${secret%%[?#]*}
+  web_request "${topic%/}/auth${secret:${#topic}}"
+  [[ $code != [1-4]?? || $code == 401 || $code == 429 ]] || outcome=accepted
+}
+
 # Tests as much of a channel as is possible without a message.
 probe_channel() {
   local secret
@@ -151,11 +166,9 @@ probe_channel() {
       web_request "$secret" --data-binary '{}' -H 'Content-Type: application/json'
       [ "$code" != 400 ] || outcome=accepted
       ;;
-    *)
-      # Any request to the URL itself might become a message, so only the server is tested.
-      [[ $secret =~ ^([A-Za-z]+://[^/?]+)? ]]
-      web_request "${BASH_REMATCH[0]}/" --head
-      [[ $code != [1-5]?? ]] || outcome=accepted
+    ntfy)
+      if [[ $secret =~ ^[A-Za-z]+://[^/?]*@|[?\&]auth= ]]; then probe_ntfy_login; else probe_server; fi
       ;;
+    *) probe_server ;;
   esac
 }

@@ -212,6 +212,43 @@ class SendingTest {
         .contains("rejected the credentials or the URL");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ntfy, :tk_canary@, '', 401, fails",
+    "ntfy, '', ?auth=canary, 401, fails",
+    // ntfy limits the rate of failed logins.
+    "ntfy, :tk_canary@, '', 429, fails",
+    "ntfy, :tk_canary@, '', 200, works",
+    // The token may publish, but not read.
+    "ntfy, :tk_canary@, '', 403, works",
+    // A proxy asks for a login only for the server's own pages.
+    "ntfy, '', ?tags=a@b, 401, works",
+    "webhook, it:canary@, '', 401, works",
+  })
+  void theDailyProbeNoticesARevokedNtfyToken(
+      String kind, String login, String query, int status, String state) throws Exception {
+    var requests = new CopyOnWriteArrayList<String>();
+    has(
+        "\"%s\": \"%s/...\"".formatted(kind, server()),
+        server().replace("//", "//" + login) + "/T0/canary" + query);
+    assertThat(alice.call("", "test_channels").status()).isZero();
+    web.removeContext("/T0/canary");
+    web.createContext(
+        "/",
+        exchange -> {
+          String path = exchange.getRequestURI().getPath();
+          requests.add(path);
+          exchange.sendResponseHeaders(path.equals("/T0/canary/auth") ? status : 401, -1);
+          exchange.close();
+        });
+
+    pass(86_400);
+    send();
+
+    assertThat(requests).singleElement().isNotEqualTo("/T0/canary");
+    assertThat(alice.run("print_state")).contains("\t" + state).doesNotContain("canary");
+  }
+
   private void send() throws Exception {
     alice.run("for queue in \"${QUEUES[@]}\"; do send_queue \"$queue\"; done");
   }
