@@ -32,6 +32,8 @@
     <futago.args/>
     <!-- What the tests' window runs on; a profile names another where there is no display. -->
     <futago.display/>
+    <!-- JavaFX's classifier for this computer. The profiles named after the other classifiers change it. -->
+    <headless-javafx.platform>linux</headless-javafx.platform>
     <!-- The window's tests at the end, and none of the longest. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- More options for the tests' JVM. -->
@@ -501,19 +503,19 @@
                       <groupId>org.openjfx</groupId>
                       <artifactId>javafx-base</artifactId>
                       <version>${headless-javafx.version}</version>
-                      <classifier>linux</classifier>
+                      <classifier>${headless-javafx.platform}</classifier>
                     </artifactItem>
                     <artifactItem>
                       <groupId>org.openjfx</groupId>
                       <artifactId>javafx-graphics</artifactId>
                       <version>${headless-javafx.version}</version>
-                      <classifier>linux</classifier>
+                      <classifier>${headless-javafx.platform}</classifier>
                     </artifactItem>
                     <artifactItem>
                       <groupId>org.openjfx</groupId>
                       <artifactId>javafx-controls</artifactId>
                       <version>${headless-javafx.version}</version>
-                      <classifier>linux</classifier>
+                      <classifier>${headless-javafx.platform}</classifier>
                     </artifactItem>
                   </artifactItems>
                 </configuration>
@@ -528,14 +530,61 @@
                 <classpathDependencyExclude>org.openjfx:*</classpathDependencyExclude>
               </classpathDependencyExcludes>
               <additionalClasspathElements>
-                <additionalClasspathElement>${headless-javafx}/javafx-base-linux.jar</additionalClasspathElement>
-                <additionalClasspathElement>${headless-javafx}/javafx-graphics-linux.jar</additionalClasspathElement>
-                <additionalClasspathElement>${headless-javafx}/javafx-controls-linux.jar</additionalClasspathElement>
+                <additionalClasspathElement>${headless-javafx}/javafx-base-${headless-javafx.platform}.jar</additionalClasspathElement>
+                <additionalClasspathElement>${headless-javafx}/javafx-graphics-${headless-javafx.platform}.jar</additionalClasspathElement>
+                <additionalClasspathElement>${headless-javafx}/javafx-controls-${headless-javafx.platform}.jar</additionalClasspathElement>
               </additionalClasspathElements>
             </configuration>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>linux-aarch64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <headless-javafx.platform>linux-aarch64</headless-javafx.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>mac</id>
+      <activation>
+        <os>
+          <name>mac os x</name>
+          <arch>x86_64</arch>
+        </os>
+      </activation>
+      <properties>
+        <headless-javafx.platform>mac</headless-javafx.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>mac-aarch64</id>
+      <activation>
+        <os>
+          <name>mac os x</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <headless-javafx.platform>mac-aarch64</headless-javafx.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>win</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <headless-javafx.platform>win</headless-javafx.platform>
+      </properties>
     </profile>
     <profile>
       <!-- Three classes of tests at once, for they wait a third of their time. Not on a display: of two windows only one would have the focus. -->
