@@ -1,12 +1,20 @@
 @echo off
-rem Starts Futago with a Java 25 or later: FUTAGO_JAVA_HOME, JAVA_HOME, then the PATH.
+rem Starts Futago with the Java that came with it, or else with a Java 25 or later: FUTAGO_JAVA_HOME, JAVA_HOME, then the PATH.
 setlocal disabledelayedexpansion
 rem By its short name: Java reads its arguments in the code page, and ends a class path's entry at a semicolon.
 for %%d in ("%~dp0lib") do set "jars=%%~sd\*"
 set "options=-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m --enable-native-access=ALL-UNNAMED"
-for %%j in ("%FUTAGO_JAVA_HOME%\bin\java.exe" "%JAVA_HOME%\bin\java.exe" java.exe) do (
+for %%d in ("%~dp0runtime") do set "runtime=%%~sd"
+for %%j in (java.exe) do set "on_path=%%~dp$PATH:j"
+rem A pipe from a program that does not exist would end this script.
+for %%j in ("%runtime%\bin\java.exe" "%FUTAGO_JAVA_HOME%\bin\java.exe" "%JAVA_HOME%\bin\java.exe" "%on_path%java.exe") do if exist "%%~j" (
   %%j -version 2>&1 | findstr /r /c:"version .2[5-9]" /c:"version .[3-9][0-9]" >nul && set "java=%%~j" && goto start
 )
+if not exist "%runtime%" goto no_java
+rem The included Java might not start if its path has a semicolon or characters that the code page lacks.
+call :cannot_load
+goto failed
+:no_java
 echo futago: Java 25 or later was not found. Install a JDK 25, or set FUTAGO_JAVA_HOME to one. 1>&2
 :failed
 rem Seen also after a double click.
@@ -40,6 +48,7 @@ rem Not every drive has short names.
 :is_loadable
 "%java%" --dry-run -cp "%jars%" futago.app.Futago >nul 2>&1
 if not errorlevel 1 exit /b 0
+:cannot_load
 echo futago: Java cannot load Futago from "%jars%". Unpack the whole archive into a folder with a plain name, such as C:\futago. 1>&2
 rem In the archive this file has the Japanese code page.
 chcp | findstr 932 >nul
