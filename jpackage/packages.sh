@@ -74,7 +74,7 @@ tree() {
 
 tree=$out/tree
 if [[ $wanted == *archives* ]]; then
-  for platform in linux win mac mac-aarch64; do archive $platform; done
+  for platform in linux linux-aarch64 win mac mac-aarch64; do archive $platform; done
 elif [[ $wanted == *win* ]]; then
   archive win
 fi

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Builds the project and runs groups of tests for .ci/run and .ci/full.
 source .ci/lib/packages.sh
+source .ci/lib/programs.sh
 source .ci/lib/results.sh
 
 # A command that Maven is started through, if any.

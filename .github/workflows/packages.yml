@@ -1,44 +1,86 @@
-# Makes the packages that need their own system: an .msi for Windows, a .dmg for each kind of Mac; and those
-# that Linux can make. Nothing in this file has ever been run: there was only a Linux at hand. What was tried
-# there is jpackage with the same options and --type deb, whose program starts, and jpackage/packages.sh.
+# Builds the files of a release, as the artifact "release". docs/install.md says which of its steps have been tested.
 name: packages
 on:
   workflow_dispatch:
   push:
     tags: ["*"]
+permissions:
+  contents: read
+defaults:
+  run: {shell: bash}
 jobs:
   linux:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 25}
-      - run: sudo apt-get install -y rpm zip binutils xvfb xauth libgtk-3-0
+      - run: sudo apt-get update && sudo apt-get install -y rpm zip unzip binutils xvfb xauth libgtk-3-0t64
       - run: jpackage/packages.sh
       - uses: actions/upload-artifact@v4
-        with: {name: linux, path: "target/packages/*.*\ntarget/packages/SHA256SUMS"}
-  own-system:
+        with:
+          name: part-common
+          if-no-files-found: error
+          path: |
+            target/packages/*.deb
+            target/packages/*.rpm
+            target/packages/*.zip
+            target/packages/*.tar.gz
+
+  # jlink and jpackage work only for the platform on which they run.
+  with-java:
+    needs: linux
     strategy:
+      fail-fast: false
       matrix:
         include:
-          - {system: windows-latest, type: msi, icon: ico, options: --win-menu --win-per-user-install}
-          - {system: macos-15-intel, type: dmg, icon: icns}
-          - {system: macos-latest, type: dmg, icon: icns}
+          - {system: ubuntu-latest, archive: linux.tar.gz}
+          - {system: ubuntu-24.04-arm, archive: linux-aarch64.tar.gz}
+          - {system: windows-latest, archive: win.zip, installer: msi}
+          - {system: macos-15-intel, archive: mac.tar.gz, installer: dmg}
+          - {system: macos-latest, archive: mac-aarch64.tar.gz, installer: dmg}
     runs-on: ${{ matrix.system }}
-    defaults:
-      run: {shell: bash}
+    timeout-minutes: 30
+    env:
+      ARCHIVE: ${{ matrix.archive }}
+      INSTALLER: ${{ matrix.installer }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 25}
-      - run: mvn -q package -DskipTests
-      - run: jlink @jpackage/java.options --output target/runtime
-      - run: |
-          jar=$(cd target/futago/lib && ls futago-*[0-9].jar)
-          version=${jar#futago-} version=${version%.jar}
-          # macOS refuses a version that begins with 0: there 0.1.0 is 1.0.
-          [ ${{ matrix.type }} = msi ] || version=${version#0.}
-          jpackage @jpackage/installer.options --type ${{ matrix.type }} --icon jpackage/futago.${{ matrix.icon }} \
-            --runtime-image target/runtime --main-jar "$jar" --app-version "$version" ${{ matrix.options }}
+      - uses: actions/download-artifact@v4
+        with: {name: part-common, path: target/common}
+      - run: jpackage/add-java.sh target/common/futago-*-"$ARCHIVE"
+      - name: Build the installer
+        if: matrix.installer
+        run: |
+          app=$(echo target/with-java/futago-*)
+          jar=$(basename "$app"/lib/futago-*[0-9].jar)
+          version=${jar#futago-}
+          version=${version%.jar}
+          options=(@jpackage/installer.options --type "$INSTALLER" --input "$app/lib" --main-jar "$jar"
+            --runtime-image "$app/runtime")
+          if [ "$INSTALLER" = msi ]; then
+            jpackage "${options[@]}" --app-version "$version" --icon jpackage/futago.ico \
+              --win-menu --win-per-user-install --add-launcher futago-cli=jpackage/console.properties
+          else
+            # macOS rejects a version that begins with 0, so 0.1.0 becomes 1.0.
+            jpackage "${options[@]}" --app-version "${version#0.}" --icon jpackage/futago.icns
+            # jpackage gives both kinds of Mac the same file name.
+            mv target/packages/*.dmg "target/packages/${app##*/}.dmg"
+          fi
       - uses: actions/upload-artifact@v4
-        with: {name: "${{ matrix.system }}", path: target/packages/*.*}
+        with: {name: "part-${{ matrix.archive }}", path: target/packages, if-no-files-found: error}
+
+  release:
+    needs: with-java
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/download-artifact@v4
+        with: {pattern: part-*, merge-multiple: true, path: release}
+      - run: sha256sum -- [Ff]utago* >SHA256SUMS
+        working-directory: release
+      - uses: actions/upload-artifact@v4
+        with: {name: release, path: release}

@@ -84,6 +84,19 @@ class CiGroupsTest {
   }
 
   @Test
+  void pullRequestsRunTheTestCommandOfTheReadme() throws IOException {
+    String command =
+        Files.readAllLines(Path.of("README.md")).stream()
+            .filter(line -> line.contains("# run the tests"))
+            .map(line -> line.substring(0, line.indexOf('#')).strip())
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(Files.readString(Path.of(".github/workflows/tests.yml")))
+        .contains("pull_request:", "- run: " + command + "\n");
+  }
+
+  @Test
   void anExclusionIsSeen() {
     var test = new TaggedTest("futago.ui.frame.TalkTest", "runs", "slow");
 

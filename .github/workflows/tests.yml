@@ -1,0 +1,28 @@
+# Runs the README's test command. The tests need a Linux shell and its programs, so Windows and macOS are left out.
+name: tests
+on:
+  pull_request:
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency:
+  group: tests-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  verify:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [ubuntu-latest, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with: {persist-credentials: false}
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25, cache: maven}
+      - run: sudo apt-get update && sudo apt-get install -y libgtk-3-0t64
+      - run: mvn -q verify
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with: {name: "reports-${{ matrix.system }}", path: target/surefire-reports}
