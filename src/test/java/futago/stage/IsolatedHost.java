@@ -19,8 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// This machine's PostgreSQL programs in private namespaces, without any database cluster. Needs
-/// root.
+/// A host in private namespaces, without any database cluster. Needs root.
 public final class IsolatedHost implements AutoCloseable {
   /// The shell is process 1. It waits in `wait`, so that it reaps the servers that have stopped.
   private static final String SET_UP =
@@ -33,24 +32,48 @@ public final class IsolatedHost implements AutoCloseable {
       wait $!
       """;
 
+  private static final Path INTEGRATIONS =
+      Path.of("src/test/resources/integrations").toAbsolutePath();
+
   private final Process process;
   private final LocalShell shell = new LocalShell("sh", Path.of(FileScripts.SAVE_DIRECTORY));
 
+  /// Starts a host with this machine's programs.
   public IsolatedHost() throws IOException {
+    this(List.of("bash", "-ec", SET_UP));
+  }
+
+  private IsolatedHost(List<String> init) throws IOException {
     var argv =
         new ArrayList<>(
             List.of(
                 "unshare --mount --net --ipc --pid --fork --mount-proc --kill-child".split(" ")));
-    argv.addAll(List.of("bash", "-ec", SET_UP));
+    argv.addAll(init);
     process = new ProcessBuilder(argv).redirectErrorStream(true).start();
     assertThat(process.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
   }
 
+  /// Starts a Debian 13 host that sees the given directory under the same path.
+  public static IsolatedHost debian13(Path shared) throws IOException {
+    return new IsolatedHost(List.of("bash", INTEGRATIONS + "/debian13.sh", shared.toString()));
+  }
+
+  /// Starts a server of `server.sh` on a Debian 13 host, and returns the script's output.
+  public String startServer(String... arguments) {
+    var argv = new ArrayList<>(List.of("bash", INTEGRATIONS + "/server.sh"));
+    argv.addAll(List.of(arguments));
+    return output(Run.asRoot(argv));
+  }
+
+  /// Returns the words that make a command run on this host.
+  public List<String> commandPrefix() {
+    String init = Long.toString(process.children().findFirst().orElseThrow().pid());
+    return List.of("nsenter", "--target", init, "--mount", "--net", "--ipc", "--pid");
+  }
+
   /// Runs a command as a node would.
   public CommandResult run(Run run) {
-    String init = Long.toString(process.children().findFirst().orElseThrow().pid());
-    var argv =
-        new ArrayList<>(List.of("nsenter", "--target", init, "--mount", "--net", "--ipc", "--pid"));
+    var argv = new ArrayList<>(commandPrefix());
     argv.addAll(List.of("env", "PATH=/usr/sbin:/usr/bin", "LC_ALL=C"));
     argv.addAll(Shell.argvForRoot(run));
     LocalShell.Result result = shell.run(Run.asRoot(argv), run.input().bytes());

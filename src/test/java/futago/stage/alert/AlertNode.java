@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 /// Pacemaker and DRBD.
 ///
 /// @param cluster the directory of both nodes
-public record AlertNode(Path cluster, String name) {
+/// @param commandPrefix the words that make a command run on another host; empty for this machine
+public record AlertNode(Path cluster, String name, List<String> commandPrefix) {
   private static final Path STAND_INS =
       Path.of("src/test/resources/alert/stand-ins.sh").toAbsolutePath();
   private static final Pattern DEVICE = Pattern.compile("cs:(\\w+) ro:\\S+ ds:(\\S+)");
@@ -30,6 +31,10 @@ public record AlertNode(Path cluster, String name) {
   private static final long BOOT = 1_700_000_000;
 
   record Result(int status, String output, String error) {}
+
+  public AlertNode(Path cluster, String name) {
+    this(cluster, name, List.of());
+  }
 
   AlertNode install(ClusterSpec spec) throws IOException {
     for (WriteFile file : new AlertFiles(spec).files()) {
@@ -140,6 +145,7 @@ public record AlertNode(Path cluster, String name) {
             .redirectInput(file("input").toFile())
             .redirectOutput(file("output").toFile())
             .redirectError(file("error").toFile());
+    builder.command().addAll(0, commandPrefix);
     builder.environment().clear();
     builder
         .environment()

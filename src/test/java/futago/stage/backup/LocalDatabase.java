@@ -14,14 +14,16 @@ import futago.spec.ClusterSpec;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /// Runs `futago-backup` with the local PostgreSQL and pgBackRest. Everything is in one directory
 /// and needs no network; the data and the repository each have their own tmpfs.
 final class LocalDatabase {
-  private static final String PROGRAMS = "/usr/lib/postgresql/15/bin";
+  private final List<String> commandPrefix;
+  private final String programs;
   private final Path home;
   private final ClusterSpec spec;
 
@@ -34,9 +36,20 @@ final class LocalDatabase {
   /// @param before shell code that sets up access to the repository and writes its secret to the
   ///   file `login`
   LocalDatabase(Path home, String size, String way, String before) throws Exception {
+    this(List.of(), "/usr/lib/postgresql/15/bin", home, size, way + home + "/nas", before);
+  }
+
+  /// @param commandPrefix the words that make a command run on another host that sees `home`
+  /// @param programs PostgreSQL's binary directory
+  /// @param to the repository, as in `cluster.json`
+  LocalDatabase(
+      List<String> commandPrefix, String programs, Path home, String size, String to, String before)
+      throws Exception {
+    this.commandPrefix = commandPrefix;
+    this.programs = programs;
     this.home = home;
-    this.spec = BackupExample.spec("{\"to\": \"%s%s/nas\", \"keepDays\": 7}".formatted(way, home));
-    for (WriteFile file : new BackupFiles(spec).files(PROGRAMS)) {
+    this.spec = BackupExample.spec("{\"to\": \"%s\", \"keepDays\": 7}".formatted(to));
+    for (WriteFile file : new BackupFiles(spec).files(programs)) {
       Path path = Path.of(home + file.path());
       Files.createDirectories(path.getParent());
       Files.writeString(
@@ -68,15 +81,16 @@ final class LocalDatabase {
   /// postgres.
   Said run(String script, String... arguments) throws Exception {
     Path log = Files.createTempFile(home, "said", "");
-    var builder =
-        new ProcessBuilder(
-            Stream.concat(Stream.of("sh", "-ec", script, "-"), Stream.of(arguments)).toList());
+    var argv = new ArrayList<>(commandPrefix);
+    argv.addAll(List.of("env", "--chdir=" + home, "sh", "-ec", script, "-"));
+    argv.addAll(List.of(arguments));
+    var builder = new ProcessBuilder(argv);
     builder
         .environment()
         .putAll(
             Map.of(
                 "PATH",
-                home + "/usr/local/sbin:" + PROGRAMS + ":/usr/sbin:/usr/bin:/bin",
+                home + "/usr/local/sbin:" + programs + ":/usr/sbin:/usr/bin:/bin",
                 "LC_ALL",
                 "C",
                 "PGHOST",
@@ -87,12 +101,7 @@ final class LocalDatabase {
                 home + "/disk/data",
                 "as",
                 "setpriv --reuid postgres --regid postgres --init-groups"));
-    Process process =
-        builder
-            .directory(home.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
+    Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     assertThat(process.waitFor(10, TimeUnit.MINUTES)).as(script).isTrue();
     return new Said(
         process.exitValue(), new String(Files.readAllBytes(log), StandardCharsets.UTF_8).strip());
