@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsServer;
 import futago.command.LocalShell;
 import futago.command.Run;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ final class MockFenceDevice implements AutoCloseable {
     keys.init(KeyStore.getInstance(directory.resolve("device.p12").toFile(), password), password);
     var tls = SSLContext.getInstance("TLS");
     tls.init(keys.getKeyManagers(), null, null);
-    server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(tls));
     server.createContext("/", MockFenceDevice::answer);
     server.start();
