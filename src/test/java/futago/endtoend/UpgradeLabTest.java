@@ -129,8 +129,24 @@ class UpgradeLabTest {
     assertThat(client.serverStartTime()).isEqualTo(serverStart);
   }
 
+  /// The nodes have kept the pgBackRest version of the repository host, which is too old.
   @Test
   @Order(5)
+  void repositoryHost() throws Exception {
+    machines.run(
+        "witness",
+        """
+        sed -i s/bookworm/trixie/ /etc/apt/sources.list && apt-get -q update &&
+        DEBIAN_FRONTEND=noninteractive apt-get -q -y --no-install-recommends install pgbackrest openssh-server
+        """);
+
+    assertThat(CLUSTER.succeeds("update", "--yes")).contains("[update.pgbackrest]");
+
+    assertThat(client.servingHost()).isEqualTo(active);
+  }
+
+  @Test
+  @Order(6)
   void rehearsal() throws Exception {
     assertThat(CLUSTER.upgradeSucceeds("--postgresql", "17", "--rehearse", "--yes"))
         .contains("Expected downtime");
@@ -144,7 +160,7 @@ class UpgradeLabTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"pg_upgrade", "mv"})
-  @Order(6)
+  @Order(7)
   void powerCutDuringTheMajorUpgrade(String command) throws Exception {
     machines.run(active, "touch /run/pause-" + command);
 
@@ -166,7 +182,7 @@ class UpgradeLabTest {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void majorUpgrade() throws Exception {
     beforeTheMajorUpgrade = client.query("app", "SELECT now()");
     application.awaitWrites();
@@ -187,7 +203,7 @@ class UpgradeLabTest {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void restoreFromTheOldVersion() throws Exception {
     CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
 
@@ -197,7 +213,7 @@ class UpgradeLabTest {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void applyAndPowerCut() throws Exception {
     String serverStart = client.serverStartTime();
     CLUSTER.spec().withObject("/postgresql/settings").put("work_mem", "8MB");
@@ -213,7 +229,7 @@ class UpgradeLabTest {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void rollback() throws Exception {
     List<String> hashes = client.rowHashes();
     CLUSTER.asSuperuser("DELETE FROM film_actor");

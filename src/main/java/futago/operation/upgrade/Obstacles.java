@@ -9,6 +9,7 @@ import futago.operation.Proposal;
 import futago.operation.build.Site;
 import futago.operation.upgrade.UpgradeOutput.Result;
 import futago.remote.RemoteException;
+import futago.spec.BackupRepository;
 import futago.spec.NodeSpec;
 import futago.stage.DatabaseSoftware;
 import futago.text.Message;
@@ -103,13 +104,15 @@ record Obstacles(
     if (site.spec().backup().isEmpty() || !PGBACKREST.containsKey(version)) {
       return findings;
     }
+    boolean onHost =
+        site.spec().backup().orElseThrow().repository().kind() == BackupRepository.Kind.HOST;
     for (NodeSpec node : site.spec().nodes()) {
       String release =
           site.cluster().probe(node, List.of(PGBACKREST_VERSION)).text(PGBACKREST_VERSION);
       if (Integer.parseInt(release.replaceFirst("2\\.(\\d+).*", "$1")) < PGBACKREST.get(version)) {
         findings.add(
             Finding.of(
-                "upgrade.obstacle.pgbackrest",
+                onHost ? "upgrade.obstacle.pgbackrest-host" : "upgrade.obstacle.pgbackrest",
                 release,
                 node.name(),
                 version,
