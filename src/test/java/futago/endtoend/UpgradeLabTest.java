@@ -136,7 +136,7 @@ class UpgradeLabTest {
     machines.run(
         "witness",
         """
-        sed -i s/bookworm/trixie/ /etc/apt/sources.list && apt-get -q update &&
+        sed -i s/bookworm/trixie/ /etc/apt/sources.list.d/* && apt-get -q update &&
         DEBIAN_FRONTEND=noninteractive apt-get -q -y --no-install-recommends install pgbackrest openssh-server
         """);
 
