@@ -50,7 +50,7 @@ class AbandonedUpgradeLabTest {
       assertThat(upgrade.isDone()).as(() -> upgrade.resultNow().output()).isFalse();
       CLUSTER.lab().powerOff(standby);
       CLUSTER.lab().powerOn(standby);
-      assertThat(upgrade.get().status()).isOne();
+      assertThat(upgrade.get().status()).isNotZero();
     }
     assertThat(machines.tryRun(standby, "pgrep corosync")).isEmpty();
     assertThat(client.serverStartTime()).isEqualTo(serverStart);

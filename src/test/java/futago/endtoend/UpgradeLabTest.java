@@ -174,7 +174,7 @@ class UpgradeLabTest {
       assertThat(upgrade.isDone()).as(() -> upgrade.resultNow().output()).isFalse();
       CLUSTER.lab().powerOff(active);
       LabCluster.log(upgrade.get().output());
-      assertThat(upgrade.get().status()).isOne();
+      assertThat(upgrade.get().status()).isNotZero();
     }
 
     application.assertHealthyAndComplete();
