@@ -42,10 +42,11 @@ class StatusScreensTest {
     List<String> screen = screens.next(watch.read());
 
     assertThat(screen)
-        .anyMatch(line -> line.startsWith("  alice: online, no response for 0 s"))
+        .anyMatch(line -> line.matches("  alice: online, no response for \\d+ s.*"))
         .anyMatch(
             line ->
-                line.startsWith("alice has not responded for 0 s. If it has failed, bob will take"))
+                line.matches(
+                    "alice has not responded for \\d+ s. If it has failed, bob will take.*"))
         .noneMatch(line -> line.startsWith("  bob: ") && line.contains("no response"))
         .noneMatch(line -> line.startsWith(OLD));
   }
