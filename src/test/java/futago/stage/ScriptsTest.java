@@ -200,7 +200,7 @@ class ScriptsTest {
   void saysWhoWroteItAndHowToUndoIt(Path template) throws Exception {
     List<String> lines =
         Files.readAllLines(template).stream().filter(line -> !line.startsWith("#!")).toList();
-    assertThat(lines.getFirst()).startsWith("# Written by Futago");
+    assertThat(lines.getFirst()).matches("(#|//) Written by Futago.*");
     assertThat(String.join("\n", lines.subList(0, 2))).contains("To undo: futago remove");
   }
 }
