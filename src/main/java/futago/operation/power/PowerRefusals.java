@@ -55,7 +55,7 @@ record PowerRefusals(ClusterStatus status) {
       return strayDrbd;
     }
     return status.currentView().isEmpty()
-        ? retryable("cluster.refused.no-dc")
+        ? retryable(Finding.of("cluster.refused.no-dc"))
         : ofView(status.currentView().get(), running);
   }
 
@@ -66,10 +66,10 @@ record PowerRefusals(ClusterStatus status) {
     for (NodeState node : view.nodes()) {
       boolean answered = status.report(node.name()).filter(NodeReport::answered).isPresent();
       if (node.online() && !answered) {
-        return retryable("power.refused.silent-member", node.name());
+        return retryable(Finding.of("power.refused.silent-member", node.name()));
       }
       if (running.contains(node.name()) && (!node.online() || node.pending())) {
-        return retryable("power.refused.outsider", node.name(), manualStop());
+        return retryable(Finding.of("power.refused.outsider", node.name(), manualStop()));
       }
     }
     return view.primitives()
@@ -97,7 +97,7 @@ record PowerRefusals(ClusterStatus status) {
     return ManualCommands.of(status.platform()).stop();
   }
 
-  private static Optional<Proposal.Refused> retryable(String key, Object... arguments) {
-    return Optional.of(new Proposal.Refused(Finding.of(key, arguments), true));
+  private static Optional<Proposal.Refused> retryable(Finding why) {
+    return Optional.of(new Proposal.Refused(why, true));
   }
 }
