@@ -14,6 +14,7 @@ import futago.platform.ConfigurationTool;
 import futago.platform.Platforms;
 import futago.spec.PlatformName;
 import futago.text.Texts;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -78,7 +79,7 @@ class RealFenceAgentsTest {
     String has = String.valueOf(conditions);
     // A socket that is bound but does not listen keeps its port closed.
     try (var closed = new Socket()) {
-      closed.bind(new InetSocketAddress("127.0.0.1", 0));
+      closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       int port = has.contains("closed") ? closed.getLocalPort() : device.port();
       PlanInput input =
           input(
