@@ -23,13 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("integrations")
 class PostgresqlVersionsTest {
   private static final int OCF_NOT_RUNNING = 7;
-  private static final String SPEC =
-      """
-      {"name": "pgha", "virtualIp": {"address": "10.20.30.200"}, "drbd": {"disk": {"device": "/dev/vdb"}},
-       "nodes": [{"name": "a", "address": "10.20.30.1", "interface": "eth0"},
-                 {"name": "b", "address": "10.20.30.2", "interface": "eth0"}],
-       "postgresql": {"version": "%s"}}
-      """;
 
   /// A tmpfs with DRBD's device name takes the place of the data disk. conda-forge's psql looks for
   /// the socket in /tmp.
@@ -65,7 +58,7 @@ class PostgresqlVersionsTest {
   @ValueSource(strings = {"13", "18"})
   void theAgentRunsTheServerAndTheHealthCheckFollowsIt(String version) throws Exception {
     programs = "/var/cache/futago/postgresql/%s/bin".formatted(version);
-    ClusterSpec spec = SpecReader.parse(SPEC.formatted(version));
+    ClusterSpec spec = specWith(version);
     host.script(SET_UP, programs, HealthProgram.RUN_DIRECTORY, HealthProgram.STATE_DIRECTORY);
     install(AgentFiles.files());
     install(new HealthFiles(spec, programs + "/psql").files());
@@ -121,5 +114,16 @@ class PostgresqlVersionsTest {
           Run.script("install -D /dev/stdin \"$1\"", file.path())
               .withInput(new Content.Text(file.content().shown())));
     }
+  }
+
+  private static ClusterSpec specWith(String version) throws Exception {
+    return SpecReader.parse(
+        """
+        {"name": "pgha", "virtualIp": {"address": "10.20.30.200"}, "drbd": {"disk": {"device": "/dev/vdb"}},
+         "nodes": [{"name": "a", "address": "10.20.30.1", "interface": "eth0"},
+                   {"name": "b", "address": "10.20.30.2", "interface": "eth0"}],
+         "postgresql": {"version": "%s"}}
+        """
+            .formatted(version));
   }
 }
