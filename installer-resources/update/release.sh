@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # update.sh sets the other variables.
+# shellcheck disable=SC2034,SC2154 # The three files share their variables.
 # The node's part of "futago upgrade --os". Futago sends it with apt.sh and update.sh.
 
 OLD_RELEASE={{oldRelease}}
@@ -166,10 +166,12 @@ pin_interface_names() {
   local path name properties link
   for path in /sys/class/net/*; do
     name=${path##*/}
-    [ -e "$path/device" ] && properties=$(udevadm info --query=property "$path") || continue
+    [ -e "$path/device" ] || continue
+    properties=$(udevadm info --query=property "$path") || continue
     grep -qx 'ID_NET_LINK_FILE=.*/lib/systemd/network/99-default.link' <<<"$properties" || continue
     # The kernel's own names, such as eth0, are not udev's to assign.
-    [ "$(cat "$path/name_assign_type" 2>/dev/null)" = 4 ] && link=$(ip -o link show dev "$name") || continue
+    [ "$(cat "$path/name_assign_type" 2>/dev/null)" = 4 ] || continue
+    link=$(ip -o link show dev "$name") || continue
     [[ $link =~ permaddr\ ([0-9a-f:]{17}) || $link =~ link/ether\ ([0-9a-f:]{17}) ]] || continue
     mkdir -p /etc/systemd/network &&
       printf '# Written by Futago before the upgrade to %s.\n[Match]\nPermanentMACAddress=%s\n\n[Link]\nName=%s\n' \
