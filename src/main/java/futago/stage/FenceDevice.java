@@ -63,9 +63,14 @@ public record FenceDevice(NodeSpec node, FencingSpec spec) {
 
   /// Returns the options that Pacemaker gets, without the secret.
   public SortedMap<String, String> options(Platform platform) {
+    return options(RenamedOptions.of(platform));
+  }
+
+  /// Returns the options for a configuration tool with that behavior.
+  public SortedMap<String, String> options(RenamedOptions renamed) {
     var options = new TreeMap<>(spec.options());
     keepCertificateChecks(options);
-    addRequiredDefaults(options, RenamedOptions.of(platform));
+    addRequiredDefaults(options, renamed);
     return options;
   }
 

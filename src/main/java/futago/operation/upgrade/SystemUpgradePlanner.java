@@ -81,6 +81,7 @@ record SystemUpgradePlanner(UpgradeSite site, NodeRelease active, NodeRelease st
     } else if (!hosts.changes().isEmpty()) {
       obstacles.add(Finding.of("upgrade.obstacle.unapplied"));
     }
+    obstacles.addAll(FenceOptions.obstacles(site.cluster()));
     PendingUpdates.read(site.cluster(), site.status()).nodes().stream()
         .filter(node -> !node.packages().isEmpty())
         .map(node -> Finding.of("release.obstacle.updates", node.node(), node.packages().size()))

@@ -3,6 +3,7 @@ package futago.stage.ossettings;
 import futago.command.Probe;
 import futago.command.Shell;
 import futago.spec.NearestName;
+import futago.stage.FenceDevice;
 import futago.stage.RenamedOptions;
 import futago.text.Message;
 import java.io.StringReader;
@@ -21,7 +22,7 @@ import javax.xml.stream.XMLStreamReader;
 
 /// The options that a fence agent declares. crmsh and pcs reject a fence device that contradicts
 /// them, but only after the disks have been formatted.
-record FenceMetadata(List<Parameter> parameters) {
+public record FenceMetadata(List<Parameter> parameters) {
   /// Matches the options that Pacemaker accepts for every fence device and does not pass on.
   static final Predicate<String> IS_FOR_PACEMAKER =
       Pattern.compile(
@@ -34,10 +35,10 @@ record FenceMetadata(List<Parameter> parameters) {
   /// @param required false for a former name, which is listed as an option of its own
   /// @param formerName empty if the option has never been renamed
   /// @param defaultValue empty if the option has no default
-  record Parameter(String name, boolean required, String formerName, String defaultValue) {}
+  public record Parameter(String name, boolean required, String formerName, String defaultValue) {}
 
   /// Returns a probe that prints the agent's metadata, or answers no if the agent is not installed.
-  static Probe probe(String agent) {
+  public static Probe probe(String agent) {
     return Probe.yesOrNo(
         "fence-metadata",
         "(?s).*",
@@ -51,7 +52,7 @@ record FenceMetadata(List<Parameter> parameters) {
   }
 
   /// Parses the output of [#probe]; empty if it is not complete metadata.
-  static Optional<FenceMetadata> parse(String xml) {
+  public static Optional<FenceMetadata> parse(String xml) {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     var parameters = new ArrayList<Parameter>();
@@ -89,11 +90,17 @@ record FenceMetadata(List<Parameter> parameters) {
     return Objects.requireNonNullElse(reader.getAttributeValue(null, name), "");
   }
 
-  /// Returns one sentence for each unknown option and each missing one.
-  ///
+  /// Returns one sentence for each unknown option of the device and each missing one, or empty if a
+  /// configuration tool with that behavior accepts the device.
+  public Optional<Message> problems(FenceDevice device, RenamedOptions renamed) {
+    return problems(device.options(renamed).keySet(), device.spec().secret(), renamed).stream()
+        .reduce((one, other) -> Message.of("stage.fence-option.and", one, other));
+  }
+
   /// @param options the names of the device's options
   /// @param secret the name of the option that holds the device's secret
-  List<Message> problems(Set<String> options, Optional<String> secret, RenamedOptions renamed) {
+  private List<Message> problems(
+      Set<String> options, Optional<String> secret, RenamedOptions renamed) {
     List<String> known = parameters.stream().map(Parameter::name).toList();
     var problems = new ArrayList<Message>();
     for (String option : options) {

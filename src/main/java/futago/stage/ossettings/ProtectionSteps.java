@@ -83,12 +83,7 @@ record ProtectionSteps(PlanInput input) {
     }
     return metadata
         .get()
-        .problems(
-            device.options(input.platform()).keySet(),
-            device.spec().secret(),
-            RenamedOptions.of(input.platform()))
-        .stream()
-        .reduce((one, other) -> Message.of("stage.fence-option.and", one, other))
+        .problems(device, RenamedOptions.of(input.platform()))
         .flatMap(
             all ->
                 context.refused("stage.conflict.fence-options", device.node().name(), agent, all));
