@@ -14,6 +14,8 @@ readonly CORRUPTION_MESSAGES='invalid page in block|(missing|unexpected) chunk (
 
 # SQL for the label of a row of pg_class.
 readonly OBJECT_LABEL="regexp_replace(c.oid::regclass::text, '[[:cntrl:]]', '?', 'g')"
+# SQL for a row of pg_index. 950 and 951 are the collations C and POSIX.
+readonly DEPENDS_ON_COLLATION="indexprs IS NOT NULL OR NOT indcollation::oid[] <@ '{0,950,951}'"
 
 # run_checks QUERY: the query returns a kind, a label and a statement. Runs each statement, whatever became of the
 # others, and prints "KIND LABEL SQLSTATE ROWS ERROR".
@@ -39,11 +41,22 @@ list_unlogged_tables() {
   [ -z "$tables" ] || printf 'unlogged\t%s\n' "$(comma_separated <<<"$tables")"
 }
 
+# Whether another version of the C library or of ICU has sorted this database's text, as on the other node during a
+# system upgrade. The second query fails before PostgreSQL 15, which does not record the version for a database.
+has_other_collation_version() {
+  [ -n "$(sql "SELECT true FROM pg_collation WHERE CASE WHEN oid IN (SELECT unnest(indcollation::oid[]) FROM pg_index)
+      THEN collversion <> pg_collation_actual_version(oid) END;
+    SELECT true FROM pg_database WHERE CASE WHEN datname = current_database()
+      THEN datcollversion <> pg_database_collation_actual_version(oid) END" 2>/dev/null)" ]
+}
+
 # Changes the copy. verify_heapam, which PostgreSQL 13 lacks, returns what it finds instead of raising an error.
 run_amcheck() {
   local -x PGOPTIONS="$PGOPTIONS -c session_replication_role=replica"
+  local sorted_elsewhere=false
   sql 'CREATE EXTENSION IF NOT EXISTS amcheck SCHEMA pg_catalog' || return
-  run_checks "SELECT 'other', $OBJECT_LABEL, CASE proname
+  ! has_other_collation_version || sorted_elsewhere=$DEPENDS_ON_COLLATION
+  run_checks "SELECT CASE WHEN $sorted_elsewhere THEN 'sorted-elsewhere' ELSE 'other' END, $OBJECT_LABEL, CASE proname
         WHEN 'bt_index_check' THEN format('SELECT %s.bt_index_check(%s, true)', pronamespace::regnamespace, c.oid)
         ELSE format(\$\$SELECT 'other', %L, 'XX001', 0, msg FROM %s.verify_heapam(%s, check_toast => true) LIMIT 1\$\$,
           $OBJECT_LABEL, pronamespace::regnamespace, c.oid) END
@@ -62,6 +75,10 @@ classify_checks() {
     $1 == "unlogged" { print }
     NF < 5 { next }
     $3 == "00000" { if ($1 == "table") print "counted", database, $2, $4; next }
+    $1 == "sorted-elsewhere" && $3 == "XX002" {
+      print "not-checked", database "." $2, "collation version mismatch: " $5
+      next
+    }
     {
       object = $1 == "database" ? database : database "." $2
       if (!seen[object]++) print ($3 ~ /^XX00[12]$/ || $5 ~ corruption ? "corrupt" : "not-checked"), object, $5

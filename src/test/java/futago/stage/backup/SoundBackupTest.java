@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A physically sound backup can be restored whatever the database contains, and only real
 /// corruption is called corruption.
@@ -143,6 +145,32 @@ class SoundBackupTest {
     assertThat(sql(allowed)).isEqualTo("f");
     assertThat(here.restoreEverything("last " + moment)).contains("counted\tclosed\tpublic.t\t1");
     assertThat(sql(allowed)).isEqualTo("f");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "default,  pg_database SET datcollversion = '1' WHERE datname = 'names'",
+    "de-x-icu, pg_collation SET collversion = '1' WHERE collname = 'de-x-icu'"
+  })
+  void anIndexInAnotherOrderIsCorruptOnlyIfThisCollationVersionHasSortedIt(
+      String collation, String otherVersion) throws Exception {
+    here.must("createdb -T template0 -E UTF8 --locale-provider=icu --icu-locale=de names");
+    here.sql(
+        "names",
+        """
+        CREATE TABLE person AS SELECT unnest(ARRAY['a', 'B', 'c', 'D']) AS name;
+        CREATE INDEX by_name ON person (name COLLATE "C");
+        UPDATE pg_index SET indcollation = (SELECT oid FROM pg_collation WHERE collname = '%s')::text::oidvector
+          WHERE indexrelid = 'by_name'::regclass\
+        """
+            .formatted(collation));
+    here.must("futago-backup make ''");
+    assertThat(here.cause(DRILL)).isEqualTo("corrupt");
+
+    here.sql("names", "UPDATE " + otherVersion);
+
+    assertThat(here.must("futago-backup " + DRILL))
+        .contains("not-checked\tnames.public.by_name\tcollation version mismatch", "proven");
   }
 
   @Test
