@@ -24,6 +24,8 @@ superuser_environment() {
   PGOPTIONS="$PGOPTIONS -c standard_conforming_strings=on -c array_nulls=on -c transform_null_equals=off"
   PGOPTIONS="$PGOPTIONS -c quote_all_identifiers=off -c DateStyle=ISO,MDY -c IntervalStyle=postgres"
   PGOPTIONS="$PGOPTIONS -c client_min_messages=error -c lc_messages=C"
+  # JIT spends seconds on compiling a catalog query that takes milliseconds.
+  [ "$superuser_version" -lt 1100 ] || PGOPTIONS="$PGOPTIONS -c jit=off"
   [ "$superuser_version" -lt 904 ] || PGOPTIONS="$PGOPTIONS -c session_preload_libraries="
   [ "$superuser_version" -lt 906 ] || PGOPTIONS="$PGOPTIONS -c idle_in_transaction_session_timeout=0"
   [ "$superuser_version" -lt 1400 ] || PGOPTIONS="$PGOPTIONS -c idle_session_timeout=0"
