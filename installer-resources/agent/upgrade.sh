@@ -5,6 +5,8 @@
 
 # The upgrade's job locks this file, which has its process ID, for as long as it needs the server to be stopped.
 readonly HOLD=$RUN_DIRECTORY/hold
+# A recurring monitor waits this long for the hold's end, so that the server starts at once.
+readonly HOLD_WAIT_SECONDS=10
 readonly PRIVATE_PORT=50432
 readonly UPGRADE_DIRECTORY=${DATA%/*}/futago-upgrade
 
@@ -26,10 +28,8 @@ is_held() {
 # server. Pacemaker then records no failure, and the server belongs to Pacemaker's service as usual.
 follow_hold() {
   [ -e "$HOLD" ] || return 0
-  if is_held || ! is_recurring; then
-    publish busy-load
-    exit "$OCF_SUCCESS"
-  fi
+  publish busy-load
+  is_recurring && flock --shared --timeout "$HOLD_WAIT_SECONDS" "$HOLD" true || exit "$OCF_SUCCESS"
   find_postmaster
   start
 }

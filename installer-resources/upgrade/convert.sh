@@ -121,6 +121,8 @@ convert() {
   carry_over_configuration "$1"
   run_pg_upgrade "$@"
   rm -rf "$work/new/pg_upgrade_output.d"
+  # The switch has to wait until the copy is on the disk.
+  sync -f "$work" &
   start_private_server "$work/new"
   describe new "$QUICK_FACTS_SQL"
   compare_facts
@@ -184,8 +186,8 @@ do_analyze() {
 # Ends the servers and programs of a job, and deletes its files.
 do_clean_up() {
   local process
-  for process in /proc/[0-9]*; do
-    [[ $(readlink "$process/cwd")/ != "$work"/* ]] || kill -KILL "${process#/proc/}"
+  for process in $(pgrep -u postgres); do
+    [[ $(readlink "/proc/$process/cwd")/ != "$work"/* ]] || kill -KILL "$process"
   done 2>/dev/null
   # The agent would take a private server in the live directory for the real one.
   if [ "$(sed -n 4p "$data/postmaster.pid" 2>/dev/null)" = "$PRIVATE_PORT" ]; then

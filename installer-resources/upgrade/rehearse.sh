@@ -3,9 +3,6 @@
 # Upgrades a copy while the database serves. pg_upgrade links the copy's files, so the rehearsal needs no more space
 # than the upgrade, and the time for making the copy stands for the copying that the real pg_upgrade does.
 
-# Pacemaker's next monitor, and the start of the server.
-readonly RESTART_MILLISECONDS=2000
-
 # timed COMMAND...: adds its duration to the downtime.
 timed() {
   local began
@@ -39,7 +36,7 @@ check_maintenance() {
 
 # rehearse VERSION
 do_rehearse() {
-  local downtime=$RESTART_MILLISECONDS
+  local downtime=0
   new_version=$1
   connect_to_live_server
   create_new_directory
@@ -51,6 +48,11 @@ do_rehearse() {
   timed describe old "$QUICK_FACTS_SQL"
   timed stop_server "$work/copy"
   timed convert "$work/copy" --link
+  # The upgrade stops and starts each version once more.
+  for _ in old new; do
+    timed stop_server "$work/new"
+    timed start_private_server "$work/new"
+  done
   mv "$work/old.rows" "$work/old.facts"
   describe new "$ALL_SCHEMAS_SQL $ROWS_SQL $CATALOG_SQL"
   compare_facts
