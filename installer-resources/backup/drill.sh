@@ -27,6 +27,7 @@ run_drill() {
   corruption=$(describe_corruption)
   [ -z "$corruption" ] || fail_with corrupt "$corruption"
   report_findings not-checked
+  report_findings other-collation
   if [ ${#checks[@]} = 1 ]; then result indexes-unchecked; else result indexes-checked; fi
   result proven "$1"
 }

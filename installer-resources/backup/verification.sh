@@ -2,7 +2,7 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # Looks for corruption in the restored copy in $into. Only an error that means corruption counts as such. Any other
 # error leaves one object unchecked. The findings are lines with tabs between their fields:
-#   counted DATABASE TABLE ROWS | unlogged TABLES | corrupt OBJECT ERROR | not-checked OBJECT ERROR
+#   counted DATABASE TABLE ROWS | unlogged TABLES | corrupt OBJECT ERROR | not-checked OBJECT ERROR | other-collation INDEX
 
 readonly MAXIMUM_REPORTED_OBJECTS=20
 # PostgreSQL reports some corruption without the SQLSTATE XX001 or XX002, and a failed login comes without any.
@@ -12,10 +12,10 @@ readonly CORRUPTION_MESSAGES='invalid page in block|(missing|unexpected) chunk (
 '|could not (open file|read blocks? .* in file) "(base|global|pg_tblspc)/|could not access status of transaction'\
 '|MultiXactId [0-9]+ (has not been created yet|does no longer exist)|invalid memory alloc request size [0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]'
 
+readonly DEFAULT_COLLATION=100
+
 # SQL for the label of a row of pg_class.
 readonly OBJECT_LABEL="regexp_replace(c.oid::regclass::text, '[[:cntrl:]]', '?', 'g')"
-# SQL for a row of pg_index. 950 and 951 are the collations C and POSIX.
-readonly DEPENDS_ON_COLLATION="indexprs IS NOT NULL OR NOT indcollation::oid[] <@ '{0,950,951}'"
 
 # run_checks QUERY: the query returns a kind, a label and a statement. Runs each statement, whatever became of the
 # others, and prints "KIND LABEL SQLSTATE ROWS ERROR".
@@ -41,22 +41,24 @@ list_unlogged_tables() {
   [ -z "$tables" ] || printf 'unlogged\t%s\n' "$(comma_separated <<<"$tables")"
 }
 
-# Whether another version of the C library or of ICU has sorted this database's text, as on the other node during a
-# system upgrade. The second query fails before PostgreSQL 15, which does not record the version for a database.
-has_other_collation_version() {
-  [ -n "$(sql "SELECT true FROM pg_collation WHERE CASE WHEN oid IN (SELECT unnest(indcollation::oid[]) FROM pg_index)
+# Prints the OIDs of the collations that another version of the C library or of ICU has sorted, as on the other node
+# during a system upgrade. The second query fails before PostgreSQL 15, which records no version for a database.
+outdated_collations() {
+  sql "SELECT oid FROM pg_collation WHERE CASE WHEN oid IN (SELECT unnest(indcollation::oid[]) FROM pg_index)
       THEN collversion <> pg_collation_actual_version(oid) END;
-    SELECT true FROM pg_database WHERE CASE WHEN datname = current_database()
-      THEN datcollversion <> pg_database_collation_actual_version(oid) END" 2>/dev/null)" ]
+    SELECT $DEFAULT_COLLATION FROM pg_database WHERE CASE WHEN datname = current_database()
+      THEN datcollversion <> pg_database_collation_actual_version(oid) END" 2>/dev/null | paste -s -d ,
 }
 
 # Changes the copy. verify_heapam, which PostgreSQL 13 lacks, returns what it finds instead of raising an error.
 run_amcheck() {
   local -x PGOPTIONS="$PGOPTIONS -c session_replication_role=replica"
-  local sorted_elsewhere=false
+  local outdated
   sql 'CREATE EXTENSION IF NOT EXISTS amcheck SCHEMA pg_catalog' || return
-  ! has_other_collation_version || sorted_elsewhere=$DEPENDS_ON_COLLATION
-  run_checks "SELECT CASE WHEN $sorted_elsewhere THEN 'sorted-elsewhere' ELSE 'other' END, $OBJECT_LABEL, CASE proname
+  outdated=$(outdated_collations)
+  # An index can use the default collation without naming it, as for the strings inside jsonb.
+  run_checks "SELECT CASE WHEN (indcollation::oid[] || $DEFAULT_COLLATION::oid) && '{$outdated}' THEN 'outdated' ELSE 'other' END,
+      $OBJECT_LABEL, CASE proname
         WHEN 'bt_index_check' THEN format('SELECT %s.bt_index_check(%s, true)', pronamespace::regnamespace, c.oid)
         ELSE format(\$\$SELECT 'other', %L, 'XX001', 0, msg FROM %s.verify_heapam(%s, check_toast => true) LIMIT 1\$\$,
           $OBJECT_LABEL, pronamespace::regnamespace, c.oid) END
@@ -75,10 +77,7 @@ classify_checks() {
     $1 == "unlogged" { print }
     NF < 5 { next }
     $3 == "00000" { if ($1 == "table") print "counted", database, $2, $4; next }
-    $1 == "sorted-elsewhere" && $3 == "XX002" {
-      print "not-checked", database "." $2, "collation version mismatch: " $5
-      next
-    }
+    $1 == "outdated" && $5 ~ /^(cross page )?(item order|high key) invariant violated/ { print "other-collation", database "." $2; next }
     {
       object = $1 == "database" ? database : database "." $2
       if (!seen[object]++) print ($3 ~ /^XX00[12]$/ || $5 ~ corruption ? "corrupt" : "not-checked"), object, $5

@@ -61,6 +61,7 @@ public final class BackupProgram {
           "setting-disabled",
           "setting-added",
           "not-checked",
+          "other-collation",
           "more-not-checked",
           "corruption-kept",
           "view-not-refreshed",
@@ -110,6 +111,7 @@ public final class BackupProgram {
           case "fallback" -> Message.of("backups.said.fallback", value, detail);
           case "rows" -> Message.of("backups.said.rows", value, detail, fields.get(3));
           case "counted" -> Message.of("backups.said.counted", value, detail, fields.get(3));
+          case "other-collation" -> Message.of("backups.said.other-collation", value);
           case "not-checked" -> Message.of("backups.said.not-checked", value, detail);
           case "setting-disabled" -> Message.of("backups.said.setting-disabled", value, detail);
           case "view-not-refreshed" -> Message.of("backups.said.view-not-refreshed", value, detail);

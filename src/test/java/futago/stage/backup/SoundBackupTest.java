@@ -152,7 +152,7 @@ class SoundBackupTest {
     "default,  pg_database SET datcollversion = '1' WHERE datname = 'names'",
     "de-x-icu, pg_collation SET collversion = '1' WHERE collname = 'de-x-icu'"
   })
-  void anIndexInAnotherOrderIsCorruptOnlyIfThisCollationVersionHasSortedIt(
+  void anotherCollationVersionExplainsAWrongOrderButNotADamagedPage(
       String collation, String otherVersion) throws Exception {
     here.must("createdb -T template0 -E UTF8 --locale-provider=icu --icu-locale=de names");
     here.sql(
@@ -170,7 +170,15 @@ class SoundBackupTest {
     here.sql("names", "UPDATE " + otherVersion);
 
     assertThat(here.must("futago-backup " + DRILL))
-        .contains("not-checked\tnames.public.by_name\tcollation version mismatch", "proven");
+        .contains("other-collation\tnames.public.by_name", "proven");
+
+    here.must(
+        """
+        file=$PGDATA/$(psql -XAt names -c "SELECT pg_relation_filepath('by_name')"); $as pg_ctl stop
+        dd if=/dev/zero bs=8192 seek=1 count=1 conv=notrunc of=$file; $as pg_ctl start -l socket/log
+        futago-backup make '' full
+        """);
+    assertThat(here.cause(DRILL)).isEqualTo("corrupt");
   }
 
   @Test
