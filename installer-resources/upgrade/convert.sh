@@ -118,17 +118,20 @@ rebuild_icu_indexes() {
 
 # convert DIRECTORY [OPTION...]: compares the result with old.facts, and leaves its server running.
 convert() {
+  local flush
   carry_over_configuration "$1"
   run_pg_upgrade "$@"
   rm -rf "$work/new/pg_upgrade_output.d"
-  # The switch has to wait until the copy is on the disk.
+  # The copy goes to the disk while it is compared. Only this first flush would report a write error.
   sync -f "$work" &
+  flush=$!
   start_private_server "$work/new"
   describe new "$QUICK_FACTS_SQL"
   compare_facts
   # The two servers can be linked to different versions of ICU, which sort differently.
   [ "$(icu_version "$old_version")" = "$(icu_version "$new_version")" ] || step reindex for_each_database rebuild_icu_indexes
   [ ! -e "$work/new/$COLLATION_RECORD" ] || step reindex sed -i "s/^icu .*/$(icu_version "$new_version")/" "$work/new/$COLLATION_RECORD"
+  wait "$flush" || fail_with flush
 }
 
 # prepare VERSION: what can be done while the database serves.
