@@ -47,6 +47,9 @@ final class NodeConfiguration {
     if (lines.contains("fencing")) {
       sections.add("nodes[].fencing");
     }
+    if (!values("witness").isEmpty()) {
+      sections.add("witness");
+    }
     if (facts.yes(BackupProbes.SET_UP)) {
       sections.add("backup");
     }
@@ -110,7 +113,7 @@ final class NodeConfiguration {
     var fields = new HashMap<>(applied.fields());
     platform.ifPresent(name -> fields.put("platform", name.id()));
     if (!hasData()) {
-      // The record does not follow a major upgrade.
+      // The record can be older than a major upgrade.
       values("configured").forEach(version -> fields.put("postgresql.version", version));
     }
     if (!hasRecord()) {

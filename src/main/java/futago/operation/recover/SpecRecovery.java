@@ -85,6 +85,8 @@ public record SpecRecovery(Function<NodeSpec, NodeAccess> access) {
       why = Message.of("recover.not-mounted", peer.name());
     } catch (RemoteException e) {
       why = e.userMessage();
+    } catch (PlanningException e) {
+      why = e.problems().getFirst();
     }
     return new Result(
         spec,
@@ -138,14 +140,24 @@ public record SpecRecovery(Function<NodeSpec, NodeAccess> access) {
   }
 
   private static Stream<Message> gaps(NodeConfiguration source, ClusterSpec spec) {
-    var missing = new ArrayList<>(source.sections());
-    if (source.hasRecord()) {
-      missing.retainAll(spec.alerts().channels().isEmpty() ? List.of("alerts") : List.of());
-    }
+    List<String> missing =
+        source.sections().stream().filter(section -> lacks(spec, section)).toList();
     return Stream.concat(
         Stream.of(Message.of("recover.gap.no-record")).filter(_ -> !source.hasRecord()),
         Stream.of(Message.of("recover.gap.sections", String.join(", ", missing)))
             .filter(_ -> !missing.isEmpty()));
+  }
+
+  /// Even a complete record can lack a section, because a run writes it only near its end.
+  private static boolean lacks(ClusterSpec spec, String section) {
+    return switch (section) {
+      case "nodes[].fencing" -> spec.act().fencing().isEmpty();
+      case "witness" -> spec.witness().isEmpty();
+      case "backup" -> spec.backup().isEmpty();
+      case "alerts" -> spec.alerts().channels().isEmpty();
+      case "prometheus" -> spec.alerts().prometheus().isEmpty();
+      default -> throw new IllegalArgumentException(section);
+    };
   }
 
   private static PlanningException unusable(Stream<Message> problems) {

@@ -148,6 +148,28 @@ class SpecRecoveryTest {
   }
 
   @Test
+  void sectionsThatAreNewerThanTheRecordAreNamed() throws Exception {
+    Path record = reachable.get(ALICE).file(AppliedSpec.RECORD);
+    Files.writeString(
+        record, Files.readString(record).replaceAll("(?m)^(witness|nodes...\\.fencing).*\n", ""));
+
+    TestCli.Result result = recover(ALICE);
+
+    assertThat(result.status()).as(result.toString()).isEqualTo(ExitStatus.FAILED);
+    assertThat(result.out()).contains("lacks them: nodes[].fencing, witness.");
+  }
+
+  @Test
+  void aPeerThatCannotBeReadCostsOnlyTheSettings() throws Exception {
+    Path settings = reachable.get(ALICE).file("/srv/data/data/postgresql.conf");
+    Files.delete(settings);
+    Files.createDirectory(settings);
+
+    assertThat(recover(BOB).out()).contains("Incomplete: \"postgresql.settings\"");
+    assertThat(SpecReader.read(file()).name()).isEqualTo(lost.name());
+  }
+
+  @Test
   void anExistingFileIsKeptAndNoHostIsContacted() throws IOException {
     Files.writeString(file(), "mine");
 
