@@ -68,6 +68,10 @@ record PowerRefusals(ClusterStatus status) {
       if (node.online() && !answered) {
         return retryable(Finding.of("power.refused.silent-member", node.name()));
       }
+      // Pacemaker would not finish its shutdown before it has fenced that node.
+      if (node.unclean() && view.quorum()) {
+        return retryable(Finding.of("power.refused.not-fenced", node.name()));
+      }
       if (running.contains(node.name()) && (!node.online() || node.pending())) {
         return retryable(Finding.of("power.refused.outsider", node.name(), manualStop()));
       }

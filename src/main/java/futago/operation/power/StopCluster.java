@@ -57,7 +57,10 @@ public record StopCluster(boolean powerOff) implements Operation {
     String names = present.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
     List<Step> steps = steps(new PowerSteps(cluster), status, nodes);
     if (steps.isEmpty()) {
-      return new Proposal.NothingToDo(Message.of("power.stop.nothing", names));
+      return new Proposal.NothingToDo(
+          absentNode(status)
+              .map(absent -> Message.of("power.stop.nothing.absent", names, absent))
+              .orElse(Message.of("power.stop.nothing", names)));
     }
     var plan =
         new Plan(
@@ -86,11 +89,16 @@ public record StopCluster(boolean powerOff) implements Operation {
                     .map(OsRelease::versionId)
                     .orElse(""));
     Comparator<NodeServices> activeLast =
-        Comparator.comparing(each -> report.apply(each).filter(NodeReport::isPrimary).isPresent());
+        Comparator.comparing(NodeServices::node, activeLast(status));
     boolean isDebian = status.platform().equals(Optional.of(PlatformName.DEBIAN_COROSYNC));
     return nodes.stream()
         .sorted(isDebian ? byRelease.reversed().thenComparing(activeLast) : activeLast)
         .toList();
+  }
+
+  private static Comparator<NodeSpec> activeLast(ClusterStatus status) {
+    return Comparator.comparing(
+        node -> status.report(node.name()).filter(NodeReport::isPrimary).isPresent());
   }
 
   private List<Step> steps(PowerSteps steps, ClusterStatus status, List<NodeServices> nodes) {
@@ -104,7 +112,7 @@ public record StopCluster(boolean powerOff) implements Operation {
     }
     // Without quorum nothing runs, and the node's configuration must not overtake its peer's.
     if (!members.isEmpty() && status.currentView().filter(PacemakerView::quorum).isPresent()) {
-      all.add(steps.stopDatabase(members));
+      all.add(steps.stopDatabase(members.stream().sorted(activeLast(status)).toList()));
     }
     if (areDisksEqual(status)) {
       all.add(steps.verifyDisks(nodes.getLast().node()));
@@ -127,10 +135,14 @@ public record StopCluster(boolean powerOff) implements Operation {
             .allMatch(report -> report.drbd().filter(DrbdDevice::isSameOnBoth).isPresent());
   }
 
+  private static Optional<String> absentNode(ClusterStatus status) {
+    return status.nodes().stream().filter(NodeReport::gone).map(NodeReport::node).findFirst();
+  }
+
   private static Optional<Message> warning(ClusterStatus status) {
-    Optional<NodeReport> absent = status.nodes().stream().filter(NodeReport::gone).findFirst();
+    Optional<String> absent = absentNode(status);
     if (absent.isPresent()) {
-      return Optional.of(Message.of("power.stop.warning.absent", absent.get().node()));
+      return Optional.of(Message.of("power.stop.warning.absent", absent.get()));
     }
     if (DiskDifferences.of(status).exist()) {
       return Optional.of(Message.of("power.stop.warning.differences"));

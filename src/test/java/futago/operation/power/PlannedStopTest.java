@@ -189,6 +189,29 @@ class PlannedStopTest {
   }
 
   @Test
+  void aStopThatWouldWaitForFencingIsRefused() throws IOException {
+    var cluster = new PoweredHosts("started-alone");
+    cluster.hosts.withoutAlice();
+    String alone = Files.readString(Path.of(CAPTURE.formatted("started-alone", "bob")));
+    cluster.hosts.bob.answers(
+        "crm_mon.xml",
+        0,
+        alone
+            .replace("with_quorum=\"false\"", "with_quorum=\"true\"")
+            .replaceFirst("(name=\"alice\".*unclean=)\"false\"", "$1\"true\""));
+
+    assertRefused(cluster, "stop", "stonith_admin --confirm alice");
+  }
+
+  @Test
+  void aStoppedNodeDoesNotVouchForItsSilentPeer() throws IOException {
+    PoweredHosts cluster = PoweredHosts.stopped();
+    cluster.hosts.withoutAlice();
+
+    assertThat(succeeds(cluster, "stop")).contains("alice is not responding");
+  }
+
+  @Test
   void anUnknownServiceStateIsNotTakenForStopped() throws IOException {
     var cluster = new PoweredHosts("healthy");
     cluster.hosts.bob.answers("services", 0, "pacemaker  not-found");
