@@ -10,11 +10,8 @@ import futago.engine.Plan;
 import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
-import futago.operation.Operation;
-import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.platform.ResourceNames;
-import futago.remote.RemoteException;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import java.util.ArrayList;
@@ -25,7 +22,7 @@ import java.util.stream.Collectors;
 /// Starts the cluster software, and waits until the database accepts connections. It also undoes an
 /// interrupted [StopCluster]. Pacemaker and DRBD decide which node has the latest data, as they do
 /// after a boot.
-public final class StartCluster implements Operation {
+public final class StartCluster extends PowerOperation {
   /// Whether a run has just started the only node that responds.
   private final boolean isFollowUp;
 
@@ -43,21 +40,7 @@ public final class StartCluster implements Operation {
   }
 
   @Override
-  public Proposal propose(ClusterContext cluster)
-      throws PlanningException, RemoteException, InterruptedException {
-    ClusterStatus status = cluster.status();
-    var refusals = new PowerRefusals(status);
-    if (refusals.ofAccess().isPresent()) {
-      return refusals.ofAccess().get();
-    }
-    List<NodeServices> nodes = NodeServices.read(cluster, status);
-    return refusals
-        .ofHosts(nodes)
-        .<Proposal>map(refusal -> refusal)
-        .orElseGet(() -> plan(cluster, status, nodes));
-  }
-
-  private Proposal plan(ClusterContext cluster, ClusterStatus status, List<NodeServices> nodes) {
+  Proposal plan(ClusterContext cluster, ClusterStatus status, List<NodeServices> nodes) {
     var steps = new PowerSteps(cluster);
     List<NodeSpec> present = NodeServices.where(nodes, _ -> true);
     List<NodeSpec> silent =

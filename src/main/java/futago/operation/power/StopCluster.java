@@ -8,12 +8,9 @@ import futago.engine.Plan;
 import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
-import futago.operation.Operation;
-import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.action.DiskDifferences;
 import futago.platform.OsRelease;
-import futago.remote.RemoteException;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
 import futago.text.Message;
@@ -28,25 +25,23 @@ import java.util.stream.Collectors;
 ///
 /// The database stops while DRBD is still connected. Neither disk then misses a write, and DRBD has
 /// no reason to fence its peer.
-///
-/// @param powerOff whether to power the nodes off afterward
-public record StopCluster(boolean powerOff) implements Operation {
+public final class StopCluster extends PowerOperation {
+  /// Whether to power the nodes off afterward.
+  private final boolean powerOff;
+
+  public StopCluster(boolean powerOff) {
+    this.powerOff = powerOff;
+  }
+
   @Override
   public String name() {
     return "stop";
   }
 
   @Override
-  public Proposal propose(ClusterContext cluster)
-      throws PlanningException, RemoteException, InterruptedException {
-    ClusterStatus status = cluster.status();
-    var refusals = new PowerRefusals(status);
-    if (refusals.ofAccess().isPresent()) {
-      return refusals.ofAccess().get();
-    }
-    List<NodeServices> nodes = inStopOrder(NodeServices.read(cluster, status), status);
-    Optional<Proposal.Refused> refusal =
-        refusals.ofHosts(nodes).or(() -> refusals.ofStopping(nodes));
+  Proposal plan(ClusterContext cluster, ClusterStatus status, List<NodeServices> responding) {
+    List<NodeServices> nodes = inStopOrder(responding, status);
+    Optional<Proposal.Refused> refusal = new PowerRefusals(status).ofStopping(nodes);
     if (refusal.isPresent()) {
       return refusal.get();
     }
