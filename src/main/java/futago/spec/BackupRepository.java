@@ -43,13 +43,18 @@ public record BackupRepository(Kind kind, String user, String host, int port, St
           "(?:(?<kind>(?i:sftp|ssh|s3|pgbackrest)):(?://)?)?(?<user>\\w[\\w.@+-]*)@(?<host>\\w[\\w.-]*|\\[[0-9A-Fa-f:]+])(?::(?<port>[0-9]{1,5})?)?/?"
               + PATH);
 
-  /// An S3 address with the bucket in its host name, at AWS, Wasabi, Backblaze or Scaleway. For
-  /// other services, a bucket cannot be distinguished from the rest of the name.
+  /// Matches the domains of AWS, Wasabi, Backblaze and Scaleway, whose host names have a known
+  /// structure.
+  public static final String S3_DOMAINS =
+      "(?:amazonaws\\.com(?:\\.cn)?|wasabisys\\.com|backblazeb2\\.com|scw\\.cloud)";
+
+  /// An S3 address with the bucket in its host name. For other services, a bucket cannot be
+  /// distinguished from the rest of the name.
   private static final Pattern BUCKET_IN_HOST =
       Pattern.compile(
           "(?i)(?<start>s3:[^@]+@)(?<bucket>[a-z0-9][a-z0-9.-]*)\\."
               + "(?<endpoint>s3(?:-fips)?(?:\\.dualstack)?(?:[.-][a-z]{2}(?:-[a-z]+)+(?:-\\d+)?)?\\."
-              + "(?:amazonaws\\.com(?:\\.cn)?|wasabisys\\.com|backblazeb2\\.com|scw\\.cloud)"
+              + S3_DOMAINS
               + "(?::[0-9]+)?)(?<directory>/.*)?");
 
   /// Parses a repository location; empty if the text is not valid.

@@ -74,11 +74,12 @@ record BackupFiles(ClusterSpec spec) {
           .map(part -> PARTS + "/" + part + ".sh")
           .toList();
 
-  /// Host names that contain the region: AWS, Wasabi, Backblaze and Scaleway.
+  /// Host names that contain the region.
   private static final Pattern REGION_IN_HOST =
       Pattern.compile(
           "s3(?:-fips)?[.-](?:dualstack\\.)?([a-z]{2}(?:-[a-z]+)+(?:-\\d+)?)\\."
-              + "(?:amazonaws\\.com(?:\\.cn)?|wasabisys\\.com|backblazeb2\\.com|scw\\.cloud)$");
+              + BackupRepository.S3_DOMAINS
+              + "$");
 
   /// All files, each generated from the template of the same name. The main program is written
   /// after its parts.
