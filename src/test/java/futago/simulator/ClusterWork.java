@@ -2,6 +2,7 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.StatusText;
 import futago.cluster.model.Finding;
 import futago.command.Secret;
@@ -125,6 +126,7 @@ record ClusterWork(SimulatedCluster cluster, Secret switches) {
   String drills() throws Exception {
     var said = new StringBuilder();
     for (Drill drill : Drill.suiting(cluster.simulation.spec())) {
+      cluster.until("a drill may start", status -> ClusterHealth.of(status).healthy());
       said.append(drill(drill.id()));
       cluster.awaitHealthyOn("alice");
     }
