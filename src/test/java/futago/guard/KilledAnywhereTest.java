@@ -21,6 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 /// match an uninterrupted run.
 @Timeout(2400)
 class KilledAnywhereTest {
+  /// These functions are defined on standard input. If a crash cuts it off, they are unknown.
+  private static final String FUNCTION_FROM_INPUT =
+      "\\w+: futago_(restore|aside|unblock|write_batch) .*";
+
   @TempDir private Path directory;
 
   /// Crashes at a random sample of the points, with a fixed seed.
@@ -75,9 +79,8 @@ class KilledAnywhereTest {
         death = Life.live(simulation, directory, chooses).death();
         deaths++;
       } while (death.isPresent());
-      // The definition of this function arrives on standard input, which a crash can truncate.
       assertThat(simulation.unknownCommands())
-          .filteredOn(command -> !command.matches("\\w+: futago_restore .*"))
+          .filteredOn(command -> !command.matches(FUNCTION_FROM_INPUT))
           .isEmpty();
       assertThat(PairState.of(simulation).differencesFrom(undisturbed.state())).isEmpty();
       assertThat(simulation.spec().nodes())
