@@ -172,8 +172,10 @@ any_title_matches() {
 }
 
 # Prints the title of a process that is not one of the server's own helpers, or fails if there is none.
+# Optional argument: another kind of process to ignore.
 remaining_session() {
   local pid title helpers='checkpointer|background writer|walwriter|logger|archiver|stats collector|io worker|startup'
+  helpers+=${1:+|$1}
   for pid in $(server_processes); do
     read_title "$pid"
     if [[ $pid != "$postmaster" && ! $title =~ :\ ($helpers|[a-z\ ]*launcher) ]]; then

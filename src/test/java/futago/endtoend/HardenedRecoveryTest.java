@@ -111,6 +111,22 @@ class HardenedRecoveryTest {
     assertThat(cluster.asClient("SELECT count(*) FROM cache")).isEqualTo("1");
   }
 
+  @Test
+  void aSmartShutdownWithASessionThatIsAlwaysBusy() throws Exception {
+    cluster
+        .activeHost()
+        .sh(
+            """
+            setsid -f psql -X 'host=%s user=app password=app' -c 'DO $$ BEGIN LOOP END LOOP; END $$' </dev/null >/dev/null 2>&1
+            until pgrep -f '^postgres: app app .* DO'; do sleep 0.1; done
+            kill -TERM %s
+            """
+                .formatted(cluster.futago().address(), POSTMASTER));
+
+    assertRestartedBecauseOf("[stopped]");
+    assertThat(cluster.asClient("SELECT count(*) FROM cache")).isEqualTo("1");
+  }
+
   private void assertRestartedBecauseOf(String tag) throws Exception {
     cluster
         .futago()
