@@ -10,13 +10,25 @@ import java.time.Duration;
 /// @param probe the command to poll until it succeeds
 /// @param timeout the timeout
 /// @param pause the maximum interval between polls, unless the node responds slowly
-public record WaitFor(Message what, Run probe, Duration timeout, Duration pause) implements Action {
+/// @param stallLimit how long the probe's output may stay the same before the wait fails
+public record WaitFor(
+    Message what, Run probe, Duration timeout, Duration pause, Duration stallLimit)
+    implements Action {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+
+  public WaitFor(Message what, Run probe, Duration timeout, Duration pause) {
+    this(what, probe, timeout, pause, timeout);
+  }
 
   /// Creates a wait that backs off to one poll per second.
   public static WaitFor until(Message what, Run probe, Duration timeout) {
     return new WaitFor(what, probe, timeout, Duration.ofSeconds(1));
+  }
+
+  /// Returns this wait for a probe whose output shows the progress of a long operation.
+  public WaitFor withStallLimit(Duration limit) {
+    return new WaitFor(what, probe, timeout, pause, limit);
   }
 
   /// Returns the delay before the next poll. Conditions often hold almost immediately, so the delay

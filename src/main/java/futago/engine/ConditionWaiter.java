@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Polls a node until a condition holds or its timeout expires.
+/// Polls a node until a condition holds, its timeout expires or it stalls.
 record ConditionWaiter(RunContext context) {
   /// @param onPoll receives the result of each completed poll
   void until(
@@ -24,6 +24,7 @@ record ConditionWaiter(RunContext context) {
       throws StepFailedException, StoppedException, InterruptedException {
     String node = remote.name();
     Instant start = context.reporter().now();
+    Duration changedAt = Duration.ZERO;
     Optional<CommandResult> last = Optional.empty();
     Optional<Completion> lastProgress = Optional.empty();
     Optional<Message> lastHolder = Optional.empty();
@@ -38,7 +39,8 @@ record ConditionWaiter(RunContext context) {
       if (polled.isPresent() && polled.get().succeeded()) {
         return;
       }
-      if (polled.isPresent()) {
+      if (polled.isPresent() && !polled.equals(last)) {
+        changedAt = elapsed;
         last = polled;
       }
       Optional<Completion> progress =
@@ -53,8 +55,12 @@ record ConditionWaiter(RunContext context) {
         lastHolder = holder;
         reportDelay(step, node, holder.get());
       }
-      if (context.reporter().since(start).compareTo(wait.timeout()) >= 0) {
+      Duration waited = context.reporter().since(start);
+      if (waited.compareTo(wait.timeout()) >= 0) {
         throw context.failures().timeout(step, node, wait, last);
+      }
+      if (waited.minus(changedAt).compareTo(wait.stallLimit()) >= 0) {
+        throw context.failures().stall(step, node, wait, last);
       }
       pause(wait.pauseAfter(attempt, took), remote, stop);
     }

@@ -80,6 +80,21 @@ record FailureFactory(Masker masker, Diagnosis diagnosis) {
             diagnosis.remedyForTimeout(step, node, error + "\n" + output)));
   }
 
+  /// Builds the failure for a wait whose probe has shown no progress for its stall limit.
+  StepFailedException stall(StepId step, String node, WaitFor wait, Optional<CommandResult> last) {
+    int seconds = Math.toIntExact(wait.stallLimit().toSeconds());
+    return new StepFailedException(
+        new StepFailure(
+            step,
+            node,
+            Optional.of(masker.shown(wait)),
+            last.map(CommandResult::status),
+            last.map(CommandResult::error).map(masker::text).orElse(""),
+            last.map(CommandResult::output).map(masker::text).map(FailureFactory::tail).orElse(""),
+            Message.of("engine.failure.stall", node, masker.message(wait.what()), seconds),
+            Message.of("engine.failure.stall-remedy")));
+  }
+
   /// Builds the failure for a command that did not complete, for example because the connection
   /// broke.
   ///

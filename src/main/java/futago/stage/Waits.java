@@ -11,6 +11,9 @@ public final class Waits {
   /// respond.
   private static final Duration ONLINE = Duration.ofMinutes(5);
 
+  /// A standby that was switched off might never reconnect, and a reboot takes less than this.
+  private static final Duration STALLED_SYNC = Duration.ofMinutes(10);
+
   private Waits() {}
 
   /// Waits until `crm_mon` shows both nodes online.
@@ -30,10 +33,11 @@ public final class Waits {
   /// percentage.
   public static WaitFor upToDateOnBoth(PlanInput input, Duration timeout) {
     return WaitFor.until(
-        Message.of("stage.wait.up-to-date"),
-        Run.script(
-            "%s; drbdadm dstate %s | grep -q '^UpToDate/UpToDate'"
-                .formatted(input.platform().drbd().status(), input.spec().drbd().resource())),
-        timeout);
+            Message.of("stage.wait.up-to-date"),
+            Run.script(
+                "%s; drbdadm dstate %s | grep -q '^UpToDate/UpToDate'"
+                    .formatted(input.platform().drbd().status(), input.spec().drbd().resource())),
+            timeout)
+        .withStallLimit(STALLED_SYNC);
   }
 }

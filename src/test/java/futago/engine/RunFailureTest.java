@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import futago.cluster.reading.CapturedNode;
+import futago.command.WaitFor;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.text.Message;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.ResourceBundle;
@@ -107,6 +109,42 @@ class RunFailureTest extends RunnerFixture {
                 "engine.failure.wait", "alice", Message.of("test.wait"), 60, "Connecting …"));
     assertThat(failure.output()).isEqualTo("Connecting\nmore");
     assertThat(failure.remedy()).isEqualTo(Message.of("diagnosis.wait", "alice"));
+  }
+
+  @Test
+  void aStalledWaitFailsLongBeforeItsTimeout() {
+    alice.on("sync", (_, _) -> new CommandResult(1, "cs:WFConnection", ""));
+
+    var outcome = (RunOutcome.Failed) waitForSync();
+
+    assertThat(outcome.failures())
+        .singleElement()
+        .returns(
+            Message.of("engine.failure.stall", "alice", Message.of("test.wait"), 60),
+            StepFailure::what)
+        .returns("cs:WFConnection", StepFailure::output);
+    assertThat(alice.commands()).hasSizeLessThan(60);
+  }
+
+  @Test
+  void slowProgressIsNotAStall() {
+    int[] polls = {0};
+    alice.on(
+        "sync",
+        (_, _) -> new CommandResult(++polls[0] < 100 ? 1 : 0, "copied " + polls[0] / 5, ""));
+
+    assertThat(waitForSync()).isInstanceOf(RunOutcome.Done.class);
+  }
+
+  /// The clock advances by several seconds per poll.
+  private RunOutcome waitForSync() {
+    WaitFor sync =
+        WaitFor.until(Message.of("test.wait"), cmd("sync"), Duration.ofHours(12))
+            .withStallLimit(Duration.ofMinutes(1));
+    var run = new TestRun(TestStep.both("a.one", cmd("x")).on(Target.ACT).verifiedBy(sync));
+    run.clock = new TestRun.TickingClock();
+    run.options = run.options.atPace(1000);
+    return run.run(alice, bob);
   }
 
   @Test
