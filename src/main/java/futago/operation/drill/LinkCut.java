@@ -142,12 +142,13 @@ record LinkCut(Filter filter, String peer, String protocol, String port) {
     return run(restoreScript() + "true\n");
   }
 
+  /// The timer is stopped last, so that it still restores the link if this script is killed.
   private String restoreScript() {
-    return "timer=$(cat /var/run/futago-drill.pid 2>/dev/null) && kill \"$timer\" 2>/dev/null\n"
-        + "rm -f /var/run/futago-drill.pid\n"
-        + "{ "
+    return "{ "
         + filter.restore
-        + "; } 2>/dev/null\n";
+        + "; } 2>/dev/null\n"
+        + "timer=$(cat /var/run/futago-drill.pid 2>/dev/null) && kill \"$timer\" 2>/dev/null\n"
+        + "rm -f /var/run/futago-drill.pid\n";
   }
 
   private Run run(String script) {

@@ -115,6 +115,17 @@ class LinkCutTest {
   }
 
   @Test
+  void theTimerSurvivesARestoreThatIsKilled() throws Exception {
+    install("nft");
+    assertThat(run(cut(LinkCut.Filter.NFT).cut())).isZero();
+    Files.writeString(directory.resolve("nft"), "#!/bin/sh\nkill -KILL $PPID\n");
+
+    assertThat(run(cut(LinkCut.Filter.NFT).restore())).isNotZero();
+
+    assertThat(timer()).hasValueSatisfying(timer -> assertThat(timer.isAlive()).isTrue());
+  }
+
+  @Test
   void whereNftKnowsNoRulesForIpv4TheLinksThemselvesDropIt() throws Exception {
     Path nft = Files.writeString(directory.resolve("nft"), "#!/bin/sh\nexit 1\n");
     assertThat(nft.toFile().setExecutable(true)).isTrue();
