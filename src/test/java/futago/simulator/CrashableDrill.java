@@ -42,7 +42,7 @@ record CrashableDrill(SimulatedCluster cluster, Drill drill) implements Crashabl
       Thread drilling = Thread.ofVirtual().start(() -> run(runner, (DrillPlan.Ready) plan, crash));
       while (!drilling.join(Duration.ofMillis(5))) {
         if (crash.isDead()) {
-          drilling.interrupt();
+          crash.end(drilling);
         }
       }
     }

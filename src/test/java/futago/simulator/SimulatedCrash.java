@@ -11,9 +11,11 @@ import futago.simulator.machine.Faults;
 import futago.spec.NodeSpec;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /// Simulates a Futago crash during a cluster action, as the nodes see it.
@@ -42,6 +44,7 @@ final class SimulatedCrash implements AutoCloseable {
   private final Map<String, Faults.Fault> faults = new HashMap<>();
   private final Map<String, Integer> times = new HashMap<>();
   private final Set<Moment> seen = new LinkedHashSet<>();
+  private final List<RemoteNode> connections = new CopyOnWriteArrayList<>();
   private volatile Optional<Moment> died = Optional.empty();
   private volatile boolean armed;
 
@@ -103,8 +106,17 @@ final class SimulatedCrash implements AutoCloseable {
       if (isDead()) {
         throw MortalNode.gone(node.name());
       }
-      return new Connection(cluster.connect(node));
+      RemoteNode connection = cluster.connect(node);
+      connections.add(connection);
+      return new Connection(connection);
     };
+  }
+
+  /// Ends the thread that played Futago. It loses its connections first, because an interrupted
+  /// thread would kill its running command, which a crashed process cannot do.
+  void end(Thread futago) {
+    connections.forEach(RemoteNode::close);
+    futago.interrupt();
   }
 
   @Override
