@@ -155,11 +155,7 @@ await_shutdown() {
     if ! keep_waiting || { ((idle_samples >= 1)) && remaining_session >/dev/null; }; then
       postmaster_is_alive || return 0
       # The final checkpoint begins only after the last session has ended. WAL senders stay until it is complete.
-      if ((idle_samples > 0)) || remaining_session walsender >/dev/null; then
-        publish refused-shutdown
-      else
-        publish busy-load
-      fi
+      if ((idle_samples > 0)) || has_client_session; then publish refused-shutdown; else publish busy-load; fi
       return 1
     fi
   done

@@ -172,16 +172,24 @@ any_title_matches() {
 }
 
 # Prints the title of a process that is not one of the server's own helpers, or fails if there is none.
-# Optional argument: another kind of process to ignore.
 remaining_session() {
   local pid title helpers='checkpointer|background writer|walwriter|logger|archiver|stats collector|io worker|startup'
-  helpers+=${1:+|$1}
   for pid in $(server_processes); do
     read_title "$pid"
     if [[ $pid != "$postmaster" && ! $title =~ :\ ($helpers|[a-z\ ]*launcher) ]]; then
       echo "$title"
       return 0
     fi
+  done
+  return 1
+}
+
+# Whether a client other than a WAL receiver is connected. The title of a rejected connection shows no address.
+has_client_session() {
+  local pid title client_address=' (\[local\]|[^ ]+\([0-9]+\))'
+  for pid in $(server_processes); do
+    read_title "$pid"
+    [[ ! $title =~ $client_address || $title == *': walsender '* ]] || return 0
   done
   return 1
 }

@@ -121,6 +121,26 @@ class ResourceAgentTest {
     assertThat(result.status()).as(result.output()).isZero();
   }
 
+  /// The archiver delays the shutdown, and a busy shell stands in for a long final checkpoint.
+  @Test
+  void aConnectionAttemptDuringASlowShutdownIsNoSession() throws Exception {
+    KernelNode.Result result =
+        run(
+            """
+            OCF_RESKEY_start_opt="-c archive_mode=on -c archive_command='sleep 60'" $agent start
+            cp /bin/bash /tmp/postgres; cd /tmp/data
+            bash -c 'exec -a "postgres: checkpointer " /tmp/postgres -c "while :; do :; done"' >/dev/null 2>&1 &
+            kill -INT %s
+            until pgrep -xf 'sleep 60' >/dev/null; do sleep 0.1; done
+            bash -c 'exec 3<>/dev/tcp/127.0.0.1/5432 && "$0" monitor' $agent; echo $?
+            cut -sf 2 /run/futago-pgsql/observation
+            kill $!
+            """
+                .formatted(POSTMASTER));
+
+    assertThat(result.answer().lines()).as(result.error()).containsExactly("0", "busy-load");
+  }
+
   @Test
   void aLockWaitIsBusyAndOccupiesOneConnection() throws Exception {
     KernelNode.Result result =
