@@ -10,7 +10,7 @@ import java.time.Duration;
 /// @param probe the command to poll until it succeeds
 /// @param timeout the timeout
 /// @param pause the maximum interval between polls, unless the node responds slowly
-/// @param stallLimit how long the probe's output may stay the same before the wait fails
+/// @param stallLimit how long the percentage in the probe's output may stay the same, or be absent
 public record WaitFor(
     Message what, Run probe, Duration timeout, Duration pause, Duration stallLimit)
     implements Action {

@@ -24,7 +24,7 @@ record ConditionWaiter(RunContext context) {
       throws StepFailedException, StoppedException, InterruptedException {
     String node = remote.name();
     Instant start = context.reporter().now();
-    Duration changedAt = Duration.ZERO;
+    Duration advancedAt = Duration.ZERO;
     Optional<CommandResult> last = Optional.empty();
     Optional<Completion> lastProgress = Optional.empty();
     Optional<Message> lastHolder = Optional.empty();
@@ -39,13 +39,16 @@ record ConditionWaiter(RunContext context) {
       if (polled.isPresent() && polled.get().succeeded()) {
         return;
       }
-      if (polled.isPresent() && !polled.equals(last)) {
-        changedAt = elapsed;
+      if (polled.isPresent()) {
         last = polled;
       }
       Optional<Completion> progress =
           polled.map(CommandResult::output).flatMap(ProgressReader::read);
       if (progress.isPresent() && !progress.equals(lastProgress)) {
+        // The estimate of the remaining time also changes during a stall.
+        if (!progress.map(Completion::percent).equals(lastProgress.map(Completion::percent))) {
+          advancedAt = elapsed;
+        }
         lastProgress = progress;
         reportProgress(step, node, progress.get());
       }
@@ -59,7 +62,7 @@ record ConditionWaiter(RunContext context) {
       if (waited.compareTo(wait.timeout()) >= 0) {
         throw context.failures().timeout(step, node, wait, last);
       }
-      if (waited.minus(changedAt).compareTo(wait.stallLimit()) >= 0) {
+      if (waited.minus(advancedAt).compareTo(wait.stallLimit()) >= 0) {
         throw context.failures().stall(step, node, wait, last);
       }
       pause(wait.pauseAfter(attempt, took), remote, stop);

@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests how a run handles and diagnoses failures.
 class RunFailureTest extends RunnerFixture {
@@ -111,9 +112,12 @@ class RunFailureTest extends RunnerFixture {
     assertThat(failure.remedy()).isEqualTo(Message.of("diagnosis.wait", "alice"));
   }
 
-  @Test
-  void aStalledWaitFailsLongBeforeItsTimeout() {
-    alice.on("sync", (_, _) -> new CommandResult(1, "cs:WFConnection", ""));
+  /// The counters and the estimate in `/proc/drbd` keep changing without any progress.
+  @ParameterizedTest
+  @ValueSource(strings = {"cs:WFConnection dw:%d", "sync'ed: 12.5%%\nfinish: %d:00:00 stalled"})
+  void aStalledWaitFailsLongBeforeItsTimeout(String status) {
+    int[] polls = {0};
+    alice.on("sync", (_, _) -> new CommandResult(1, status.formatted(++polls[0]), ""));
 
     var outcome = (RunOutcome.Failed) waitForSync();
 
@@ -122,8 +126,8 @@ class RunFailureTest extends RunnerFixture {
         .returns(
             Message.of("engine.failure.stall", "alice", Message.of("test.wait"), 60),
             StepFailure::what)
-        .returns("cs:WFConnection", StepFailure::output);
-    assertThat(alice.commands()).hasSizeLessThan(60);
+        .returns(status.formatted(polls[0]), StepFailure::output);
+    assertThat(polls[0]).isLessThan(60);
   }
 
   @Test
@@ -131,7 +135,9 @@ class RunFailureTest extends RunnerFixture {
     int[] polls = {0};
     alice.on(
         "sync",
-        (_, _) -> new CommandResult(++polls[0] < 100 ? 1 : 0, "copied " + polls[0] / 5, ""));
+        (_, _) ->
+            new CommandResult(
+                ++polls[0] < 100 ? 1 : 0, "sync'ed: %d.0%%".formatted(polls[0] / 5), ""));
 
     assertThat(waitForSync()).isInstanceOf(RunOutcome.Done.class);
   }
