@@ -56,9 +56,11 @@ concerns_only_this_login() {
   esac
 }
 
-# A server that is starting, recovering or shutting down.
+# Whether a server that has just sent an error is starting, recovering, shutting down or gone. It might only be slow,
+# which pg_isready's own timeout would report as gone.
 is_not_ready() {
-  ! "${PSQL%/*}/pg_isready" -q -t 2 -h "$VIRTUAL_IP" -p "$PORT" -U "$ROLE" -d postgres
+  timeout 2 "${PSQL%/*}/pg_isready" -q -t 0 -h "$VIRTUAL_IP" -p "$PORT" -U "$ROLE" -d postgres
+  (($? == 1 || $? == 2))
 }
 
 report_failure() {
