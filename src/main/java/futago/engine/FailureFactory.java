@@ -59,40 +59,52 @@ record FailureFactory(Masker masker, Diagnosis diagnosis) {
   /// @param last the result of the last poll; empty if no poll completed
   StepFailedException timeout(
       StepId step, String node, WaitFor wait, Optional<CommandResult> last) {
-    String error = last.map(CommandResult::error).map(masker::text).orElse("");
-    String output =
-        last.map(CommandResult::output).map(masker::text).map(FailureFactory::tail).orElse("");
+    String error = lastError(last);
+    String output = lastOutput(last);
     String observed = output.isBlank() ? error : output;
     Message what = masker.message(wait.what());
     int seconds = Math.toIntExact(wait.timeout().toSeconds());
-    return new StepFailedException(
-        new StepFailure(
-            step,
-            node,
-            Optional.of(masker.shown(wait)),
-            last.map(CommandResult::status),
-            error,
-            output,
-            observed.isBlank()
-                ? Message.of("engine.failure.wait-silent", node, what, seconds)
-                : Message.of(
-                    "engine.failure.wait", node, what, seconds, shortened(observed.strip())),
-            diagnosis.remedyForTimeout(step, node, error + "\n" + output)));
+    Message problem =
+        observed.isBlank()
+            ? Message.of("engine.failure.wait-silent", node, what, seconds)
+            : Message.of("engine.failure.wait", node, what, seconds, shortened(observed.strip()));
+    Message remedy = diagnosis.remedyForTimeout(step, node, error + "\n" + output);
+    return failedWait(step, node, wait, last, problem, remedy);
   }
 
   /// Builds the failure for a wait whose probe has shown no progress for its stall limit.
   StepFailedException stall(StepId step, String node, WaitFor wait, Optional<CommandResult> last) {
     int seconds = Math.toIntExact(wait.stallLimit().toSeconds());
+    Message problem =
+        Message.of("engine.failure.stall", node, masker.message(wait.what()), seconds);
+    return failedWait(step, node, wait, last, problem, Message.of("engine.failure.stall-remedy"));
+  }
+
+  private StepFailedException failedWait(
+      StepId step,
+      String node,
+      WaitFor wait,
+      Optional<CommandResult> last,
+      Message problem,
+      Message remedy) {
     return new StepFailedException(
         new StepFailure(
             step,
             node,
             Optional.of(masker.shown(wait)),
             last.map(CommandResult::status),
-            last.map(CommandResult::error).map(masker::text).orElse(""),
-            last.map(CommandResult::output).map(masker::text).map(FailureFactory::tail).orElse(""),
-            Message.of("engine.failure.stall", node, masker.message(wait.what()), seconds),
-            Message.of("engine.failure.stall-remedy")));
+            lastError(last),
+            lastOutput(last),
+            problem,
+            remedy));
+  }
+
+  private String lastError(Optional<CommandResult> last) {
+    return last.map(CommandResult::error).map(masker::text).orElse("");
+  }
+
+  private String lastOutput(Optional<CommandResult> last) {
+    return last.map(CommandResult::output).map(masker::text).map(FailureFactory::tail).orElse("");
   }
 
   /// Builds the failure for a command that did not complete, for example because the connection
