@@ -8,6 +8,7 @@ import futago.cluster.client.ProbeTarget;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.OutcomeOracle;
 import futago.cluster.health.PollMemory;
+import futago.cluster.model.ClientCheck;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeReport;
 import futago.cluster.reading.ClusterWatch;
@@ -43,6 +44,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReportedOutcomeTest {
   /// Slow enough that a busy computer does not lose simulated seconds between two polls.
   private static final double SPEED = 10;
+
+  /// The age up to which the alert program accepts a successful check.
+  private static final Duration HEALTH_CHECK_AGE = Duration.ofSeconds(4);
 
   private static final int FAULTS = 6;
   private static final List<String> NODES = List.of("alice", "bob");
@@ -99,17 +103,7 @@ class ReportedOutcomeTest {
     assertThat(oracle.longOutages()).as("%s", faults).isNotEmpty();
     assertThat(views).anyMatch(view -> view.overall().equals("GOOD"));
     assertThat(oracle.wrongViews(views)).as("%s", faults).isEmpty();
-    // In a partition, both nodes have the virtual IP, and each can report only the client checks on
-    // its own side.
-    List<String> partitioned =
-        snapshots.stream()
-            .filter(snapshot -> snapshot.status().partitioned())
-            .map(snapshot -> "resolved during an outage: Alert[time=" + snapshot.time())
-            .toList();
-    assertThat(oracle.wrongAlerts(replay(snapshots)))
-        .as("%s", faults)
-        .filteredOn(wrong -> partitioned.stream().noneMatch(wrong::startsWith))
-        .isEmpty();
+    assertThat(oracle.wrongAlerts(replay(snapshots, writes))).as("%s", faults).isEmpty();
   }
 
   private static Void write(SimulatedCluster cluster, List<Instant> writes)
@@ -176,7 +170,8 @@ class ReportedOutcomeTest {
     return outputs;
   }
 
-  private List<OutcomeOracle.Alert> replay(List<Snapshot> snapshots) throws Exception {
+  private List<OutcomeOracle.Alert> replay(List<Snapshot> snapshots, List<Instant> writes)
+      throws Exception {
     var programs = new AlertCluster(directory);
     var alerts = new ArrayList<OutcomeOracle.Alert>();
     long previous = snapshots.getFirst().time().getEpochSecond();
@@ -190,7 +185,7 @@ class ReportedOutcomeTest {
         programs.power(node, outputs != null);
         if (outputs != null) {
           node.shows(outputs.get(0), outputs.get(1), outputs.get(2));
-          node.checks(clientCheck(snapshot.status(), name), programs.now() + pause);
+          node.checks(clientCheck(snapshot, name, writes), programs.now() + pause);
         }
       }
       programs
@@ -205,10 +200,16 @@ class ReportedOutcomeTest {
   }
 
   /// Converts the status's client check to the format of `futago-health`, which simulated nodes
-  /// lack. The status omits the check while the database cannot be running.
-  private static String clientCheck(ClusterStatus status, String node) {
-    return status.evidence().clients().stream()
+  /// lack. The status omits the check while the database cannot be running. It also reuses a
+  /// success for up to 25 seconds, whereas `futago-health` would have noticed the outage by then.
+  private static String clientCheck(Snapshot snapshot, String node, List<Instant> writes) {
+    Instant earliest = snapshot.time().minus(HEALTH_CHECK_AGE);
+    boolean isServing =
+        writes.stream()
+            .anyMatch(write -> write.isAfter(earliest) && write.isBefore(snapshot.time()));
+    return snapshot.status().evidence().clients().stream()
         .filter(check -> check.node().equals(node))
+        .filter(check -> isServing || check.result() != ClientCheck.Result.OK)
         .findFirst()
         .map(
             check ->
