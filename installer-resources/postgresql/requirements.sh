@@ -4,9 +4,11 @@
 mount=$1
 
 LOCALE_SETTINGS='lc_messages lc_monetary lc_numeric lc_time'
+PRELOAD_SETTINGS='shared_preload_libraries session_preload_libraries local_preload_libraries'
 FILE_SETTINGS='hba_file ident_file'
 TLS_FILE_SETTINGS='ssl_cert_file ssl_ca_file ssl_crl_file ssl_dh_params_file'
-CHECKED_SETTINGS="$CHECKED_SETTINGS $LOCALE_SETTINGS timezone log_timezone ident_file ssl_dh_params_file archive_command"
+CHECKED_SETTINGS="$CHECKED_SETTINGS $LOCALE_SETTINGS timezone log_timezone ident_file ssl_dh_params_file archive_command
+  local_preload_libraries"
 
 # What all databases share. A setting for one role or database is checked like the server's own.
 SHARED_QUERY="
@@ -76,7 +78,12 @@ require_for_setting() {
     *)
       IFS=', "'
       for library in $2; do
-        [ -z "$library" ] || printf 'library|%s|%s\n' "$library" "$1"
+        case $1:$library in
+          *:) continue ;;
+          *:*/*) ;;
+          local_preload_libraries:*) library=plugins/$library ;;
+        esac
+        printf 'library|%s|%s\n' "$library" "$1"
       done
       unset IFS
       ;;
@@ -97,7 +104,7 @@ included_files() (
 )
 
 setting_items() {
-  for setting in $LOCALE_SETTINGS timezone log_timezone shared_preload_libraries session_preload_libraries; do
+  for setting in $LOCALE_SETTINGS timezone log_timezone $PRELOAD_SETTINGS; do
     look_up "$setting"
     [ -z "$value" ] || require_for_setting "$setting" "$value"
   done

@@ -208,6 +208,12 @@ do_other_library_on_standby() {
 }
 undo_other_library_on_standby() { unhide "$LIBRARIES/lo.so" && sql app 'DROP EXTENSION lo'; }
 
+do_plugin_only_on_active() {
+  only_on_active install -D "$LIBRARIES/tcn.so" "$LIBRARIES/plugins/tcn.so"
+  configure "local_preload_libraries = 'tcn'"
+}
+undo_plugin_only_on_active() { rm -rf "$LIBRARIES/plugins"; }
+
 do_dependency_missing_on_standby() {
   only_on_standby perl -pi.hidden -e 's/libuuid\.so\.1/libgone.so.1/' "$LIBRARIES/uuid-ossp.so"
   sql app 'CREATE EXTENSION "uuid-ossp"'

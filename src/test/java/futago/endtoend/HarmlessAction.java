@@ -65,6 +65,7 @@ record HarmlessAction(String name, Outcome outcome, String report) {
         quiet("unused-settings"),
         unready("extension-only-on-active", "citext"),
         unready("other-library-on-standby", "lo_manage"),
+        unready("plugin-only-on-active", "plugins/tcn"),
         unready("dependency-missing-on-standby", "uuid-ossp"),
         unready("locale-only-on-active", "de_DE.UTF-8"),
         unready("time-zone-only-on-active", "Japan"),
