@@ -19,11 +19,12 @@ database_port_answers() {
   error=$(timeout 1 bash -c ': <"/dev/tcp/$0/$1"' "$VIRTUAL_IP" "$PORT" 2>&1) || [[ $error == *refused* ]]
 }
 
-# A firewall can block either ping or the port, so both are tried, at the same time.
+# A firewall can block either ping or the port, so both are tried, at the same time. The slower one finds the pipe
+# closed, which is not worth a line in the log.
 virtual_ip_answers() {
   clients_are_served || read -r _ < <(
-    timeout 2 ping -n -q -c 1 -W 1 -I "$interface" "$VIRTUAL_IP" >/dev/null 2>&1 && echo &
-    database_port_answers && echo
+    timeout 2 ping -n -q -c 1 -W 1 -I "$interface" "$VIRTUAL_IP" >/dev/null 2>&1 && echo 2>/dev/null &
+    database_port_answers && echo 2>/dev/null
     wait
   )
 }
