@@ -90,7 +90,7 @@ class LabGuardTest {
     assertThat(journal).as(run.output()).isNotEmpty();
     assertThat(journal.getLast()).isInstanceOf(RunEvent.RunFinished.class);
     RunOutcome outcome = ((RunEvent.RunFinished) journal.getLast()).outcome();
-    log("exit " + ended + ": " + Comes.said(comes.activeNode(outcome, journal)));
+    log("exit " + ended + ": " + Comes.said(comes.verify(outcome, journal)));
     assertThat(ended).as(run.output()).isEqualTo(status);
   }
 

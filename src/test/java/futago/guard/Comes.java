@@ -19,7 +19,7 @@ public sealed interface Comes {
   /// @param outcome the actual outcome
   /// @param journal the run's journal events
   /// @return the message that reported the fault
-  Message activeNode(RunOutcome outcome, List<RunEvent> journal);
+  Message verify(RunOutcome outcome, List<RunEvent> journal);
 
   /// The run fails with exit status 1 and reports why.
   ///
@@ -38,7 +38,7 @@ public sealed interface Comes {
     }
 
     @Override
-    public Message activeNode(RunOutcome outcome, List<RunEvent> journal) {
+    public Message verify(RunOutcome outcome, List<RunEvent> journal) {
       assertThat(outcome).isInstanceOf(RunOutcome.Failed.class);
       List<StepFailure> failures = ((RunOutcome.Failed) outcome).failures();
       Optional<StepFailure> failure = failures.stream().filter(this::is).findFirst();
@@ -57,7 +57,7 @@ public sealed interface Comes {
   /// @param named text that the message must contain
   record Refused(boolean upFront, String found, String named) implements Comes {
     @Override
-    public Message activeNode(RunOutcome outcome, List<RunEvent> journal) {
+    public Message verify(RunOutcome outcome, List<RunEvent> journal) {
       assertThat(outcome).isInstanceOf(RunOutcome.Refused.class);
       if (upFront) {
         assertThat(outcome.summary().changes()).isZero();
@@ -81,7 +81,7 @@ public sealed interface Comes {
   /// @param named text that the message must contain
   record Delayed(String why, String named) implements Comes {
     @Override
-    public Message activeNode(RunOutcome outcome, List<RunEvent> journal) {
+    public Message verify(RunOutcome outcome, List<RunEvent> journal) {
       assertThat(outcome).isInstanceOf(RunOutcome.Done.class);
       Message told =
           journal.stream()

@@ -94,7 +94,7 @@ final class FaultTable {
         new FaultRow(
             "a mirror that fails once",
             DEBIAN,
-            Harm.failing("alice", Harm.once("apt-get .* install"), 100, NO_ANSWER),
+            Harm.failing("alice", Harm.once("apt-get .* -y .* install"), 100, NO_ANSWER),
             _ -> {},
             new Comes.Delayed("engine.delay.again", "Connection timed out")),
         new FaultRow(

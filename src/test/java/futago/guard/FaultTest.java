@@ -92,7 +92,7 @@ class FaultTest {
       Simulation simulation = cluster.simulation;
       row.begins().to(simulation);
       Trial trial = apply(simulation);
-      Message said = row.comes().activeNode(trial.outcome(), trial.journal());
+      Message said = row.comes().verify(trial.outcome(), trial.journal());
       row.ends().to(simulation);
       RunOutcome after = apply(simulation).outcome();
       assertThat(after).isInstanceOf(RunOutcome.Done.class);
