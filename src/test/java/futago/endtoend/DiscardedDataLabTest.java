@@ -2,8 +2,10 @@ package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
 import static futago.endtoend.TwoHosts.peerOf;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -64,5 +66,37 @@ class DiscardedDataLabTest extends DoubleFailure {
     }
     cluster.lab().links().connect(peerOf(active), true);
     discardChangesOf(peerOf(active), client, Instant.EPOCH);
+  }
+
+  /// After the reboot, neither disk is UpToDate, and neither node serves the database.
+  @Test
+  @Order(4)
+  void bothNodesLosePowerDuringASplitBrain() throws Exception {
+    String kept = inspector.active();
+    String discarded = peerOf(kept);
+    ClientRun client = startWriting(5);
+    client.close();
+    cluster.runOnBothOrFail(
+        PacketDrops.begin(
+            "ip_proto udp", "ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788"));
+    for (String node : List.of(kept, discarded)) {
+      String write =
+          "cd /; runuser -u postgres -- psql -X -d app -c \"CREATE TABLE side AS SELECT '%s' AS node\""
+              .formatted(node);
+      await(node + " writes", LONG, () -> cluster.on(node, write).equals("SELECT 1"));
+    }
+    cluster.lab().powerOff(kept);
+    cluster.lab().powerOff(discarded);
+    cluster.lab().powerOn(kept);
+    cluster.lab().powerOn(discarded);
+    await(
+        "both disks are merely Consistent",
+        LONG,
+        () -> drbd(kept).contains("ds:Consistent") && drbd(discarded).contains("ds:Consistent"));
+
+    discardChangesOf(discarded, client, Instant.EPOCH);
+
+    assertThat(inspector.sql("SELECT node FROM side")).isEqualTo(kept);
+    inspector.sql("DROP TABLE side");
   }
 }

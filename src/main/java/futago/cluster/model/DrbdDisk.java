@@ -24,6 +24,12 @@ public enum DrbdDisk {
     this.word = word;
   }
 
+  /// Whether the disk holds a complete copy of the data, however old. DRBD can resynchronize the
+  /// peer from such a disk.
+  public boolean isComplete() {
+    return this == OUTDATED || this == CONSISTENT || this == UP_TO_DATE;
+  }
+
   /// DRBD's name for the state, such as `UpToDate`.
   @Override
   public String toString() {

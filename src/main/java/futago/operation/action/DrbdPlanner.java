@@ -3,7 +3,6 @@ package futago.operation.action;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDevice;
-import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.DrbdRole;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeCondition;
@@ -72,7 +71,8 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     if (request.save() && !status.isManagedWithCorosync()) {
       throw new ActionRefusedException("cluster.refused.save", victim);
     }
-    if (kept.disk() != DrbdDisk.UP_TO_DATE) {
+    // If both nodes have rebooted since the split, neither disk is UpToDate.
+    if (!kept.disk().isComplete()) {
       throw new ActionRefusedException(
           "cluster.refused.survivor", survivor, kept.disk().toString());
     }

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class ClusterActionsTest {
@@ -198,6 +200,16 @@ class ClusterActionsTest {
 
     assertThat(failed.why().what().key()).isEqualTo("operation.changed");
     assertThat(alice.ran()).noneMatch(line -> line.contains("discard-my-data"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Consistent", "Outdated"})
+  void aRepairCanKeepADiskThatIsNotUpToDate(String disk) throws Exception {
+    List<String> changes = List.of("both: ds:UpToDate/ -> ds:%s/".formatted(disk));
+    ClusterStatus splitBrain = new Situation(STACK, "split-brain-detected", changes).status();
+
+    assertThat(actions.plan(new ActionRequest.Repair("alice", false), splitBrain))
+        .isInstanceOf(Proposal.Ready.class);
   }
 
   @Test
