@@ -24,10 +24,10 @@ public enum DrbdDisk {
     this.word = word;
   }
 
-  /// Whether the disk holds a complete copy of the data, however old. DRBD can resynchronize the
-  /// peer from such a disk.
-  public boolean isComplete() {
-    return this == OUTDATED || this == CONSISTENT || this == UP_TO_DATE;
+  /// Whether the disk holds a complete copy of the data that is not known to be old. Such a disk is
+  /// UpToDate once the peer has resynchronized from it.
+  public boolean canBeSyncSource() {
+    return this == CONSISTENT || this == UP_TO_DATE;
   }
 
   /// DRBD's name for the state, such as `UpToDate`.

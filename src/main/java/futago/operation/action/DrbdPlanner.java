@@ -71,8 +71,7 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     if (request.save() && !status.isManagedWithCorosync()) {
       throw new ActionRefusedException("cluster.refused.save", victim);
     }
-    // If both nodes have rebooted since the split, neither disk is UpToDate.
-    if (!kept.disk().isComplete()) {
+    if (!kept.disk().canBeSyncSource()) {
       throw new ActionRefusedException(
           "cluster.refused.survivor", survivor, kept.disk().toString());
     }

@@ -30,8 +30,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class ClusterActionsTest {
@@ -202,10 +200,10 @@ class ClusterActionsTest {
     assertThat(alice.ran()).noneMatch(line -> line.contains("discard-my-data"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"Consistent", "Outdated"})
-  void aRepairCanKeepADiskThatIsNotUpToDate(String disk) throws Exception {
-    List<String> changes = List.of("both: ds:UpToDate/ -> ds:%s/".formatted(disk));
+  /// A node that has rebooted without having fenced its peer does not trust its own disk.
+  @Test
+  void aRepairCanKeepADiskThatIsOnlyConsistent() throws Exception {
+    List<String> changes = List.of("both: ds:UpToDate/ -> ds:Consistent/");
     ClusterStatus splitBrain = new Situation(STACK, "split-brain-detected", changes).status();
 
     assertThat(actions.plan(new ActionRequest.Repair("alice", false), splitBrain))
