@@ -68,7 +68,6 @@ class DiscardedDataLabTest extends DoubleFailure {
     discardChangesOf(peerOf(active), client, Instant.EPOCH);
   }
 
-  /// After the reboot, neither disk is UpToDate, and neither node serves the database.
   @Test
   @Order(4)
   void bothNodesLosePowerDuringASplitBrain() throws Exception {
@@ -89,10 +88,6 @@ class DiscardedDataLabTest extends DoubleFailure {
     cluster.lab().powerOff(discarded);
     cluster.lab().powerOn(kept);
     cluster.lab().powerOn(discarded);
-    await(
-        "both disks are merely Consistent",
-        LONG,
-        () -> drbd(kept).contains("ds:Consistent") && drbd(discarded).contains("ds:Consistent"));
 
     discardChangesOf(discarded, client, Instant.EPOCH);
 

@@ -107,7 +107,7 @@ public final class Drbd {
     replica.metadata.attached();
     replica.disk = found.disk();
     replica.lastPeer = found.peerOld ? Dstate.OUTDATED : Dstate.UNKNOWN;
-    if (!replica.fences()) {
+    if (!replica.fences() || found.peerOld) {
       replica.trustItself();
     }
     replica.device = new BlockDevice(host.device(), replica.kibibytes() * 1024);
