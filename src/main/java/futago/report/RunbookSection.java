@@ -135,6 +135,7 @@ final class RunbookSection {
         .ifPresent(run -> lines.add(on(act, line(run), "report.book.alone.quorum")));
     lines.add(on(act, runbook.drbdStatus(), "report.book.alone.disk"));
     lines.add(on(act, runbook.forceUpToDate(), "report.book.alone.old"));
+    lines.add(on(act, line(singleNode.raiseAdminEpoch()), "report.book.alone.prevail"));
     lines.add(on(act, line(singleNode.allowPromotionOnlyOn(act)), "report.book.alone.serve"));
     lines.add(on(act, runbook.cleanUp(ResourceNames.DRBD_CLONE), "report.book.alone.cleanup"));
     lines.add(on(act, runbook.status(), "report.book.alone.look"));

@@ -76,6 +76,7 @@ record ServeOldDataPlanner(
     }
     work.add(commands.drbdStarted());
     work.add(commands.ifNotNewest(List.copyOf(singleNode.forceUpToDate())));
+    work.add(singleNode.raiseAdminEpoch());
     work.add(singleNode.allowPromotionOnlyOn(node));
     work.addAll(commands.shell().cleanup(ResourceNames.DRBD_CLONE));
     work.add(commands.databaseStarted(node));

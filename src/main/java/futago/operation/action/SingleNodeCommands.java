@@ -47,6 +47,17 @@ public record SingleNodeCommands(ClusterSpec spec, Platform platform) {
     return Run.asRoot("stonith_admin", "--confirm", node);
   }
 
+  /// Raises the CIB's `admin_epoch`, so that this node's configuration prevails when the peer
+  /// returns. Otherwise the copy with more changes would, and a fencing constraint in the peer's
+  /// copy would move the database to the data that was given up.
+  public Run raiseAdminEpoch() {
+    return Run.script(
+        """
+        epoch=$(cibadmin --query | sed -n '1s/.* admin_epoch="\\([0-9]*\\)".*/\\1/p') && [ -n "$epoch" ] && \
+        cibadmin --modify --xml-text "<cib admin_epoch=\\"$((epoch + 1))\\"/>"\
+        """);
+  }
+
   /// Allows only this node to be promoted. The constraint is identical to the one from DRBD's
   /// fence-peer handler, so the handler finds it in place and reports the peer as outdated. The
   /// constraint is removed once the peer has caught up.

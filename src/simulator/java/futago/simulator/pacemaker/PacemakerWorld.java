@@ -98,7 +98,7 @@ public final class PacemakerWorld {
     Cib cib =
         partition.stream()
             .map(Pacemaker::cib)
-            .max(Comparator.comparingInt(Cib::epoch))
+            .max(Comparator.comparingInt(Cib::adminEpoch).thenComparingInt(Cib::epoch))
             .orElseThrow();
     for (Pacemaker each : partition) {
       cib =

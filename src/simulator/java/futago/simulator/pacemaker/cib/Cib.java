@@ -6,15 +6,17 @@ import java.util.function.UnaryOperator;
 
 /// A cluster's configuration and its version, without runtime status.
 ///
+/// @param adminEpoch takes precedence over the epoch when versions are compared
 /// @param epoch the version, incremented by every change
 /// @param configuration the `configuration` element
-public record Cib(int epoch, Element configuration) {
+public record Cib(int adminEpoch, int epoch, Element configuration) {
   private static final Element PROPERTIES =
       Element.of("cluster_property_set id=cib-bootstrap-options");
 
   /// The CIB of an unconfigured cluster.
   public static Cib empty() {
     return new Cib(
+        0,
         0,
         Element.of("configuration")
             .plus(Element.of("crm_config"))
@@ -26,7 +28,7 @@ public record Cib(int epoch, Element configuration) {
   /// Applies a change, incrementing the epoch if the configuration differs.
   public Cib change(UnaryOperator<Element> change) {
     Element changed = change.apply(configuration);
-    return changed.equals(configuration) ? this : new Cib(epoch + 1, changed);
+    return changed.equals(configuration) ? this : new Cib(adminEpoch, epoch + 1, changed);
   }
 
   /// Applies a change to one section.

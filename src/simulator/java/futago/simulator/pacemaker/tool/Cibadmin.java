@@ -33,6 +33,17 @@ record Cibadmin(Pacemaker pacemaker) {
   }
 
   private int onCluster(Call call, Options options) {
+    Optional<Integer> adminEpoch =
+        options
+            .value('X')
+            .flatMap(XmlReader::read)
+            .map(given -> given.attributes().get("admin_epoch"))
+            .map(Integer::valueOf);
+    if (options.has('M') && adminEpoch.isPresent()) {
+      pacemaker.keptCib.change(
+          "cibadmin", cib -> new Cib(adminEpoch.get(), cib.epoch(), cib.configuration()));
+      return 0;
+    }
     return run(
         call,
         options,
@@ -114,12 +125,13 @@ record Cibadmin(Pacemaker pacemaker) {
                   node));
     }
     return Element.of(
-            "cib crm_feature_set={} validate-with={} have-quorum={} dc-uuid={} admin_epoch=0"
+            "cib crm_feature_set={} validate-with={} have-quorum={} dc-uuid={} admin_epoch={}"
                 + " epoch={} num_updates=0 cib-last-written={}",
             old ? "3.0.1" : "3.16.1",
             old ? "pacemaker-1.0" : "pacemaker-3.9",
             pacemaker.quorate() ? 1 : 0,
             cib.nodeId(pacemaker.controllerName()),
+            cib.adminEpoch(),
             cib.epoch(),
             ShownCluster.time(pacemaker.keptCib.lastChange().at()))
         .plus(cib.configuration())

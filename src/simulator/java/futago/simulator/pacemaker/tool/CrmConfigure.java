@@ -68,7 +68,10 @@ record CrmConfigure(Pacemaker pacemaker) {
     int status =
         commit(
             call,
-            new Cib(now.epoch(), Cib.empty().change("nodes", _ -> nodes).configuration()),
+            new Cib(
+                now.adminEpoch(),
+                now.epoch(),
+                Cib.empty().change("nodes", _ -> nodes).configuration()),
             text);
     pacemaker.keptCib.writeStackAgain();
     return status;
