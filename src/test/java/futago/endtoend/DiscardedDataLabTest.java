@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -56,42 +55,48 @@ class DiscardedDataLabTest extends DoubleFailure {
   @Test
   @Order(3)
   void theOnlyLinkIsCutCompletely() throws Exception {
-    String active = inspector.active();
-    // Stop the client before reconnecting, so that it cannot write to the side that is discarded,
-    // whichever node the cluster picks.
-    ClientRun client = startWriting(5);
-    try (client) {
-      cluster.lab().links().connect(peerOf(active), false);
-      TimeUnit.SECONDS.sleep(FAILOVER_WATCH_TIME.toSeconds());
-    }
-    cluster.lab().links().connect(peerOf(active), true);
-    discardChangesOf(peerOf(active), client, Instant.EPOCH);
+    String kept = inspector.active();
+    ClientRun client = causeSplitBrain();
+
+    cluster.lab().links().partition(false, false);
+
+    assertRepairKeeps(kept, client);
   }
 
   @Test
   @Order(4)
   void bothNodesLosePowerDuringASplitBrain() throws Exception {
     String kept = inspector.active();
-    String discarded = peerOf(kept);
+    ClientRun client = causeSplitBrain();
+
+    cluster.lab().powerOff(kept);
+    cluster.lab().powerOff(peerOf(kept));
+    cluster.lab().links().partition(false, false);
+    cluster.lab().powerOn(kept);
+    cluster.lab().powerOn(peerOf(kept));
+
+    assertRepairKeeps(kept, client);
+  }
+
+  /// Partitions the nodes and writes on each.
+  ///
+  /// @return a client that stopped before the partition, so that all its rows must survive
+  private static ClientRun causeSplitBrain() throws Exception {
     ClientRun client = startWriting(5);
     client.close();
-    cluster.runOnBothOrFail(
-        PacketDrops.begin(
-            "ip_proto udp", "ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788"));
-    for (String node : List.of(kept, discarded)) {
+    cluster.lab().links().partition(true, true);
+    for (String node : List.of("alice", "bob")) {
       String write =
           "cd /; runuser -u postgres -- psql -X -d app -c \"CREATE TABLE side AS SELECT '%s' AS node\""
               .formatted(node);
       await(node + " writes", LONG, () -> cluster.on(node, write).equals("SELECT 1"));
     }
-    cluster.lab().powerOff(kept);
-    cluster.lab().powerOff(discarded);
-    cluster.lab().powerOn(kept);
-    cluster.lab().powerOn(discarded);
+    return client;
+  }
 
-    discardChangesOf(discarded, client, Instant.EPOCH);
-
-    assertThat(inspector.sql("SELECT node FROM side")).isEqualTo(kept);
+  private static void assertRepairKeeps(String node, ClientRun client) throws Exception {
+    discardChangesOf(peerOf(node), client, Instant.EPOCH);
+    assertThat(inspector.sql("SELECT node FROM side")).isEqualTo(node);
     inspector.sql("DROP TABLE side");
   }
 }
