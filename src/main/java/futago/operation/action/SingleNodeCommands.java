@@ -49,7 +49,7 @@ public record SingleNodeCommands(ClusterSpec spec, Platform platform) {
 
   /// Raises the CIB's `admin_epoch`, so that this node's configuration prevails when the peer
   /// returns. Otherwise the copy with more changes would, and a fencing constraint in the peer's
-  /// copy would move the database to the data that was given up.
+  /// copy would move the database to the data that the user chose to discard.
   public Run raiseAdminEpoch() {
     return Run.script(
         """
