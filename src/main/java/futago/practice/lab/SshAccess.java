@@ -18,7 +18,8 @@ record SshAccess(LabNamespace namespace, LabFiles files) {
   /// @param command the command to run on the node; empty for a shell
   List<String> command(LabNode node, List<String> command) {
     var argv = new ArrayList<>(options());
-    argv.add("root@" + node.address());
+    // Keepalives begin only after the handshake, during which a node can reboot too.
+    argv.addAll(List.of("-o", "ConnectTimeout=60", "root@" + node.address()));
     argv.addAll(command);
     return namespace.inside(argv);
   }
