@@ -12,12 +12,8 @@ public final class LabLinks {
     this.power = power;
   }
 
-  /// Brings a node's link to the lab network down or up, like unplugging or reconnecting its cable.
-  public void connect(String node, boolean connected) throws LabException, InterruptedException {
-    namespace.setLink(tapOf(node), connected);
-  }
-
-  /// Makes a node's bridge port drop all packets silently, or forward them again.
+  /// Makes a node's bridge port drop all packets silently, or forward them again. The tap stays up:
+  /// after a write to a tap that is down, User Mode Linux no longer uses that interface.
   public void forward(String node, boolean forwarding) throws LabException, InterruptedException {
     namespace.setForwarding(tapOf(node), forwarding);
   }

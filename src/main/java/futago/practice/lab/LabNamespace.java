@@ -161,11 +161,6 @@ record LabNamespace(String name, Path owner) {
     require("bridge", "-n", name, "link", "set", "dev", tap, "isolated", isolated ? "on" : "off");
   }
 
-  /// Brings a node's link up or down.
-  void setLink(String tap, boolean up) throws LabException, InterruptedException {
-    inNamespace("link", "set", tap, up ? "up" : "down");
-  }
-
   /// Sets whether the bridge delivers packets to a port, while the link stays up. A port that has
   /// learned no address and is excluded from flooding receives nothing.
   void setForwarding(String tap, boolean forwarding) throws LabException, InterruptedException {

@@ -50,7 +50,7 @@ class LabLifecycleTest {
   }
 
   @Test
-  void livesThroughWhatIsDoneToIt() throws Exception {
+  void survivesFaultsAndRestartsFromASnapshot() throws Exception {
     first.up();
     assertThat(first.status().ready()).isTrue();
     assertThat(
@@ -62,12 +62,13 @@ class LabLifecycleTest {
     first.up();
     assertThat(said).extracting(Message::key).doesNotContain("lab.node.starting");
 
-    first.links().connect("bob", false);
+    first.links().forward("bob", false);
     LabStatus cut = first.status();
     assertThat(cut.nodes().get(1).on()).isTrue();
-    assertThat(cut.nodes().get(1).connected()).isFalse();
+    assertThat(cut.nodes().get(1).reachable()).isFalse();
     assertThat(cut.nodes().get(0).reachable()).isTrue();
-    first.links().connect("bob", true);
+    first.links().forward("bob", true);
+    assertThat(ask(first, "bob", "hostname")).isEqualTo("bob");
 
     ask(first, "alice", "echo kept >/root/mark; sync");
     first.powerOff("alice");
