@@ -224,10 +224,12 @@ final class LabCluster {
       process.destroyForcibly();
       throw new AssertionError("did not end: " + command);
     }
-    return new Result(
-        process.exitValue(),
-        Files.readString(log, StandardCharsets.UTF_8),
-        Duration.between(start, Instant.now()));
+    String output = Files.readString(log, StandardCharsets.UTF_8);
+    // Polling runs thousands of commands. Only Futago's own output helps to diagnose a failure.
+    if (!command.contains(COMMAND.toString())) {
+      Files.delete(log);
+    }
+    return new Result(process.exitValue(), output, Duration.between(start, Instant.now()));
   }
 
   /// Prepares a `futago` command that keeps running in the lab's network.
