@@ -19,6 +19,9 @@ public record FencingSpec(
   /// still accepted for compatibility.
   static final Set<String> LEGACY_SECRET_OPTIONS = Set.of("apikey", "token");
 
+  /// The key that some IPMI devices require in addition to the password.
+  private static final String IPMI_KEY = "hexadecimal_kg";
+
   public FencingSpec {
     options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
   }
@@ -26,9 +29,19 @@ public record FencingSpec(
   /// Returns the secrets in `options` that could be prompted for instead. Such a file still works,
   /// but the user gets a warning.
   public List<String> exposedSecrets() {
-    return secret.isPresent()
-        ? List.of()
-        : options.keySet().stream().filter(LEGACY_SECRET_OPTIONS::contains).toList();
+    return secret.isPresent() ? List.of() : secretOptions();
+  }
+
+  /// Returns the secrets in `options` that must stay there, because Futago stores only one secret
+  /// per device.
+  public List<String> additionalSecrets() {
+    return secret.isPresent() ? secretOptions() : List.of();
+  }
+
+  private List<String> secretOptions() {
+    return options.keySet().stream()
+        .filter(name -> LEGACY_SECRET_OPTIONS.contains(name) || name.equals(IPMI_KEY))
+        .toList();
   }
 
   /// Returns the name of the secret option that an agent needs by default.

@@ -22,6 +22,10 @@ final class HostNotices {
     for (NodeSpec node : spec.nodes()) {
       node.fencing().map(FencingSpec::exposedSecrets).orElse(List.of()).stream()
           .forEach(option -> cli.report("cli.exposed", node.name(), option));
+      node.fencing()
+          .map(FencingSpec::additionalSecrets)
+          .orElse(List.of())
+          .forEach(option -> cli.report("cli.exposed-additional", node.name(), option));
     }
   }
 
