@@ -62,6 +62,7 @@ final class DrbdFindings {
       findings.add(Finding.of("cluster.finding.drbd-syncing", node));
     } else if (device.disk() != DrbdDisk.UP_TO_DATE
         && !(explained && isSound(device.disk()))
+        && !(status.splitBrain() && hasCompleteCopy(device.disk()))
         && StorageFindings.failedDisk(node, status).isEmpty()) {
       findings.add(Finding.of("cluster.finding.drbd-disk", node, device.disk().toString()));
     }
@@ -76,8 +77,11 @@ final class DrbdFindings {
 
   /// Whether the disk works and only lacks the latest data.
   private static boolean isSound(DrbdDisk disk) {
-    return disk == DrbdDisk.OUTDATED
-        || disk == DrbdDisk.CONSISTENT
-        || disk == DrbdDisk.INCONSISTENT;
+    return hasCompleteCopy(disk) || disk == DrbdDisk.INCONSISTENT;
+  }
+
+  /// Whether a disk that is not UpToDate still holds a usable state of the data.
+  private static boolean hasCompleteCopy(DrbdDisk disk) {
+    return disk == DrbdDisk.OUTDATED || disk == DrbdDisk.CONSISTENT;
   }
 }
