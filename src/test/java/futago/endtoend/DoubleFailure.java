@@ -44,6 +44,7 @@ abstract class DoubleFailure {
         () -> (drbd(node) + drbd(TwoHosts.peerOf(node))).contains("cs:StandAlone"));
     Instant repaired = Instant.now();
     succeeds("repair", "--discard", node, "--wait", "5m");
+    assertThat(inspector.sql("SELECT 1")).as("a query as soon as repair has ended").isEqualTo("1");
     inspector.awaitHealthy(LONG);
     log("measured: repair, healthy after " + since(repaired));
     client.close();

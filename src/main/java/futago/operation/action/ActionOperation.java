@@ -136,15 +136,17 @@ public record ActionOperation(ActionRequest request) implements Operation {
     public Optional<Guard.Obstacle> evaluate() throws InterruptedException {
       after = cluster.status();
       Optional<Finding> clients = ActionVerdict.clientFailure(action, after);
+      boolean isTemporary = clients.isPresent() || ActionVerdict.isStartPending(action, after);
       return ActionVerdict.unmetPostcondition(action, after)
           .or(() -> clients)
-          .map(why -> new Guard.Obstacle(why.what(), why.remedy(), clients.isPresent()));
+          .map(why -> new Guard.Obstacle(why.what(), why.remedy(), isTemporary));
     }
 
-    /// The client checks need a moment to notice a database that has just started.
+    /// The client checks need a moment to notice a database that has just started. The start itself
+    /// can include crash recovery.
     @Override
     public Duration timeout() {
-      return Duration.ofSeconds(30);
+      return ActionVerdict.leavesStartToPacemaker(action) ? ActionCommands.MOVE_TIMEOUT : SETTLE;
     }
 
     Stream<Message> summary() {

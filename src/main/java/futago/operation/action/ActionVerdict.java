@@ -7,6 +7,7 @@ import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.PacemakerView;
 import futago.operation.action.ActionRequest.Cleanup;
@@ -32,7 +33,10 @@ final class ActionVerdict {
   static Optional<Finding> unmetPostcondition(PlannedAction plan, ClusterStatus after) {
     return switch (plan.request()) {
       case Reconnect _ -> checkConnected(after);
-      case Repair repair -> checkRepaired(repair, after).or(() -> elsewhere(plan, after));
+      case Repair repair ->
+          checkRepaired(repair, after)
+              .or(() -> elsewhere(plan, after))
+              .or(() -> unless(!isDownUnintentionally(after), "cluster.failed.repaired-but-down"));
       case Switchover _, ServeOldData _, MakeRoom _ -> unless(plan, after, _ -> true, "");
       case Standby standby ->
           unless(
@@ -63,6 +67,36 @@ final class ActionVerdict {
                   ? "cluster.failed.no-maintenance"
                   : "cluster.failed.still-maintenance");
     };
+  }
+
+  /// Whether Pacemaker, and not the action's own commands, is to start the database.
+  static boolean leavesStartToPacemaker(PlannedAction plan) {
+    return plan.request() instanceof Repair && plan.groupWillBeOn().isEmpty();
+  }
+
+  /// Whether the action has done its part, and Pacemaker might still start the database.
+  static boolean isStartPending(PlannedAction plan, ClusterStatus after) {
+    return leavesStartToPacemaker(plan)
+        && checkConnected(after).isEmpty()
+        && isDownUnintentionally(after)
+        && after.currentView().filter(Preconditions::mayBeStarting).isPresent();
+  }
+
+  /// Whether no node runs the database, although the administrator has not stopped it.
+  private static boolean isDownUnintentionally(ClusterStatus status) {
+    return status.groupOn().isEmpty()
+        && status.service().builtByFutago()
+        && status.currentView().filter(ActionVerdict::shouldRunDatabase).isPresent();
+  }
+
+  private static boolean shouldRunDatabase(PacemakerView view) {
+    return !view.maintenanceMode()
+        && !view.stopping()
+        && view.nodes().stream().anyMatch(node -> node.condition() == NodeCondition.ONLINE)
+        && view.service().members().stream()
+            .flatMap(view::primitives)
+            // Pacemaker also reports a resource as unmanaged after a failed stop.
+            .allMatch(member -> !member.wantedStopped() && (member.managed() || member.failed()));
   }
 
   /// Present if the action should have left a working database, but clients cannot write.
