@@ -50,10 +50,14 @@ public record SingleNodeCommands(ClusterSpec spec, Platform platform) {
   /// Raises the CIB's `admin_epoch`, so that this node's configuration prevails when the peer
   /// returns. Otherwise the copy with more changes would, and a fencing constraint in the peer's
   /// copy would move the database to the data that the user chose to discard.
+  ///
+  /// The value is at least the current time in minutes. If each node was forced to serve in turn,
+  /// the later decision therefore prevails.
   public Run raiseAdminEpoch() {
     return Run.script(
         """
         epoch=$(cibadmin --query | sed -n '1s/.* admin_epoch="\\([0-9]*\\)".*/\\1/p') && [ -n "$epoch" ] && \
+        minutes=$(($(date +%s) / 60)) && { [ "$epoch" -ge "$minutes" ] || epoch=$minutes; } && \
         cibadmin --modify --xml-text "<cib admin_epoch=\\"$((epoch + 1))\\"/>"\
         """);
   }
