@@ -79,20 +79,24 @@ final class ActionVerdict {
     return leavesStartToPacemaker(plan)
         && checkConnected(after).isEmpty()
         && isDownUnintentionally(after)
-        && after.currentView().filter(Preconditions::mayBeStarting).isPresent();
+        && after.pacemaker().filter(Preconditions::mayBeStarting).isPresent();
   }
 
   /// Whether no node runs the database, although the administrator has not stopped it.
   private static boolean isDownUnintentionally(ClusterStatus status) {
     return status.groupOn().isEmpty()
         && status.service().builtByFutago()
-        && status.currentView().filter(ActionVerdict::shouldRunDatabase).isPresent();
+        && status.pacemaker().filter(ActionVerdict::shouldRunDatabase).isPresent();
   }
 
   private static boolean shouldRunDatabase(PacemakerView view) {
+    // The states of the nodes are unknown until a DC has been elected.
+    boolean mightHaveOnlineNode =
+        view.dc().isEmpty()
+            || view.nodes().stream().anyMatch(node -> node.condition() == NodeCondition.ONLINE);
     return !view.maintenanceMode()
         && !view.stopping()
-        && view.nodes().stream().anyMatch(node -> node.condition() == NodeCondition.ONLINE)
+        && mightHaveOnlineNode
         && view.service().members().stream()
             .flatMap(view::primitives)
             // Pacemaker also reports a resource as unmanaged after a failed stop.

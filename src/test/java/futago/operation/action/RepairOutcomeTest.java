@@ -48,6 +48,19 @@ class RepairOutcomeTest {
     assertThat(ActionVerdict.unmetPostcondition(REPAIR, after)).isEmpty();
   }
 
+  @Test
+  void theWaitContinuesDuringAnElection() {
+    ClusterStatus after =
+        status(
+            "group-stopped-silently",
+            "both: <current_dc -> <former_dc",
+            "both: online=\"true\" -> online=\"false\"");
+
+    assertThat(after.currentView()).isEmpty();
+    assertThat(ActionVerdict.unmetPostcondition(REPAIR, after)).isPresent();
+    assertThat(ActionVerdict.isStartPending(REPAIR, after)).isTrue();
+  }
+
   private static ClusterStatus status(String state, String... changes) {
     return new Situation(Captures.DEBIAN_12, state, List.of(changes)).status();
   }
