@@ -54,6 +54,10 @@ class AlertLabTest {
           "The database was unavailable",
           "Resolved: the database is accepting writes again");
 
+  /// Lists a node's open problems, except channel failures.
+  private static final String OPEN_PROBLEMS =
+      "awk -F'\\t' 'NR > 1 && $2 != \"closed\" && $1 !~ /^channel:/' problems";
+
   private static LabCluster cluster;
   private static LabInspector inspector;
   private static LabNas nas;
@@ -182,11 +186,10 @@ class AlertLabTest {
     for (int time = 0; time < 10; time++) {
       cluster.succeeds("switchover", "--wait", "5m");
     }
-    hasSettled();
-    List<String> moves =
-        post.webhookMessages().stream()
-            .filter(text -> !text.matches("(?s)\\w+ has been unable to deliver .*"))
-            .toList();
+    // After five messages, further moves are held back for an hour.
+    await("a move is reported", LONG, () -> !messagesAboutMoves().isEmpty());
+    awaitNoOutput(OPEN_PROBLEMS);
+    List<String> moves = messagesAboutMoves();
     log(moves.size() + " messages:\n" + String.join("\n---\n", moves));
     assertThat(moves).hasSizeBetween(1, 10);
     assertThat(futago(Map.of(), 1, "alerts")).contains("the server cannot be reached");
@@ -254,7 +257,7 @@ class AlertLabTest {
   private static void assertAlertAndResolution(
       Predicate<String> counts, LabAction inject, LabAction repair, String... words)
       throws Exception {
-    hasSettled();
+    awaitSettled();
     post.empty();
     inject.run();
     await(
@@ -265,8 +268,8 @@ class AlertLabTest {
                 && post.mails().stream().anyMatch(counts));
     repair.run();
     inspector.awaitHealthy(LONG);
-    await("it is told as mended", LONG, () -> post.mails().getLast().startsWith("Resolved"));
-    hasSettled();
+    await("the resolution arrives", LONG, () -> post.mails().getLast().startsWith("Resolved"));
+    awaitSettled();
     log(String.join("\n---\n", post.mails()));
     assertThat(post.mails())
         .isEqualTo(post.webhookMessages())
@@ -277,19 +280,24 @@ class AlertLabTest {
         .contains(words);
   }
 
-  /// Waits until neither node has an open problem or a pending event. Channel failures are ignored.
-  private static void hasSettled() throws Exception {
+  private static List<String> messagesAboutMoves() throws Exception {
+    return post.webhookMessages().stream()
+        .filter(text -> text.contains("The database has moved"))
+        .toList();
+  }
+
+  /// Waits until neither node has an open problem or a pending event.
+  private static void awaitSettled() throws Exception {
+    awaitNoOutput("cat news 2>/dev/null; " + OPEN_PROBLEMS);
+  }
+
+  /// Waits until a command prints nothing in the alert program's directory, on both nodes.
+  private static void awaitNoOutput(String command) throws Exception {
     for (String node : List.of("alice", "bob")) {
       await(
-          node + " has nothing to tell",
+          node + " has nothing to report",
           LONG,
-          () ->
-              cluster
-                  .on(
-                      node,
-                      "sleep 3; cd /run/futago-alert; cat news 2>/dev/null; awk -F'\\t' 'NR > 1 &&"
-                          + " $2 != \"closed\" && $1 !~ /^channel:/' problems")
-                  .isEmpty());
+          () -> cluster.on(node, "sleep 3; cd /run/futago-alert; " + command).isEmpty());
     }
   }
 
