@@ -255,7 +255,7 @@ class BackupLabTest {
     nas.futago(1, "drill", "restore");
     cluster.lab().powerOn(TwoHosts.peerOf(active));
     inspector.awaitHealthy(LONG);
-    cluster.runOrFail(active, "systemd-run flock /var/lib/futago-backup/backup.lock sleep 45");
+    cluster.runOrFail(active, "systemd-run flock /var/lib/futago-backup/backup.lock sleep 90");
     assertThat(nas.futago(0, "backup")).contains("Another backup is running", "Created backup");
     assertBackupsRecover();
   }

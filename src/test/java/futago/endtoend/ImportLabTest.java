@@ -234,7 +234,9 @@ class ImportLabTest {
           "app",
           "CREATE TABLE without_key AS SELECT generate_series(1, 50000); GRANT SELECT ON"
               + " without_key TO app");
-      String[] options = {"--from", source.uri(), "--as", name, "--confirm", "pgha"};
+      String[] options = {
+        "--from", source.uri(), "--as", name, "--confirm", "pgha", "--wait", "5m"
+      };
       machines.run(active, "touch /run/gate");
       FutagoRun run = cluster.launch().start(List.of(LabCluster.words("import", spec, options)));
       advanceTo(moment, run, active);

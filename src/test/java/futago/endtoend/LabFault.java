@@ -88,7 +88,7 @@ record LabFault(
                 "bob",
                 "nohup perl -e 'use Fcntl; open(my $lock, \">>\", \"/var/lib/dpkg/lock-frontend\")"
                     + " or die; my $all = pack(\"s s x4 q q i x4\", F_WRLCK, 0, 0, 0, 0);"
-                    + " fcntl($lock, F_SETLK, $all) or die; sleep 75' >/dev/null 2>&1 </dev/null &"
+                    + " fcntl($lock, F_SETLK, $all) or die; sleep 150' >/dev/null 2>&1 </dev/null &"
                     + " sleep 3"),
             on("bob", "! pgrep -x perl >/dev/null"),
             LISTS,
