@@ -33,7 +33,7 @@ record CrashableAction(SimulatedCluster cluster, TestedAction acted) implements 
       var actions =
           new ClusterActions(simulation.spec(), nodes, simulation.clock(), simulation.speed());
       Proposal plan = actions.plan(request);
-      assertThat(plan).isInstanceOf(Proposal.Ready.class);
+      assertThat(plan).as(name()).isInstanceOf(Proposal.Ready.class);
       crash.arm();
       OperationResult result = actions.execute((Proposal.Ready) plan, EventListener.NONE);
       if (!crash.isDead()) {

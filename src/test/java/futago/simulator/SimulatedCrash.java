@@ -29,9 +29,16 @@ final class SimulatedCrash implements AutoCloseable {
   /// @param line the command line, with the parts that vary between runs masked
   /// @param time which occurrence of this command line it is, starting at 1
   record Moment(String line, int time) {
+    /// A command line can contain a whole script.
+    private static final int SHOWN_CHARACTERS = 200;
+
     @Override
     public String toString() {
-      return line.lines().reduce("", (_, last) -> last) + " (" + time + ")";
+      String lastLine = line.lines().reduce("", (_, last) -> last);
+      return lastLine.substring(Math.max(0, lastLine.length() - SHOWN_CHARACTERS))
+          + " ("
+          + time
+          + ")";
     }
   }
 
