@@ -59,7 +59,9 @@ class CiGroupsTest {
     boolean matches(String pattern) {
       String[] classAndMethod = pattern.split("#", -1);
       return className.matches("(.*\\.)?" + regex(classAndMethod[0]))
-          && (classAndMethod.length == 1 || method.matches(regex(classAndMethod[1])));
+          && (classAndMethod.length == 1
+              || Stream.of(classAndMethod[1].split("\\+", -1))
+                  .anyMatch(glob -> method.matches(regex(glob))));
     }
 
     private static String regex(String glob) {
