@@ -2,8 +2,10 @@ package futago.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.model.ClusterStatus;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
+import futago.operation.action.ActionRequest;
 import futago.spec.ClusterSpec;
 import java.util.Comparator;
 import java.util.List;
@@ -14,13 +16,17 @@ import java.util.function.Predicate;
 
 /// Repeats an operation on a running cluster, crashing Futago at a different point each time.
 final class CrashSeries {
+  /// These programs start between the login shell and the command, which are both crash points.
+  private static final List<String> INNER_WRAPPERS =
+      List.of("sh -c echo FUTAGO_RUN=", "env LC_ALL=C LANGUAGE=C FUTAGO_RUN=");
+
   private final SimulatedCluster cluster;
-  private final Set<String> questions;
+  private final Set<String> statusCommands;
 
   /// @param cluster a cluster that is already built
-  CrashSeries(SimulatedCluster cluster) throws InterruptedException {
+  CrashSeries(SimulatedCluster cluster) throws Exception {
     this.cluster = cluster;
-    this.questions = questions(cluster);
+    this.statusCommands = statusCommands(cluster);
   }
 
   /// Runs the operation once to completion, then once for each selected crash point of that run.
@@ -33,7 +39,8 @@ final class CrashSeries {
     assertThat(undisturbed.died()).isEmpty();
     List<SimulatedCrash.Moment> moments =
         undisturbed.seen().stream()
-            .filter(moment -> !questions.contains(moment.line()))
+            .filter(moment -> !statusCommands.contains(moment.line()))
+            .filter(moment -> INNER_WRAPPERS.stream().noneMatch(moment.line()::startsWith))
             .sorted(Comparator.comparing(SimulatedCrash.Moment::line))
             .filter(wanted)
             .toList();
@@ -65,8 +72,21 @@ final class CrashSeries {
     return run;
   }
 
-  /// Returns the commands that reading the cluster status runs. They change nothing.
-  private static Set<String> questions(SimulatedCluster cluster) throws InterruptedException {
+  /// Returns the commands that reading the cluster status runs. They change nothing. Some of them
+  /// run only while DRBD is disconnected.
+  private static Set<String> statusCommands(SimulatedCluster cluster) throws Exception {
+    var lines = new TreeSet<>(commandsOfOneReading(cluster));
+    ClusterStatus healthy =
+        cluster.until("the cluster is healthy", ClusterStatus::hasFullRedundancy);
+    ActionRequest reconnect = TestedAction.RECONNECT.request(cluster, healthy);
+    lines.addAll(commandsOfOneReading(cluster));
+    cluster.act(reconnect);
+    cluster.until("the cluster is healthy again", ClusterStatus::hasFullRedundancy);
+    return lines;
+  }
+
+  private static Set<String> commandsOfOneReading(SimulatedCluster cluster)
+      throws InterruptedException {
     ClusterSpec spec = cluster.simulation.spec();
     var lines = new TreeSet<String>();
     try (var crash = new SimulatedCrash(cluster, _ -> false);
