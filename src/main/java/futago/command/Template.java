@@ -6,11 +6,16 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Renders the Mustache templates for configuration files, which are kept in `installer-resources`
 /// so that they read like the real files. They use `{{name}}` for values and `{{#list}} …
 /// {{/list}}` for repetition.
 public final class Template {
+  /// Checks render the same templates many times in a run. A compiled template is thread-safe.
+  private static final Map<String, com.samskivert.mustache.Template> COMPILED =
+      new ConcurrentHashMap<>();
+
   private Template() {}
 
   /// Renders a template.
@@ -21,11 +26,7 @@ public final class Template {
   ///   step
   public static String render(String resource, Map<String, ?> values) {
     try {
-      return Mustache.compiler()
-          .escapeHTML(false)
-          .strictSections(true)
-          .compile(text(resource))
-          .execute(values);
+      return COMPILED.computeIfAbsent(resource, Template::compile).execute(values);
     } catch (com.samskivert.mustache.MustacheException e) {
       throw new IllegalStateException("template " + resource + ": " + e.getMessage(), e);
     }
@@ -33,6 +34,10 @@ public final class Template {
 
   public static boolean exists(String resource) {
     return Template.class.getResource("/" + resource) != null;
+  }
+
+  private static com.samskivert.mustache.Template compile(String resource) {
+    return Mustache.compiler().escapeHTML(false).strictSections(true).compile(text(resource));
   }
 
   private static String text(String resource) {
