@@ -34,9 +34,10 @@ record StorageSteps(PlanInput input) {
     actions.add(Run.asRoot("mkdir", "-p", "-m", "0755", StorageProgram.PARTS_DIRECTORY));
     actions.addAll(files());
     actions.add(input.platform().services().enable(timers));
-    actions.add(input.platform().services().restart(timers));
     // The service verifies the disks only if that is due, as it is after the wrapper was added.
     actions.add(Run.asRoot("systemctl", "start", "--no-block", "futago-verify.service"));
+    // This comes last, because running timers make the step count as complete.
+    actions.add(input.platform().services().restart(timers));
     return StepBuilder.of("drbd.storage")
         .plannedIf(isPlanned())
         .probing(_ -> timersRun)
