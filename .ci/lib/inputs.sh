@@ -10,9 +10,9 @@ inputs() {
   part_inputs[$1]=$(printf '%s\n' "${@:2}")
 }
 
-# tests_tagged TAG: prints the test sources that have this JUnit tag.
+# tests_tagged TAG: prints the test sources that have this JUnit tag, except the lab tests, which .ci/full runs.
 tests_tagged() {
-  git grep -l -F "@Tag(\"$1\")" -- src/test/java
+  git grep -l -F "@Tag(\"$1\")" -- src/test/java ':!*LabTest.java'
 }
 
 # inputs_digest PART: prints nothing if the part has no inputs. Fails if one of them matches no tracked file.
