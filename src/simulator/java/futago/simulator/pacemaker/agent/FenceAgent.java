@@ -27,6 +27,9 @@ public final class FenceAgent implements Program {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final int OFF = 2;
 
+  /// A server's power-on self-test. Without it, a fenced node could rejoin before the failover.
+  private static final Duration SELF_TEST = Duration.ofMinutes(1);
+
   private final Timeline timeline;
 
   private FenceAgent(Timeline timeline) {
@@ -67,7 +70,7 @@ public final class FenceAgent implements Program {
     return act(call, target.get(), options.getOrDefault("action", "reboot"));
   }
 
-  private static int act(Call call, Machine target, String action) {
+  private int act(Call call, Machine target, String action) {
     switch (action) {
       case "monitor" -> {}
       case "status" -> {
@@ -77,7 +80,7 @@ public final class FenceAgent implements Program {
       case "off", "reboot" -> {
         target.power(false);
         if (action.equals("reboot")) {
-          target.power(true);
+          bootAfterSelfTest(target);
         }
         call.out().println(action.equals("off") ? "Success: Powered OFF" : "Success: Rebooted");
       }
@@ -86,6 +89,16 @@ public final class FenceAgent implements Program {
       }
     }
     return 0;
+  }
+
+  private void bootAfterSelfTest(Machine target) {
+    timeline.work(
+        SELF_TEST,
+        () -> {
+          target.power(true);
+          return target;
+        },
+        _ -> {});
   }
 
   private static int failed(Call call, String why) {
