@@ -145,8 +145,27 @@ class LabEndToEndTest {
     assertThat(cluster.on(other, "cibadmin --query --scope constraints")).doesNotContain("cli-");
   }
 
+  /// Sets what a switchover leaves behind if its node loses power: a ban and a cluster property.
   @Test
   @Order(5)
+  void cleanupRemovesOnlyTheBanOfAnInterruptedSwitchover() throws Exception {
+    String active = inspector.active();
+    cluster.runOrFail(
+        active, "crm_resource --ban --resource group_pgsql --node " + TwoHosts.peerOf(active));
+    cluster.succeeds("cleanup");
+    assertThat(cluster.on(active, "cibadmin --query --scope constraints")).contains("cli-ban");
+
+    cluster.runOrFail(active, "crm_attribute --type crm_config --name futago-move --update lost");
+    cluster.succeeds("cleanup");
+
+    assertThat(cluster.on(active, "cibadmin --query --scope configuration"))
+        .contains("group_pgsql")
+        .doesNotContain("cli-ban", "futago-move");
+    inspector.awaitHealthy(Duration.ofMinutes(3));
+  }
+
+  @Test
+  @Order(6)
   void theActiveNodeIsKilledAndNothingIsLost() throws Exception {
     String active = inspector.active();
     String survivor = TwoHosts.peerOf(active);
@@ -178,7 +197,7 @@ class LabEndToEndTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void aDrillLosesNoRowsAndRestoresTheRoles() throws Exception {
     String active = inspector.active();
 
@@ -192,7 +211,7 @@ class LabEndToEndTest {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void standbyAndOnline() throws Exception {
     String idle = TwoHosts.peerOf(inspector.active());
     cluster.succeeds("standby", idle);
@@ -208,7 +227,7 @@ class LabEndToEndTest {
   /// Pacemaker is in maintenance mode meanwhile, because it would see its only link fail and might
   /// promote the standby too.
   @Test
-  @Order(8)
+  @Order(9)
   void aBrieflyMissingAddressIsTolerated() throws Exception {
     String active = inspector.active();
     String idle = TwoHosts.peerOf(active);
@@ -235,7 +254,7 @@ class LabEndToEndTest {
 
   /// The rest of the matrix is in `FaultMatrixLabTest`.
   @Test
-  @Order(9)
+  @Order(10)
   void aHungServerAndADeadClientPortAreSurvived() throws Exception {
     cluster.runOnBothOrFail("ip route add default via 192.168.137.1 dev eth0 metric 900");
     cluster.protect(List.of(LabProtection.NETWORK));
@@ -250,13 +269,13 @@ class LabEndToEndTest {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void aStandbyThatWasBehindCatchesUpAfterOfflineGrowth() throws Exception {
     new OfflineGrowth(cluster).assertThatTheStandbyCatchesUp();
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void removeStopsTheClusterAndKeepsTheData() throws Exception {
     inspector.sql("CREATE TABLE kept AS SELECT 42 AS answer");
 
@@ -316,7 +335,7 @@ class LabEndToEndTest {
 
   /// Skips the verification stage, which the first `apply` already ran.
   @Test
-  @Order(12)
+  @Order(13)
   void applyAfterRemoveReusesTheData() throws Exception {
     cluster.succeeds("apply", "--until", "pacemaker");
 

@@ -45,7 +45,7 @@ record CrashableAction(SimulatedCluster cluster, TestedAction acted) implements 
 
   /// Reads the cluster immediately, then repeats the action once the crashed process's commands
   /// have finished. It has to wait because no database is available for a checkpoint during a move.
-  /// {@link SecondMoveTest} covers concurrent moves.
+  /// {@link InterruptedMoveTest} covers concurrent moves.
   private void again(ActionRequest request, String when) throws InterruptedException {
     assertThat(cluster.read().pacemaker()).as(when).isPresent();
     nothingIsLeft(when);

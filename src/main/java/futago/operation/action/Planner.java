@@ -1,16 +1,9 @@
 package futago.operation.action;
 
-import futago.cluster.health.StaleDataFindings;
-import futago.cluster.model.ClusterResource;
-import futago.cluster.model.ClusterResource.Primitive;
 import futago.cluster.model.ClusterStatus;
-import futago.cluster.model.DrbdFenceConstraint;
-import futago.cluster.model.FailedAction;
 import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
-import futago.cluster.model.Role;
-import futago.cluster.model.Service;
 import futago.command.Action;
 import futago.operation.action.ActionRequest.Cleanup;
 import futago.operation.action.ActionRequest.Maintenance;
@@ -22,14 +15,11 @@ import futago.operation.action.ActionRequest.ServeOldData;
 import futago.operation.action.ActionRequest.Standby;
 import futago.operation.action.ActionRequest.Switchover;
 import futago.operation.action.PlannedAction.Work;
-import futago.platform.ClusterShell;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Plans a request against a cluster status. Contacts no node.
 record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands commands) {
@@ -45,7 +35,7 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
       case Switchover switchover -> switchover(switchover);
       case Standby standby -> standby(standby);
       case Online online -> online(online);
-      case Cleanup cleanup -> cleanup(cleanup);
+      case Cleanup cleanup -> new CleanupPlanner(status, preconditions, commands).cleanup(cleanup);
       case Maintenance maintenance -> maintenance(maintenance);
       case Reconnect reconnect -> drbd.reconnect(reconnect);
       case MakeRoom room -> new FreeSpacePlanner(status, preconditions, commands).makeRoom(room);
@@ -145,56 +135,6 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
         Optional.empty());
   }
 
-  private PlannedAction cleanup(Cleanup request) throws ActionRefusedException {
-    PacemakerView view = preconditions.requireRunning();
-    if (request.resource().isPresent() && !names(view).contains(request.resource().get())) {
-      throw new ActionRefusedException(
-          "cluster.refused.unknown-resource",
-          request.resource().get(),
-          String.join(", ", names(view)));
-    }
-    List<String> resources =
-        request.resource().isPresent() ? List.of(request.resource().get()) : affected(view);
-    Optional<DrbdFenceConstraint> fence = StaleDataFindings.leftOver(status);
-    if (resources.isEmpty() && fence.isEmpty()) {
-      return reprobe(request, view);
-    }
-    ClusterShell shell = commands.shell();
-    var actions = new ArrayList<Action>();
-    fence.ifPresent(left -> actions.add(commands.ifInSync(List.of(left.remove()))));
-    for (String resource : resources) {
-      actions.addAll(
-          view.service().builtByFutago() ? shell.cleanup(resource) : shell.cleanupFailed(resource));
-    }
-    actions.add(shell.waitUntilIdle());
-    return new PlannedAction(
-        request,
-        resources.isEmpty()
-            ? Message.of("cluster.expect.unfence", fence.orElseThrow().id())
-            : Message.of("cluster.expect.cleanup", String.join(", ", resources)),
-        List.of(new Work("cleanup", view.seenFrom(), actions)),
-        Optional.empty());
-  }
-
-  /// Plans a reprobe, because Pacemaker can believe that a dead resource is running. Futago does
-  /// not know what depends on the resources of a cluster that it did not build, and leaves them
-  /// alone while clients are served.
-  private PlannedAction reprobe(Cleanup request, PacemakerView view) throws ActionRefusedException {
-    Service service = view.service();
-    String resource = service.group().isEmpty() ? service.database() : service.group();
-    boolean wanted = service.builtByFutago() || status.clientAccess().isFailing();
-    if (!wanted || view.primitives(service.database()).findAny().isEmpty()) {
-      throw ActionRefusedException.unnecessary(Message.of("cluster.nothing.to-clean"));
-    }
-    var actions = new ArrayList<Action>(commands.shell().cleanup(resource));
-    actions.add(commands.shell().waitUntilIdle());
-    return new PlannedAction(
-        request,
-        Message.of("cluster.expect.reprobe", resource),
-        List.of(new Work("cleanup", view.seenFrom(), actions)),
-        Optional.empty());
-  }
-
   private PlannedAction maintenance(Maintenance request) throws ActionRefusedException {
     PacemakerView view = preconditions.requireRunning();
     if (view.maintenanceMode() == request.on()) {
@@ -217,40 +157,5 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
 
   private static List<Work> work(String step, PacemakerView view, Action... commands) {
     return List.of(new Work(step, view.seenFrom(), List.of(commands)));
-  }
-
-  /// Returns all valid resource names, both top-level and primitive.
-  private static List<String> names(PacemakerView view) {
-    return Stream.concat(
-            view.resources().stream().map(ClusterResource::id),
-            view.primitives().map(Primitive::id))
-        .distinct()
-        .toList();
-  }
-
-  /// Returns the top-level resources that have failed or are unexpectedly stopped.
-  private static List<String> affected(PacemakerView view) {
-    var failed =
-        view.failedActions().stream().map(FailedAction::resource).collect(Collectors.toSet());
-    return view.resources().stream()
-        .filter(
-            resource ->
-                resource
-                        .primitives()
-                        .anyMatch(
-                            each -> failed.contains(each.id()) || each.failed() || each.blocked())
-                    || isDown(resource))
-        .map(ClusterResource::id)
-        .toList();
-  }
-
-  private static boolean isDown(ClusterResource resource) {
-    return switch (resource) {
-      // A single instance can be stopped just because its node is offline.
-      case ClusterResource.Clone clone ->
-          clone.primitives().noneMatch(each -> each.role().runs() || each.wantedStopped());
-      case ClusterResource.Group group -> group.members().stream().anyMatch(Planner::isDown);
-      case Primitive primitive -> primitive.role() == Role.STOPPED && !primitive.wantedStopped();
-    };
   }
 }

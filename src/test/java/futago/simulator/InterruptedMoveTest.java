@@ -3,9 +3,11 @@ package futago.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.MoveConstraint;
 import futago.cluster.model.PacemakerView;
 import futago.command.Run;
+import futago.operation.action.ActionRequest;
 import futago.platform.Platforms;
 import futago.platform.ResourceNames;
 import futago.remote.OutputListener;
@@ -13,20 +15,21 @@ import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.simulator.machine.Faults;
 import futago.simulator.machine.SimProcess;
+import futago.spec.EachStack;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Starts a new resource move while the move of a disconnected Futago process is still running.
-/// When the old move exits, it must keep the new move's constraint, whichever nodes the two run on.
+/// Tests what becomes of the constraints of a move that did not finish.
 @Tag("slow")
-class SecondMoveTest {
+class InterruptedMoveTest {
   @RegisterExtension private static final BuiltClusters CLUSTERS = new BuiltClusters();
 
   /// Includes a resource that does not exist, so that neither move finishes on its own.
@@ -34,6 +37,8 @@ class SecondMoveTest {
 
   private static final int SECONDS = 100_000;
 
+  /// Starts a new move while the move of a disconnected Futago process is still running, on the
+  /// same node or on the other one.
   @ParameterizedTest
   @CsvSource({
     "EL6_HEARTBEAT, alice",
@@ -42,7 +47,7 @@ class SecondMoveTest {
     "DEBIAN_COROSYNC, bob"
   })
   @Timeout(120)
-  void keepsItsConstraint(PlatformName platform, String secondRunsOn) throws Exception {
+  void aSecondMoveKeepsItsConstraint(PlatformName platform, String secondRunsOn) throws Exception {
     SimulatedCluster cluster = CLUSTERS.whole(platform);
     String home = cluster.read().groupOn().orElseThrow();
     String away = home.equals("alice") ? "bob" : "alice";
@@ -59,6 +64,47 @@ class SecondMoveTest {
     assertThat(constraints(cluster)).as("what the new move leaves").isEmpty();
     assertThat(cluster.command("alice", "cibadmin", "-Q")).doesNotContain("futago-move");
     cluster.everythingIsModelled();
+  }
+
+  @ParameterizedTest
+  @EachStack
+  @Timeout(120)
+  void cleanupRemovesTheConstraintsAfterAPowerLoss(PlatformName platform) throws Exception {
+    SimulatedCluster cluster = CLUSTERS.whole(platform);
+    abandoned(cluster, platform, "alice", "bob");
+    cluster.awaitHealthyOn("bob");
+    cluster.simulation.powerOff("alice");
+    cluster.until("alice is offline", InterruptedMoveTest::hasOfflineNode);
+    cluster.simulation.powerOn("alice");
+    cluster.awaitHealthyOn("bob");
+    assertThat(preferred(cluster)).contains("bob");
+
+    cluster.act(new ActionRequest.Cleanup(Optional.empty()));
+
+    assertThat(constraints(cluster)).isEmpty();
+    assertThat(cluster.command("bob", "cibadmin", "-Q")).doesNotContain("futago-move");
+    cluster.everythingIsModelled();
+  }
+
+  @Test
+  @Timeout(120)
+  void cleanupKeepsAnAdministratorsBan() throws Exception {
+    SimulatedCluster cluster = CLUSTERS.whole(PlatformName.DEBIAN_COROSYNC);
+    cluster.command(
+        "alice", "crm_resource", "--ban", "--resource", ResourceNames.GROUP, "--node", "bob");
+
+    cluster.act(new ActionRequest.Cleanup(Optional.empty()));
+
+    assertThat(constraints(cluster))
+        .extracting(MoveConstraint::kind)
+        .containsExactly(MoveConstraint.Kind.BAN);
+    cluster.command("alice", "crm_resource", "--clear", "--resource", ResourceNames.GROUP);
+  }
+
+  private static boolean hasOfflineNode(ClusterStatus status) {
+    return status.currentView().stream()
+        .flatMap(view -> view.nodes().stream())
+        .anyMatch(node -> !node.online());
   }
 
   /// Starts a move and drops its connection when it begins to wait. Returns the orphaned process.
