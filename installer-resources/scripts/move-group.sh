@@ -1,6 +1,6 @@
 # shellcheck shell=sh
-# Moves a resource group, and waits until it runs on the other node. If a resource fails to start there, the group
-# returns immediately. Exit status: 3 if it has returned, 4 if it runs nowhere.
+# Moves a resource group, and waits until it runs on the other node. If that node fails, or cannot start a resource,
+# the group returns immediately. Exit status: 3 if it has returned, 4 if it runs nowhere.
 # Arguments: the group, the timeout in seconds, the candidate nodes, the members of the group.
 group=$1 seconds=$2 candidates=$3
 shift 3
@@ -42,6 +42,11 @@ failed_starts() {
   echo "$status" | grep -E "([ *]($members)[_ ]start|[_ ]promote)(_0)? (on |[(]node=)${node}[ ,]"
 }
 
+# Prints the line that lists the target as offline.
+offline_target() {
+  echo "$status" | grep -E "OFFLINE: .* $node |Node ${node}[: ].*(UNCLEAN|OFFLINE)"
+}
+
 # To spare a busy node, sleeps for as long as the last poll took. Fails at the deadline.
 pause() {
   [ "$polled" -lt "$deadline" ] && sleep $(($(date +%s) - polled + 1))
@@ -59,7 +64,7 @@ move_id -v "$move" || exit
 
 deadline=$(($(date +%s) + seconds))
 while read_status; ! runs_on "$node" "$@"; do
-  failures=$(failed_starts)
+  failures=$(failed_starts; offline_target)
   [ "${failures:-$earlier_failures}" = "$earlier_failures" ] || break
   pause || { echo "$group did not start on $node" >&2; echo "$status"; exit 1; }
 done
@@ -68,7 +73,7 @@ if runs_on "$node" "$@"; then
   exit 0
 fi
 
-trap - EXIT
+trap '' EXIT
 remove_constraints
 echo "$failures" >&2
 deadline=$(($(date +%s) + seconds))

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -166,6 +167,41 @@ class LabEndToEndTest {
 
   @Test
   @Order(6)
+  void theDatabaseReturnsIfTheTargetOfASwitchoverLosesPower() throws Exception {
+    String source = inspector.active();
+    String target = TwoHosts.peerOf(source);
+    try (ClientRun client = cluster.startClient();
+        var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+      await("the client writes", Duration.ofMinutes(2), () -> client.acknowledged().size() > 10);
+      var switchover =
+          executor.submit(
+              () -> cluster.futago(LabCluster.words("switchover", cluster.spec(), "--wait", "5m")));
+      await(
+          "the database stops",
+          Duration.ofMinutes(8),
+          () -> cluster.on(source, "pgrep -cx postgres").equals("0"));
+
+      cluster.lab().powerOff(target);
+
+      int before = client.acknowledged().size();
+      // Less than the timeout of the move.
+      await(
+          source + " serves again",
+          Duration.ofMinutes(4),
+          () -> client.acknowledged().size() > before + 10);
+      log("switchover to a failing node: down for " + client.longestGapMillis() + " ms");
+      assertThat(switchover.get().status()).isEqualTo(1);
+      log(switchover.get().output());
+      inspector.assertNothingIsLost(client);
+      inspector.sql("DROP TABLE client_rows");
+    }
+    assertThat(cluster.on(source, "cibadmin --query --scope constraints")).doesNotContain("cli-");
+    cluster.lab().powerOn(target);
+    inspector.awaitHealthy(Duration.ofMinutes(10));
+  }
+
+  @Test
+  @Order(7)
   void theActiveNodeIsKilledAndNothingIsLost() throws Exception {
     String active = inspector.active();
     String survivor = TwoHosts.peerOf(active);
@@ -197,7 +233,7 @@ class LabEndToEndTest {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void aDrillLosesNoRowsAndRestoresTheRoles() throws Exception {
     String active = inspector.active();
 
@@ -211,7 +247,7 @@ class LabEndToEndTest {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void standbyAndOnline() throws Exception {
     String idle = TwoHosts.peerOf(inspector.active());
     cluster.succeeds("standby", idle);
@@ -227,7 +263,7 @@ class LabEndToEndTest {
   /// Pacemaker is in maintenance mode meanwhile, because it would see its only link fail and might
   /// promote the standby too.
   @Test
-  @Order(9)
+  @Order(10)
   void aBrieflyMissingAddressIsTolerated() throws Exception {
     String active = inspector.active();
     String idle = TwoHosts.peerOf(active);
@@ -254,7 +290,7 @@ class LabEndToEndTest {
 
   /// The rest of the matrix is in `FaultMatrixLabTest`.
   @Test
-  @Order(10)
+  @Order(11)
   void aHungServerAndADeadClientPortAreSurvived() throws Exception {
     cluster.runOnBothOrFail("ip route add default via 192.168.137.1 dev eth0 metric 900");
     cluster.protect(List.of(LabProtection.NETWORK));
@@ -269,13 +305,13 @@ class LabEndToEndTest {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void aStandbyThatWasBehindCatchesUpAfterOfflineGrowth() throws Exception {
     new OfflineGrowth(cluster).assertThatTheStandbyCatchesUp();
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   void removeStopsTheClusterAndKeepsTheData() throws Exception {
     inspector.sql("CREATE TABLE kept AS SELECT 42 AS answer");
 
@@ -335,7 +371,7 @@ class LabEndToEndTest {
 
   /// Skips the verification stage, which the first `apply` already ran.
   @Test
-  @Order(13)
+  @Order(14)
   void applyAfterRemoveReusesTheData() throws Exception {
     cluster.succeeds("apply", "--until", "pacemaker");
 

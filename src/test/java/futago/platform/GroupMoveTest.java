@@ -77,6 +77,18 @@ class GroupMoveTest {
         .isEqualTo(ClusterShell.MOVE_RETURNED);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "  * OFFLINE: [ bob ]\n",
+        "  * Node bob: UNCLEAN (offline)\n",
+        "Node bob (3f1c): UNCLEAN (offline)\n"
+      })
+  void theGroupReturnsAsSoonAsTheTargetIsLost(String node) throws Exception {
+    assertThat(move(5, startedOn("alice"), node + STOPPED, node + startedOn("alice")))
+        .isEqualTo(ClusterShell.MOVE_RETURNED);
+  }
+
   @Test
   void aGroupThatStartsNowhereIsNotReportedAsReturned() throws Exception {
     assertThat(move(1, startedOn("alice"), STOPPED + FAILED))
@@ -88,6 +100,8 @@ class GroupMoveTest {
       strings = {
         "  * pgsql start on alice returned 'error'\n",
         "  * pgsql start on bobby returned 'error'\n",
+        "  * Online: [ alice bob ]\n  * OFFLINE: [ bobby ]\n",
+        "  * Node bobby: UNCLEAN (offline)\n",
         "  * fence_alice start on bob returned 'error'\n",
         "  * pgsql 1000ms-interval monitor on bob returned 'not running'\n"
       })

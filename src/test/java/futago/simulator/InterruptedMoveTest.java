@@ -7,6 +7,8 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.MoveConstraint;
 import futago.cluster.model.PacemakerView;
 import futago.command.Run;
+import futago.operation.OperationResult;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.platform.Platforms;
 import futago.platform.ResourceNames;
@@ -20,6 +22,10 @@ import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -84,6 +90,49 @@ class InterruptedMoveTest {
     assertThat(constraints(cluster)).isEmpty();
     assertThat(cluster.command("bob", "cibadmin", "-Q")).doesNotContain("futago-move");
     cluster.everythingIsModelled();
+  }
+
+  /// Tries both directions, so that the target is the DC in one of them.
+  @ParameterizedTest
+  @CsvSource({
+    "EL6_HEARTBEAT, alice, bob",
+    "DEBIAN_COROSYNC, alice, bob",
+    "DEBIAN_COROSYNC, bob, alice"
+  })
+  @Timeout(240)
+  void theDatabaseReturnsIfTheTargetLosesPower(PlatformName platform, String source, String target)
+      throws Exception {
+    try (var cluster = new SimulatedCluster(platform);
+        var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+      cluster.apply();
+      if (!source.equals("alice")) {
+        cluster.act(new ActionRequest.Switchover(Optional.of(source)));
+      }
+      cluster.awaitHealthyOn(source);
+      var starting = new CountDownLatch(1);
+      cluster.simulation.faults(target).add(line -> isStart(line, starting), new Faults.Hang());
+      var plan = (Proposal.Ready) cluster.plan(new ActionRequest.Switchover(Optional.of(target)));
+
+      Future<OperationResult> result = executor.submit(() -> cluster.carryOut(plan));
+      assertThat(starting.await(1, TimeUnit.MINUTES)).isTrue();
+      cluster.simulation.powerOff(target);
+
+      assertThat(result.get())
+          .isInstanceOfSatisfying(
+              OperationResult.Failed.class,
+              failed ->
+                  assertThat(failed.why().toString()).contains("cluster.failed.move-returned"));
+      cluster.until("the database is back", status -> status.groupOn().equals(Optional.of(source)));
+      assertThat(constraints(cluster)).isEmpty();
+    }
+  }
+
+  private static boolean isStart(String command, CountDownLatch seen) {
+    boolean matches = command.endsWith("/Filesystem start");
+    if (matches) {
+      seen.countDown();
+    }
+    return matches;
   }
 
   @Test

@@ -2,6 +2,7 @@ package futago.operation.action;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeCondition;
+import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.command.Action;
@@ -67,7 +68,12 @@ record Planner(ClusterStatus status, Preconditions preconditions, ActionCommands
   }
 
   private List<Work> move(PacemakerView view, String from, String to) {
-    Work move = new Work("move", view.seenFrom(), List.of(commands.move(view.service(), to)));
+    // The move bans the source. If the target fails, the script must survive to lift that ban.
+    String mover =
+        status.report(from).filter(NodeReport::hasCompleteAnswer).isPresent()
+            ? from
+            : view.seenFrom();
+    Work move = new Work("move", mover, List.of(commands.move(view.service(), to)));
     if (!view.service().builtByFutago()) {
       // The paths of PostgreSQL's programs are unknown.
       return List.of(move);
