@@ -84,13 +84,15 @@ final class FaultTable {
             BOTH,
             Harm::lockedUntilSeen,
             Harm::clear,
-            new Comes.Delayed("engine.delay.held", "4711 (unattended-upgr)")),
+            new Comes.Delayed("engine.delay.held", Harm.LOCK_HOLDER + " (unattended-upgr)")),
         new FaultRow(
             "another package manager at work, for good",
             BOTH,
-            nodes -> new PackageLock(nodes.machine("bob")).take(4711, "unattended-upgr"),
-            nodes -> new PackageLock(nodes.machine("bob")).free(4711),
-            fails("install.", "bob", WAIT, "package-lock", "4711 (unattended-upgr)")),
+            nodes ->
+                new PackageLock(nodes.machine("bob")).take(Harm.LOCK_HOLDER, "unattended-upgr"),
+            nodes -> new PackageLock(nodes.machine("bob")).free(Harm.LOCK_HOLDER),
+            fails(
+                "install.", "bob", WAIT, "package-lock", Harm.LOCK_HOLDER + " (unattended-upgr)")),
         new FaultRow(
             "a mirror that fails once",
             DEBIAN,

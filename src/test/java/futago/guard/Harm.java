@@ -16,6 +16,9 @@ import java.util.function.Predicate;
 
 /// Helpers that inject faults into simulated nodes and remove them.
 final class Harm {
+  /// The PID that holds the package lock. No simulated process ever gets it.
+  static final int LOCK_HOLDER = 4_000_000;
+
   private Harm() {}
 
   /// Returns a directory that Futago writes files to but package installation does not.
@@ -75,8 +78,8 @@ final class Harm {
   /// Holds the package lock until shortly after Futago has looked up its holder.
   static void lockedUntilSeen(Simulation nodes) {
     PackageLock lock = new PackageLock(nodes.machine("bob"));
-    lock.take(4711, "unattended-upgr");
-    Predicate<String> asked = once("cat /proc/4711/comm");
+    lock.take(LOCK_HOLDER, "unattended-upgr");
+    Predicate<String> asked = once("cat /proc/" + LOCK_HOLDER + "/comm");
     nodes
         .faults("bob")
         .add(
@@ -92,7 +95,7 @@ final class Harm {
   private static void letGo(Simulation nodes, PackageLock lock) {
     try {
       nodes.sleep(Duration.ofSeconds(30));
-      lock.free(4711);
+      lock.free(LOCK_HOLDER);
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
