@@ -83,7 +83,8 @@ record CleanupPlanner(ClusterStatus status, Preconditions preconditions, ActionC
         view.leftBehind().stream().anyMatch(constraint -> constraint.resource().equals(group));
     var actions = new ArrayList<Action>();
     Message expected = effect;
-    if (isConstrained && request.resource().isEmpty()) {
+    // In a partition, the ban might be all that prevents a second database.
+    if (isConstrained && request.resource().isEmpty() && !status.partitioned()) {
       actions.add(endInterruptedMove(group));
       expected = Message.of("cluster.expect.end-move", effect, undoMove(group));
     }

@@ -104,9 +104,8 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
       throw preconditions.foreignClusterRefusal();
     }
     if (moves) {
-      work.add(
-          new Work(
-              "move", mover(victim, survivor), List.of(commands.move(status.service(), survivor))));
+      requireMovable(victim, survivor);
+      work.add(new Work("move", victim, List.of(commands.move(status.service(), survivor))));
     }
     work.add(new Work("discard", victim, discard(lost, request.save())));
     work.add(new Work("resync", survivor, accept(kept)));
@@ -164,8 +163,8 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     return here;
   }
 
-  /// Returns the node on which to run the command that moves the database off the victim.
-  private String mover(String victim, String survivor) throws ActionRefusedException {
+  /// Refuses unless the database can move from the victim to the survivor.
+  private void requireMovable(String victim, String survivor) throws ActionRefusedException {
     PacemakerView view = preconditions.requireQuorate();
     if (!preconditions.requireActiveNode(view).equals(victim)) {
       // The group moved between the status replies of the two nodes.
@@ -177,7 +176,6 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
       throw new ActionRefusedException(
           "cluster.refused.not-online", survivor, node.condition().label());
     }
-    return view.seenFrom();
   }
 
   /// Whether any resource of the database group runs on the node.
