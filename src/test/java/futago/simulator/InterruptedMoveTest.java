@@ -186,7 +186,8 @@ class InterruptedMoveTest {
   private static List<SimProcess> shells(SimulatedCluster cluster, String node) {
     return cluster.simulation.machine(node).processes().all().stream()
         .filter(process -> process.parent().isEmpty())
-        .filter(process -> process.argv().getLast().contains("futago-move"))
+        // The command arrives as quoted words of a fixed length, which can split the name.
+        .filter(process -> process.argv().getLast().replace("' '", "").contains("futago-move"))
         .toList();
   }
 

@@ -75,7 +75,7 @@ record CleanupPlanner(ClusterStatus status, Preconditions preconditions, ActionC
         commands.shell().cleanup(resource));
   }
 
-  /// Completes the plan. A cleanup of the whole cluster also ends an interrupted switchover.
+  /// Completes the plan. A cleanup of all resources also ends an interrupted switchover.
   private PlannedAction plan(
       Cleanup request, PacemakerView view, Message effect, List<Action> cleanup) {
     String group = view.service().group();
