@@ -148,6 +148,11 @@ failure_start() {
   fi
 }
 
+# A node that is outside the cluster and does not hear its peer cannot tell an outage from its own isolation.
+is_isolated() {
+  [ "$standing" = outsider ] && [ -z "$peer_check" ] && ! is_active "$own_check"
+}
+
 report_access() {
   local failing=$NODE answering=$PEER detail=$peer_detail
   [[ $own_check != 'ok '* ]] || failing=$PEER answering=$NODE
@@ -155,7 +160,13 @@ report_access() {
   local finding=(database:access "$URGENT" 0)
   [ "$access" = writable ] || finding[2]=$(failure_start)
   case $access in
-    down) report_since "${finding[@]}" "${OUTAGE_TEXTS[$server]:-"health.down"}" "$VIRTUAL_IP" ;;
+    down)
+      if is_isolated; then
+        report_since "${finding[@]}" "health.down.isolated" "$VIRTUAL_IP" "$NODE" "$PEER"
+      else
+        report_since "${finding[@]}" "${OUTAGE_TEXTS[$server]:-"health.down"}" "$VIRTUAL_IP"
+      fi
+      ;;
     partial) report_since "${finding[@]}" "health.partial" "$VIRTUAL_IP" "$answering" "$failing" ;;
     rejecting) report_since "${finding[@]}" "health.rejecting" "$detail" ;;
     read-only) report_since "${finding[@]}" "health.read-only" "$detail" ;;

@@ -251,13 +251,15 @@ class NotificationTest {
   }
 
   @Test
-  void aNodeOutsideTheClusterReportsEachOutage() throws Exception {
+  void anIsolatedNodeReportsEachPossibleOutage() throws Exception {
     cluster.flag("partitioned", true);
     cluster.alice.define("step() { :; }");
     cluster.bob.write("crm_mon.xml", "");
     for (int outage = 0; outage < 2; outage++) {
       cluster.checks(UP, NO_ANSWER);
-      assertThat(only(cluster.during(30))).startsWith("The database is down");
+      List<AlertCluster.Sent> sent = cluster.during(30);
+      assertThat(only(sent)).startsWith("Clients might be unable to connect: bob gets no response");
+      assertThat(sent.getFirst().isUrgent()).isTrue();
       cluster.checks(UP, STANDBY);
       assertThat(cluster.after(10, 600)).isEmpty();
     }
