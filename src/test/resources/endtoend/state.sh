@@ -15,6 +15,7 @@ done
 systemctl --failed --no-legend --plain --no-pager | awk '{ print "unit failed", $1 }'
 findmnt -rn -o TARGET,SOURCE,FSTYPE | grep -E ' /dev/|/mnt' | sed 's/^/mount /'
 sed -n 's/.*\(cs:[^ ]* ro:[^ ]* ds:[^ ]* [A-Z] [-r]*\).*/drbd \1/p' /proc/drbd
+grep -nv shared-secret /etc/drbd.d/pgsql.res | sed 's/^/drbd-configuration /'
 echo "host $(uname -n)"
 wc -c </etc/corosync/authkey | sed 's/^/key of bytes /'
 cibadmin --query --scope configuration | grep -v last-lrm-refresh | sed 's/^ */cib /'

@@ -14,17 +14,23 @@ import java.util.regex.Pattern;
 final class LabState {
   private static final Path SCRIPT = Path.of("src/test/resources/endtoend/state.sh");
 
-  /// Entries that differ per node or per run: keys, time-dependent files, account databases, the
-  /// library cache and backups of replaced files.
+  /// Entries that differ per node or per run.
   private static final Pattern VOLATILE_FILES =
       Pattern.compile(
-          "content"
-              + " /etc/(machine-id|adjtime|ld\\.so\\.cache|mailcap|(sub)?[ug]id-?|(passwd|group|shadow|gshadow)-?)"
-              + " .*|content"
-              + " /etc/(ssh/ssh_host_.*|corosync/authkey|pacemaker/authkey|ssl/.*snakeoil.*)"
-              + " .*|content /etc/drbd\\.d/pgsql\\.key .*|(content|entry)"
-              + " /root/\\.(ssh|cache|config|local|bash_history|psql_history|crm_help_index).*|content"
-              + " /var/lib/futago/[a-z]*-started .*|(content|entry) /var/lib/futago/backup.*");
+          String.join(
+              "|",
+              "content /etc/(machine-id|adjtime|ld\\.so\\.cache|mailcap) .*",
+              "content /etc/((sub)?[ug]id|passwd|group|shadow|gshadow)-? .*",
+              "content /etc/(ssh/ssh_host_.*|corosync/authkey|ssl/.*snakeoil.*) .*",
+              // These depend on DRBD's secret. The script lists the rest of the resource file.
+              "content (/etc/drbd\\.d/pgsql\\.(key|res)|/var/lib/futago/verified) .*",
+              // Only Pacemaker Remote uses this key. If Debian's postinst script is interrupted
+              // after creating it, the next attempt does not set its group.
+              "(content|entry) /etc/pacemaker/authkey .*",
+              "(content|entry) /root/\\.(ssh|cache|config|local|crm_help_index).*",
+              "(content|entry) /root/\\.(bash|psql)_history.*",
+              "content /var/lib/futago/[a-z]*-started .*",
+              "(content|entry) /var/lib/futago/backup.*"));
 
   private LabState() {}
 
