@@ -1,15 +1,11 @@
 # shellcheck shell=sh
 # Moves a resource group, and waits until it runs on the other node. If that node fails, or cannot start a resource,
 # the group returns immediately. Exit status: 3 if it has returned, 4 if it runs nowhere.
-# Arguments: the group, the timeout in seconds, the candidate nodes, the members of the group.
-group=$1 seconds=$2 candidates=$3
+# Arguments: the group, the timeout in seconds, the target node, the members of the group.
+group=$1 seconds=$2 node=$3
 shift 3
 source=$(crm_resource -W -r "$1" 2>/dev/null | sed -n 's/.*is running on: \([^ ]*\).*/\1/p')
-node=
-for candidate in $candidates; do
-  [ "$candidate" = "$source" ] || { node=$candidate; break; }
-done
-[ -n "$node" ] || { echo "$group already runs on $source"; exit 0; }
+[ "$node" != "$source" ] || { echo "$group already runs on $source"; exit 0; }
 
 # A move that outlives its connection must not remove the constraints of a later move from either node.
 # Each move therefore records its ID in a cluster property.

@@ -49,16 +49,17 @@ public interface ClusterShell {
     return Run.asRoot("crm_mon", "-1", "-r");
   }
 
-  /// Switches a group over to the first candidate that is not running it, and waits until all
-  /// members have started there. The location constraint that the move creates is always removed,
-  /// even if the move fails or is interrupted. Does nothing if the only candidate already runs the
-  /// group.
+  /// Switches a group over to a node, and waits until all members have started there. The location
+  /// constraint that the move creates is always removed, even if the move fails or is interrupted.
+  /// Does nothing if the target already runs the group.
+  ///
+  /// Run it on the other node, which can then take the group back if the target fails.
   ///
   /// @param group the group to move
   /// @param members the group's resources, all of which must start on the target
-  /// @param candidates the target node, or both nodes to select the current standby
+  /// @param target the name of the node to move to
   /// @param seconds the timeout
-  Run moveAndWait(String group, List<String> members, List<String> candidates, int seconds);
+  Run moveAndWait(String group, List<String> members, String target, int seconds);
 
   /// Puts a node in standby mode until {@link #online} is called.
   Run standby(String node);

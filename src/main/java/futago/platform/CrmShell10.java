@@ -28,12 +28,11 @@ final class CrmShell10 implements ClusterShell {
   }
 
   @Override
-  public Run moveAndWait(String group, List<String> members, List<String> candidates, int seconds) {
+  public Run moveAndWait(String group, List<String> members, String target, int seconds) {
     // Without `force`, the migration only ties with the INFINITY stickiness: it exits with 0 and
     // nothing moves. With `force`, the current node is also banned until the constraint is removed.
     // "Started" in crm_mon means that the start has finished; 1.0 shows no pending state.
-    return new GroupMove(ManualCommands.HEARTBEAT, " || exit")
-        .run(group, members, candidates, seconds);
+    return new GroupMove(ManualCommands.HEARTBEAT, " || exit").run(group, members, target, seconds);
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// @param commands the platform's commands
 /// @param onFailure shell text appended to the move command
 record GroupMove(ManualCommands commands, String onFailure) {
-  Run run(String group, List<String> members, List<String> candidates, int seconds) {
+  Run run(String group, List<String> members, String target, int seconds) {
     String script =
         Template.render(
             "scripts/move-group.sh",
@@ -22,18 +22,15 @@ record GroupMove(ManualCommands commands, String onFailure) {
                 commands.move("\"$group\"", "\"$node\"") + onFailure,
                 "undo",
                 commands.undoMove("\"$group\"")));
-    String typed =
-        candidates.size() == 1
-            ? commands.move(group, candidates.getFirst())
-            : commands.move(group, "NODE").replaceFirst("( --node)? NODE", "");
     // The way back has the same timeout as the move.
     return Run.script(
             script,
-            Stream.concat(
-                    Stream.of(group, Integer.toString(seconds), String.join(" ", candidates)),
-                    members.stream())
+            Stream.concat(Stream.of(group, Integer.toString(seconds), target), members.stream())
                 .toList())
         .within(Duration.ofSeconds(2L * seconds + 60))
-        .withBrief(Message.of("platform.brief.move"), typed, commands.undoMove(group));
+        .withBrief(
+            Message.of("platform.brief.move"),
+            commands.move(group, target),
+            commands.undoMove(group));
   }
 }

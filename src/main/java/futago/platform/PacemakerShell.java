@@ -24,10 +24,10 @@ record PacemakerShell(ConfigurationTool tool) implements ClusterShell {
       """;
 
   @Override
-  public Run moveAndWait(String group, List<String> members, List<String> candidates, int seconds) {
+  public Run moveAndWait(String group, List<String> members, String target, int seconds) {
     // --force also bans the current node. The stickiness is INFINITY, so a preference would only
     // tie with it.
-    return new GroupMove(ManualCommands.COROSYNC, "").run(group, members, candidates, seconds);
+    return new GroupMove(ManualCommands.COROSYNC, "").run(group, members, target, seconds);
   }
 
   @Override

@@ -276,8 +276,7 @@ final class Futago implements Contender {
         input
             .platform()
             .shell()
-            .moveAndWait(
-                ResourceNames.GROUP, ResourceNames.MEMBERS, List.of(TwoHosts.peerOf(from)), 120));
+            .moveAndWait(ResourceNames.GROUP, ResourceNames.MEMBERS, TwoHosts.peerOf(from), 120));
   }
 
   private static void run(KernelNode node, Run run) throws Exception {

@@ -103,7 +103,7 @@ class AbandonedMoveTest {
   }
 
   private static Run move(ClusterShell shell) {
-    return shell.moveAndWait("group_pgsql", ResourceNames.MEMBERS, List.of("bob"), 0);
+    return shell.moveAndWait("group_pgsql", ResourceNames.MEMBERS, "bob", 0);
   }
 
   private static Run unheard(String sh, Run run) {

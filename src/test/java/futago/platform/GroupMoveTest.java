@@ -48,7 +48,7 @@ class GroupMoveTest {
     var argv =
         new ArrayList<>(
             new GroupMove(ManualCommands.COROSYNC, "")
-                .run("group_pgsql", List.of("pgsql"), List.of("bob"), seconds)
+                .run("group_pgsql", List.of("pgsql"), "bob", seconds)
                 .argv());
     argv.set(2, STAND_INS + argv.get(2));
     int status =

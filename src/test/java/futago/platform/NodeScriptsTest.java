@@ -91,8 +91,9 @@ class NodeScriptsTest {
     var crm = new CrmShell10();
     var disks = new RedHatDisks();
     return switch (words[0]) {
-      case "move" -> crm.moveAndWait("group_pgsql", ResourceNames.MEMBERS, names, 0);
-      case "move-patiently" -> crm.moveAndWait("group_pgsql", ResourceNames.MEMBERS, names, 3600);
+      case "move" -> crm.moveAndWait("group_pgsql", ResourceNames.MEMBERS, names.getFirst(), 0);
+      case "move-patiently" ->
+          crm.moveAndWait("group_pgsql", ResourceNames.MEMBERS, names.getFirst(), 3600);
       case "load" -> crm.load(names.getFirst());
       case "settled" -> crm.waitUntilIdle().probe();
       case "installed" -> Run.script(new Yum().installed(names).script());

@@ -167,7 +167,7 @@ class InterruptedMoveTest {
     Run move =
         Platforms.planned(platform, cluster.simulation.spec())
             .shell()
-            .moveAndWait(ResourceNames.GROUP, MEMBERS, List.of(to), SECONDS);
+            .moveAndWait(ResourceNames.GROUP, MEMBERS, to, SECONDS);
     List<SimProcess> before = shells(cluster, on);
     Faults.Fault cut =
         cluster.simulation.faults(on).add(line -> line.startsWith("sleep "), new Faults.Cut());

@@ -107,8 +107,7 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
   }
 
   Run move(Service service, String to, Duration timeout) {
-    return shell()
-        .moveAndWait(service.group(), service.members(), List.of(to), (int) timeout.toSeconds());
+    return shell().moveAndWait(service.group(), service.members(), to, (int) timeout.toSeconds());
   }
 
   /// Runs a `drbdadm` subcommand on the cluster's DRBD resource.

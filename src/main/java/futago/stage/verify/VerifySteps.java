@@ -66,10 +66,10 @@ public final class VerifySteps {
             .maySkip()
             .runs(Waits.upToDateOnBoth(input, Duration.ofHours(12))),
         write(),
-        switchOver("verify.switchover", false),
-        // An earlier run might have stopped between the two switchovers. The first switchover of
-        // this run then already returns to the planned node.
-        switchOver("verify.switch-back", !input.act().equals(input.spec().act())),
+        // The targets come from the spec, because an interrupted run can leave the database on
+        // either node, or on its way to one.
+        switchOver("verify.switchover", input.spec().peerOf(input.spec().act())),
+        switchOver("verify.switch-back", input.spec().act()),
         cleanUp(),
         recordSpec());
   }
@@ -122,14 +122,14 @@ public final class VerifySteps {
         psql("SELECT written, by_host FROM public.futago_verify ORDER BY written"));
   }
 
-  /// Switches over to the standby node, then reads the previously written row through the virtual
+  /// Switches over to the target node, then reads the previously written row through the virtual
   /// IP. This is skipped for a cluster that was verified before: it has clients, and a changed
   /// setting does not justify disconnecting them twice.
-  private StepBuilder switchOver(String id, boolean needless) {
+  private StepBuilder switchOver(String id, NodeSpec target) {
     return StepBuilder.of(id)
-        .on(Target.SBY)
+        .on(target.equals(input.act()) ? Target.SBY : Target.ACT)
         .probing(verified, BEFORE)
-        .doneWhen(context -> context.allYes(BEFORE) || needless || context.allYes(verified))
+        .doneWhen(context -> context.allYes(BEFORE) || context.allYes(verified))
         .orMissing("stage.missing.not-verified")
         .runs(
             // Never switch over to a node whose disk is not UpToDate.
@@ -138,10 +138,7 @@ public final class VerifySteps {
                 .platform()
                 .shell()
                 .moveAndWait(
-                    ResourceNames.GROUP,
-                    ResourceNames.MEMBERS,
-                    input.spec().nodes().stream().map(NodeSpec::name).toList(),
-                    SWITCHOVER_SECONDS),
+                    ResourceNames.GROUP, ResourceNames.MEMBERS, target.name(), SWITCHOVER_SECONDS),
             new WaitFor(
                 Message.of("stage.wait.row-readable", input.spec().virtualIp().address()),
                 psql(ROW_IS_THERE),
