@@ -86,11 +86,16 @@ final class AvailabilitySection {
         .orElseGet(() -> moves(source, texts));
   }
 
+  /// Whether this line of `move-group.sh` reports a completed move.
+  static boolean reportsMove(String line) {
+    return line.matches("\\S+ runs on \\S+");
+  }
+
   private static List<Outage> moves(ReportSource source, ReportTexts texts) {
     return source.verified().stream()
         .flatMap(run -> run.commands().stream())
         .filter(command -> command.step().value().startsWith("verify.switch"))
-        .filter(command -> command.output().stream().anyMatch(line -> line.contains(" runs on ")))
+        .filter(command -> command.output().stream().anyMatch(AvailabilitySection::reportsMove))
         .flatMap(
             command ->
                 command.duration().stream()

@@ -68,6 +68,16 @@ class SectionsTest {
     assertThat(RunSection.describeOutcome(refused(step, subject), say)).isEqualTo(said);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "group_pgsql runs on bob, true",
+    "group_pgsql already runs on bob, false",
+    "group_pgsql runs on alice again, false"
+  })
+  void onlyACompletedMoveCountsAsASwitchover(String output, boolean counts) {
+    assertThat(AvailabilitySection.reportsMove(output)).isEqualTo(counts);
+  }
+
   /// The JDBC driver silently ignores unknown properties.
   @Test
   void theDriverKnowsEachProperty() throws Exception {
