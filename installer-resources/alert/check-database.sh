@@ -150,7 +150,7 @@ failure_start() {
 
 # A node that is outside the cluster and does not hear its peer cannot tell an outage from its own isolation.
 is_isolated() {
-  [ "$standing" = outsider ] && [ -z "$peer_check" ] && ! is_active "$own_check"
+  [ "$standing" = outsider ] && [ -z "$peer_delivery" ] && ! is_active "$own_check"
 }
 
 report_access() {

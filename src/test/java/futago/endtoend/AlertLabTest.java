@@ -51,6 +51,7 @@ class AlertLabTest {
   private static final List<String> OUTAGE_TITLES =
       List.of(
           "The database is down",
+          "Clients might be unable to connect",
           "The database was unavailable",
           "Resolved: the database is accepting writes again");
 
