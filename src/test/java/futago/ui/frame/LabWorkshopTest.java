@@ -152,6 +152,7 @@ class LabWorkshopTest extends WindowFixture {
     window.await(TIMEOUT, () -> window.says("#history", " fenced "));
     assertThat(window.words("#row-protection")).contains("In effect: fencing.");
     window.fire("#history .incident-log");
+    window.draw();
     window.await(TIMEOUT, () -> window.says("#incident-log", "pacemaker"));
     pictures.accept("log");
     window.fire("#dialog-close");
