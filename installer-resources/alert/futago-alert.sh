@@ -37,7 +37,17 @@ readonly PARTS='{{directory}}'
 . "$PARTS/migration.sh"
 
 readonly ROUND_SECONDS=10
-readonly WATCHDOG_ROUNDS=6
+readonly WATCHDOG_SECONDS=$MINUTE
+next_watchdog=0
+
+# Goes by the clock, because a round can take minutes on an overloaded node.
+notify_watchdog() {
+  read_clock
+  if [ -n "${NOTIFY_SOCKET:-}" ] && ((uptime >= next_watchdog)); then
+    next_watchdog=$((uptime + WATCHDOG_SECONDS))
+    systemd-notify WATCHDOG=1
+  fi
+}
 
 # Checks and deliveries might hang, so they run in the background.
 watch() {
@@ -54,7 +64,7 @@ watch() {
     for check in "${due_checks[@]}"; do
       run_check "$check" &
     done
-    [ -z "${NOTIFY_SOCKET:-}" ] || ((round % WATCHDOG_ROUNDS != 0)) || systemd-notify WATCHDOG=1
+    notify_watchdog
     read -r -t "$ROUND_SECONDS" -u "$timer" _
   done
 }

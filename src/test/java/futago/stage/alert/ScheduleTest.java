@@ -64,4 +64,35 @@ class ScheduleTest {
     assertThat(clusterChecksAfter("write_attribute \"$SHARED_ATTRIBUTE\" changed"))
         .containsExactly("21", "22", "23", "24", "25", "26");
   }
+
+  @Test
+  void theWatchdogIsNotifiedEveryMinute() throws Exception {
+    assertThat(watchdogNotifications(10)).containsExactly("0", "60", "120");
+  }
+
+  @Test
+  void slowRoundsDoNotLetTheWatchdogExpire() throws Exception {
+    assertThat(watchdogNotifications(70)).containsExactly("0", "70", "140");
+  }
+
+  /// Runs the main loop for 150 simulated seconds, and returns the times at which it notifies.
+  private List<String> watchdogNotifications(int secondsPerRound) throws Exception {
+    return alice
+        .run(
+            """
+            NOTIFY_SOCKET=unused elapsed=0
+            read_clock() { uptime=$elapsed; }
+            systemd-notify() { echo "$elapsed"; }
+            notice_events() { :; }
+            run_round() { :; }
+            run_check() { :; }
+            queue_has_work() { false; }
+            # The loop waits for the next round with read.
+            read() { (((elapsed += %d) < 150)) || exit 0; }
+            watch
+            """
+                .formatted(secondsPerRound))
+        .lines()
+        .toList();
+  }
 }
