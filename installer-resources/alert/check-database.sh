@@ -178,11 +178,16 @@ report_access() {
 }
 
 # An outage can begin and end between two rounds, or while the peer was to report it.
-report_missed_outage() {
-  local handled seconds=$((outage[1] - outage[0]))
-  ((seconds >= LONG_OUTAGE_SECONDS)) || return 1
+has_missed_outage() {
+  local handled
+  ((outage[1] - outage[0] >= LONG_OUTAGE_SECONDS)) || return 1
   handled=$(read_number outage-handled) || handled=0
-  ((outage[1] > handled)) || return 1
+  ((outage[1] > handled))
+}
+
+report_missed_outage() {
+  local seconds=$((outage[1] - outage[0]))
+  has_missed_outage || return 1
   report_since database:access "$URGENT" $((now - uptime + outage[0])) "alerts.was-down" "$seconds"
 }
 

@@ -89,11 +89,12 @@ adopt_peer_records() {
   for record in "${peer_records[@]}"; do
     name=${record%%"$TAB"*}
     adopt_record "$name" "${record#*"$TAB"}" || continue
-    rm -f waiting-since
     case $name in
       "$NEWS_PROBLEM") rm -f news ;;
       database:*) mark_outages_handled ;;
     esac
+    # The peer is reporting, so it gets more time. It cannot report an outage that only this node remembers.
+    has_missed_outage || rm -f waiting-since
   done
 }
 

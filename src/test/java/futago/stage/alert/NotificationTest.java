@@ -21,6 +21,9 @@ class NotificationTest {
   private static final String UP = "ok true ok";
   private static final String STANDBY = "ok false ok";
   private static final String NO_ANSWER = "no-answer false ok";
+  private static final String RESTARTED =
+      "both: <status -> <failures><failure op_key=\"pgsql_monitor_1000\" node=\"alice\""
+          + " exitstatus=\"not running\" call=\"50\" task=\"monitor\"/></failures><status";
 
   @TempDir private Path directory;
   private AlertCluster cluster;
@@ -145,6 +148,18 @@ class NotificationTest {
   }
 
   @Test
+  void theStandbysNewsDoesNotDelayAnOutageThatItMissed() throws Exception {
+    cluster.advance(40);
+    cluster.alice.recovers(cluster.now() - 35, cluster.now());
+    cluster.shows("healthy", RESTARTED);
+    assertThat(cluster.during(80))
+        .map(AlertCluster.Sent::text)
+        .satisfiesExactly(
+            first -> assertThat(first).startsWith("PostgreSQL failed on alice."),
+            second -> assertThat(second).startsWith("The database was unavailable for 35 s."));
+  }
+
+  @Test
   void nothingIsResolvedWhileClientsCannotWrite() throws Exception {
     cluster.shows("standby-bob");
     assertThat(cluster.after(10, 60)).hasSize(1);
@@ -220,10 +235,7 @@ class NotificationTest {
 
   @Test
   void aRestartedDatabaseIsReportedOnce() throws Exception {
-    cluster.shows(
-        "healthy",
-        "both: <status -> <failures><failure op_key=\"pgsql_monitor_1000\" node=\"alice\""
-            + " exitstatus=\"not running\" call=\"50\" task=\"monitor\"/></failures><status");
+    cluster.shows("healthy", RESTARTED);
     assertThat(only(cluster.after(10, 20, 10, 60, DAY))).startsWith("PostgreSQL failed on alice.");
   }
 
