@@ -51,7 +51,10 @@ class AlertLabTest {
   private static final List<String> OUTAGE_TITLES =
       List.of(
           "The database is down",
+          "The database is rejecting new connections",
+          "Clients cannot write",
           "Clients might be unable to connect",
+          "New connections to",
           "The database was unavailable",
           "Resolved: the database is accepting writes again");
 
@@ -124,17 +127,21 @@ class AlertLabTest {
         "The database is running on");
   }
 
-  /// A failover takes about as long as an outage must last to get an alert of its own.
+  /// A failover takes about as long as an outage must last to get an alert of its own. An outage
+  /// leads every message, so it can also be the title of the alert about the node.
   @Test
   @Order(3)
   void theActiveNodeLosesPower() throws Exception {
     String active = inspector.active();
-    Predicate<String> isAboutOutage = text -> OUTAGE_TITLES.stream().anyMatch(text::startsWith);
+    String nodeAlert = active + " is not a member";
+    Predicate<String> isAboutOutage =
+        text ->
+            OUTAGE_TITLES.stream().anyMatch(text::startsWith) && !text.contains("\n" + nodeAlert);
     assertAlertAndResolution(
         isAboutOutage.negate(),
         () -> cluster.lab().powerOff(active),
         () -> cluster.lab().powerOn(active),
-        active + " is not a member",
+        nodeAlert,
         "Sent by " + TwoHosts.peerOf(active));
     assertThat(post.mails()).filteredOn(isAboutOutage).hasSizeLessThanOrEqualTo(2);
   }
@@ -214,15 +221,16 @@ class AlertLabTest {
   @Test
   @Order(8)
   void theSystemIsCheckedAndHeartbeatsArrivedThroughout() throws Exception {
-    cluster.runOrFail(
-        "bob",
-        "touch /run/reboot-required && futago-alert look system && grep '^updates:waiting'"
-            + " /run/futago-alert/system.found");
+    cluster.runOrFail("bob", "touch /run/reboot-required");
+    // The command does nothing while the service runs the same check.
+    String check = "futago-alert look system; cat /run/futago-alert/system.found";
+    await("the reboot is due", LONG, () -> cluster.on("bob", check).contains("alerts.reboot"));
     assertThat(futago(Map.of(), 0, "status"))
         .contains("bob has updates that take effect only after a reboot");
     cluster.runOrFail("witness", "[ $(wc -l </var/log/nginx/alive.log) -gt 8 ]");
     cluster.runOnBothOrFail(
         "! journalctl --no-pager | grep -e canary- -e 'post canary' -e 'futago-alert.*line [0-9]'");
+    cluster.runOnBothOrFail("! journalctl --no-pager -u futago-alert | grep 'Watchdog timeout'");
   }
 
   @Test
