@@ -1,5 +1,6 @@
 package futago.stage.drbd;
 
+import futago.command.Action;
 import futago.command.OnlyIf;
 import futago.command.Probe;
 import futago.command.Run;
@@ -71,25 +72,34 @@ final class Replication {
         .rule(this::isStarted)
         // On the discarded side, fresh metadata triggers a full sync from the peer.
         .cleansUpWith(_ -> List.of(down(resource), Run.asRoot(createMetadata(List.of("--force")))))
-        .runs(
-            node -> {
-              String device = input.spec().diskOf(node).backing();
-              return List.of(
-                  Run.asRoot("modprobe", "drbd"),
-                  // Write the marker file before the metadata, so that Disk never takes the
-                  // metadata for foreign data. The sync is needed because metadata writes bypass
-                  // all caches: after a power loss, the node could have metadata but an empty
-                  // marker file.
-                  Run.script(
-                      "mkdir -p -m 0700 %1$s; readlink -f \"$1\" > %1$s/disk && sync"
-                          .formatted(NodePaths.STATE),
-                      device),
-                  // The resource might be up without its disk or its peer.
-                  down(resource),
-                  metadata(device),
-                  Run.asRoot("drbdadm", "up", resource));
-            })
+        .runs(this::startActions)
         .waitsFor(node -> List.of(connected(node)));
+  }
+
+  private List<Action> startActions(NodeSpec node) {
+    String device = input.spec().diskOf(node).backing();
+    Run loadModule = Run.asRoot("modprobe", "drbd");
+    // Write the marker file before the metadata, so that Disk never takes the metadata for foreign
+    // data. The sync is needed because metadata writes bypass all caches: after a power loss, the
+    // node could have metadata but an empty marker file.
+    Run writeMarker =
+        Run.script(
+            "mkdir -p -m 0700 %1$s; readlink -f \"$1\" > %1$s/disk && sync"
+                .formatted(NodePaths.STATE),
+            device);
+    boolean isBuilt = !input.hosts().applied().fields().isEmpty();
+    if (isBuilt && !input.replacesNode()) {
+      // A diskless node must stay connected, or its peer suspends writes until it has fenced it.
+      return List.of(
+          loadModule, writeMarker, metadata(device), Run.asRoot("drbdadm", "adjust", resource));
+    }
+    return List.of(
+        loadModule,
+        writeMarker,
+        // The resource might be up without its disk or its peer.
+        down(resource),
+        metadata(device),
+        Run.asRoot("drbdadm", "up", resource));
   }
 
   private Optional<StepState> isStarted(CheckContext context) {
