@@ -203,6 +203,10 @@ class ChangesLabTest {
     cluster.runOrFail(standby, "drbdadm detach pgsql && wipefs -a /dev/mapper/replacement");
     cluster.runOrFail(
         standby, "dd if=/dev/zero of=/dev/mapper/replacement bs=1M count=64 oflag=direct");
+    ObjectNode onlyTheDisk = spec.deepCopy();
+    spec.withObject("/drbd").put("port", 7790);
+    refused(standby + ": DRBD has no disk");
+    spec = onlyTheDisk;
 
     change(0, "/dev/mapper/data → /dev/mapper/replacement (no downtime)");
 

@@ -108,12 +108,22 @@ final class Replication {
     if (!input.replacesNode() && splitBrainCheck.isSplitBrain(context)) {
       return Optional.of(splitBrainCheck.choice(context));
     }
-    boolean isUp = context.yes(state) && !context.text(state).contains("ds:Diskless/");
+    boolean isDiskless = context.text(state).contains("ds:Diskless/");
+    if (isDiskless && !input.replacesNode() && changesConnection()) {
+      return context.refused("change.conflict.diskless");
+    }
+    boolean isUp = context.yes(state) && !isDiskless;
     // Pacemaker starts DRBD, and stops it on a node in standby mode, but it never creates metadata.
     return Optional.of(
         isUp || (managed && splitBrainCheck.hasMetadata(context))
             ? StepState.satisfied()
             : StepState.missing("stage.missing.drbd-down", resource));
+  }
+
+  /// Whether DRBD might have to reconnect, which cuts a diskless node off from the only copy.
+  private boolean changesConnection() {
+    String fields = "drbd\\.port|nodes\\[\\d](\\.replication)?\\.address";
+    return input.changes().all().stream().anyMatch(change -> change.field().matches(fields));
   }
 
   /// Creates the metadata if there is none. The disk was inspected in an earlier step, possibly
