@@ -73,7 +73,9 @@ record FaultTrial(LabCluster cluster, MatrixCell cell, Optional<LabReports> repo
         awaitWrites(client);
       }
       case UNAVAILABLE -> {
-        assertThat(cluster.on(active, SERVER)).as("the fault has struck").isNotEqualTo(server);
+        // Filling a disk can take the whole observation period, so another one follows the crash.
+        await("the server has failed", RECOVERY, () -> !cluster.on(active, SERVER).equals(server));
+        awaitMoment("Pacemaker has had time to react", Instant.now().plus(cell.observed()));
         assertThat(cluster.on(active, "drbdadm role pgsql")).isEqualTo("Primary/Secondary");
         assertThat(cluster.on(TwoHosts.peerOf(active), promotionsSince(injected))).isEqualTo("0");
       }
