@@ -1,7 +1,5 @@
 package futago.simulator;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
 import futago.operation.drill.Drill;
@@ -36,10 +34,9 @@ record CrashableDrill(SimulatedCluster cluster, Drill drill) implements Crashabl
     try (var nodes = new ClusterNodes(cluster.simulation.spec(), crash::to)) {
       DrillEnvironment environment = cluster.environment(nodes);
       var runner = new DrillRunner(mortal(environment, crash), Optional.empty());
-      DrillPlan plan = runner.plan(drill);
-      assertThat(plan).as(drill.id()).isInstanceOf(DrillPlan.Ready.class);
+      DrillPlan.Ready plan = SimulatedCluster.awaitPlan(runner, drill);
       crash.arm();
-      Thread drilling = Thread.ofVirtual().start(() -> run(runner, (DrillPlan.Ready) plan, crash));
+      Thread drilling = Thread.ofVirtual().start(() -> run(runner, plan, crash));
       while (!drilling.join(Duration.ofMillis(5))) {
         if (crash.isDead()) {
           crash.end(drilling);

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class DrillsTest {
   @Test
   void aSecondOutageIsCountedAndIsNotWhatWasExpected() throws Exception {
     SimulatedCluster cluster = CLUSTERS.whole(PlatformName.DEBIAN_COROSYNC);
-    var plan = (DrillPlan.Ready) cluster.drills().plan(Drill.SWITCHOVER);
+    DrillPlan.Ready plan = cluster.awaitPlan(Drill.SWITCHOVER);
     DrillResult result =
         cluster
             .drills()
@@ -96,7 +96,7 @@ class DrillsTest {
 
     DrillResult result =
         runner.run(
-            (DrillPlan.Ready) runner.plan(Drill.POWER_OFF),
+            cluster.awaitPlan(Drill.POWER_OFF),
             ClusterWork.DRILLING,
             event -> {
               if (event instanceof DrillEvent.PhaseBegan began) {
@@ -126,7 +126,7 @@ class DrillsTest {
   @Test
   void aDrillThatLosesItsLockDoesNotSwitchBack() throws Exception {
     SimulatedCluster cluster = CLUSTERS.whole(PlatformName.DEBIAN_COROSYNC);
-    var plan = (DrillPlan.Ready) cluster.drills().plan(Drill.SWITCHOVER);
+    DrillPlan.Ready plan = cluster.awaitPlan(Drill.SWITCHOVER);
 
     DrillResult result =
         cluster
@@ -168,24 +168,26 @@ class DrillsTest {
   void whatItDidIsTakenBack(Drill drill) throws Exception {
     SimulatedCluster cluster = CLUSTERS.whole(PlatformName.DEBIAN_COROSYNC);
     Set<DrillEvent.Phase> phases = ConcurrentHashMap.newKeySet();
-    stopped(cluster, drill, phases, () -> !linked(cluster));
-    stopped(cluster, drill, phases, () -> !cluster.simulation.isOn("alice"));
-    stopped(cluster, drill, phases, () -> phases.contains(DrillEvent.Phase.WATCH));
+    stopped(cluster, drill, phases, _ -> !linked(cluster));
+    stopped(cluster, drill, phases, plan -> !cluster.simulation.isOn(plan.active()));
+    stopped(cluster, drill, phases, _ -> phases.contains(DrillEvent.Phase.WATCH));
     cluster.everythingIsModelled();
   }
 
   /// @param phases collects the phases as they begin
   /// @param now whether the drill has reached the point at which to interrupt it
   private static void stopped(
-      SimulatedCluster cluster, Drill drill, Set<DrillEvent.Phase> phases, BooleanSupplier now)
+      SimulatedCluster cluster,
+      Drill drill,
+      Set<DrillEvent.Phase> phases,
+      Predicate<DrillPlan.Ready> now)
       throws Exception {
-    cluster.until("a drill is possible", _ -> isPossible(cluster, drill));
-    var plan = (DrillPlan.Ready) cluster.drills().plan(drill);
+    DrillPlan.Ready plan = cluster.awaitPlan(drill);
     phases.clear();
     var over = new CompletableFuture<DrillResult>();
     Thread drilling = Thread.ofVirtual().start(() -> run(cluster, plan, phases, over));
     var poller = new Poller();
-    while (!now.getAsBoolean()) {
+    while (!now.test(plan)) {
       poller.pause("%s has come as far as %s", drill, phases);
     }
     drilling.interrupt();
@@ -216,14 +218,6 @@ class DrillsTest {
                   }));
     } catch (DrillRefusedException | InterruptedException e) {
       over.completeExceptionally(e);
-    }
-  }
-
-  private static boolean isPossible(SimulatedCluster cluster, Drill drill) {
-    try {
-      return cluster.drills().plan(drill) instanceof DrillPlan.Ready;
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
     }
   }
 

@@ -21,7 +21,9 @@ import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.operation.action.ClusterActions;
 import futago.operation.build.Site;
+import futago.operation.drill.Drill;
 import futago.operation.drill.DrillEnvironment;
+import futago.operation.drill.DrillPlan;
 import futago.operation.drill.DrillRunner;
 import futago.platform.Platforms;
 import futago.practice.simulation.SimulatedDrills;
@@ -185,6 +187,22 @@ public final class SimulatedCluster implements AutoCloseable {
   /// Returns a drill runner whose test client connects through the virtual IP.
   DrillRunner drills() {
     return new DrillRunner(environment(nodes), Optional.empty());
+  }
+
+  /// Polls until the drill is possible, and returns the plan from that poll.
+  DrillPlan.Ready awaitPlan(Drill drill) throws InterruptedException {
+    return awaitPlan(drills(), drill);
+  }
+
+  static DrillPlan.Ready awaitPlan(DrillRunner runner, Drill drill) throws InterruptedException {
+    var poller = new Poller();
+    while (true) {
+      DrillPlan plan = runner.plan(drill);
+      if (plan instanceof DrillPlan.Ready ready) {
+        return ready;
+      }
+      poller.pause("%s is possible; last seen: %s", drill, plan);
+    }
   }
 
   /// Returns a drill environment that reaches the nodes through the given connections.
