@@ -18,6 +18,7 @@ action_line() {
 }
 
 raise_problem() {
+  if [ "$state" = pending ] && is_normal_if_brief; then heat_up; fi
   state=open changed=0 severity=$found_severity key=$found_key remind_at=$((now + DAY))
   text=$(say "$key" "${found_values[@]}")
   ((severity > THIS_WEEK)) || remind_at=$((now + WEEK))

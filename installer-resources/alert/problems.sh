@@ -43,10 +43,15 @@ heat_up() {
   hot_until=$(((hot_until > now ? hot_until : now) + HEAT_SECONDS))
 }
 
-# Every outage of the database is reported, however frequent. Each switchover has a constraint while it runs.
+# Pacemaker passes through these states whenever a node joins or the database moves, so an occurrence counts toward
+# flapping only once it is reported.
+is_normal_if_brief() {
+  [[ $problem == cluster:* ]]
+}
+
+# Every outage of the database is reported, however frequent.
 is_flapping() {
-  [[ $problem != database:* && $problem != cluster:constraint ]] &&
-    ((hot_until - now > (FLAPPING_OCCURRENCES - 1) * HEAT_SECONDS))
+  [[ $problem != database:* ]] && ((hot_until - now > (FLAPPING_OCCURRENCES - 1) * HEAT_SECONDS))
 }
 
 # Argument: since when the finding has been present.
@@ -73,16 +78,16 @@ track_present() {
   case $state in
     closed)
       state=pending changed=0 began=$((found_since > 0 && found_since < now ? found_since : now))
-      heat_up
+      is_normal_if_brief || heat_up
       ;;
     recovering)
       state=open changed=0
-      heat_up
+      is_normal_if_brief || heat_up
       ;;
   esac
   if [ "$state" = pending ]; then
     changed=0 text=$(say "$found_key" "${found_values[@]}")
-    if is_confirmed "$began" || is_flapping; then due+=("raise $problem"); fi
+    if is_confirmed "$began" || { is_flapping && ! is_normal_if_brief; }; then due+=("raise $problem"); fi
   elif differs_from_report; then
     ((changed > 0)) || changed=$now
     ! is_confirmed "$changed" || due+=("raise $problem")

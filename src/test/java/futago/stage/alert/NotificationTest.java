@@ -326,6 +326,29 @@ class NotificationTest {
   }
 
   @Test
+  void briefTakeoverProblemsAreNotReported() throws Exception {
+    for (int time = 0; time < 7; time++) {
+      cluster.flag("banned", true);
+      assertThat(cluster.after(60)).isEmpty();
+      cluster.flag("banned", false);
+      assertThat(cluster.after(10, 300)).isEmpty();
+    }
+  }
+
+  @Test
+  void repeatedTakeoverProblemsAreNoFlood() throws Exception {
+    var sent = new ArrayList<AlertCluster.Sent>();
+    for (int time = 0; time < 8; time++) {
+      cluster.flag("banned", true);
+      sent.addAll(cluster.after(60, 60));
+      cluster.flag("banned", false);
+      sent.addAll(cluster.after(10, 300));
+    }
+    assertThat(sent).as("five alerts and four resolutions").hasSize(9);
+    assertThat(only(cluster.after(3600))).startsWith("Resolved");
+  }
+
+  @Test
   void aNodeThatCannotDeliverLeavesItToItsPeer() throws Exception {
     cluster.bob.flag("offline", true);
     cluster.shows("standby-bob");
