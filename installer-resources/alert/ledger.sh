@@ -15,7 +15,7 @@ declare -gA ledger=()
 #   began      when the problem began
 #   severity, key, text   what was last reported
 #   remind_at  when a reminder is due
-#   hot_until  moves into the future with every occurrence, which detects flapping
+#   hot_until  moves into the future with every occurrence that counts, which detects flapping
 #   state, and changed: since when the problem has been gone, or different from what was reported
 select_problem() {
   problem=$1

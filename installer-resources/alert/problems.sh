@@ -46,7 +46,7 @@ heat_up() {
 # Pacemaker passes through these states whenever a node joins or the database moves, so an occurrence counts toward
 # flapping only once it is reported.
 is_normal_if_brief() {
-  [[ $problem == cluster:* ]]
+  [[ $problem =~ ^cluster:(constraint|quorum|takeover)$ ]]
 }
 
 # Every outage of the database is reported, however frequent.
@@ -82,7 +82,7 @@ track_present() {
       ;;
     recovering)
       state=open changed=0
-      is_normal_if_brief || heat_up
+      heat_up
       ;;
   esac
   if [ "$state" = pending ]; then

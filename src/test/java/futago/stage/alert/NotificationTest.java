@@ -338,11 +338,11 @@ class NotificationTest {
   @Test
   void repeatedTakeoverProblemsAreNoFlood() throws Exception {
     var sent = new ArrayList<AlertCluster.Sent>();
-    for (int time = 0; time < 8; time++) {
+    for (int time = 0; time < 10; time++) {
       cluster.flag("banned", true);
       sent.addAll(cluster.after(60, 60));
       cluster.flag("banned", false);
-      sent.addAll(cluster.after(10, 300));
+      sent.addAll(cluster.after(10, 1200));
     }
     assertThat(sent).as("five alerts and four resolutions").hasSize(9);
     assertThat(only(cluster.after(3600))).startsWith("Resolved");
