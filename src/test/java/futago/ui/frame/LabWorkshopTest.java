@@ -161,7 +161,7 @@ class LabWorkshopTest extends WindowFixture {
   private String sql(String statement) {
     window.write("#sql-text", statement);
     window.fire("#sql-run");
-    window.await(TIMEOUT, () -> !window.text("#sql-result").equals("Running…"));
+    window.await(TIMEOUT, () -> !window.text("#sql-result").equals("Running..."));
     return window.text("#sql-result");
   }
 
