@@ -61,6 +61,9 @@ class BackupLabTest {
 
   @AfterAll
   static void removeLab() throws Exception {
+    if (StopAtFirstFailure.hasFailed(BackupLabTest.class)) {
+      cluster.keepEvidence();
+    }
     if (GIVEN.isEmpty()) {
       cluster.lab().down(false);
     }
@@ -156,6 +159,11 @@ class BackupLabTest {
     cluster.succeeds("switchover", "--wait", "5m");
     archiveFails(nas.isShare() ? "did not respond in time" : "cannot be reached");
     nas.run(PacketDrops.END);
+    if (nas.isShare()) {
+      // NFS reconnects with a backoff, and then waits for the other node's delegations.
+      String active = inspector.active();
+      await("the share responds", LONG, () -> nas.isReadableOn(active));
+    }
     assertThat(gaps(assertBackupsRecover())).isEqualTo(gaps);
     // Pacemaker's resource agent would time out after 90 s.
     assertThat(writer.longestGapMillis()).isLessThan(80_000);

@@ -54,6 +54,14 @@ record LabNas(LabCluster cluster) {
     cluster.runOrFail("witness", command);
   }
 
+  /// Returns whether an ordinary program on the node can read every file on the share.
+  boolean isReadableOn(String node) throws Exception {
+    String read = "runuser -u postgres -- find " + DIRECTORY + " -type f -exec head -c 1 {} +";
+    return cluster
+        .on(node, "cd / && timeout -s KILL 60 " + read + " >/dev/null && echo readable")
+        .equals("readable");
+  }
+
   /// Recreates all machines and restores only the repository's files.
   void recreateMachinesKeepingRepository() throws Exception {
     cluster.lab().powerOff("alice");
