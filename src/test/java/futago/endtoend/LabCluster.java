@@ -34,7 +34,7 @@ final class LabCluster {
   private static final int SSH_FAILED = 255;
 
   static final Path COMMAND = Path.of("target/futago/bin/futago").toAbsolutePath();
-  private static final Path KEPT = Path.of("target/lab").toAbsolutePath();
+  static final Path KEPT = Path.of("target/lab").toAbsolutePath();
 
   private final Lab lab;
   private final Path state = KEPT.resolve("state");
@@ -296,25 +296,7 @@ final class LabCluster {
 
   /// Saves the diagnostics in a subdirectory, for tests that continue after a failure.
   void keepEvidence(String subdirectory) throws Exception {
-    Path directory = Files.createDirectories(KEPT.resolve(subdirectory));
-    for (String node : List.of("alice", "bob")) {
-      for (String what :
-          List.of(
-              "crm_mon -1 -r -f -A",
-              "cat /proc/drbd",
-              "journalctl -b --no-pager -n 2000",
-              "tail -n 2000 /var/log/ha-log")) {
-        Path file = directory.resolve(node + "-" + what.replaceAll("[^a-z]+", "-") + ".txt");
-        Files.writeString(file, runIfUp(node, what));
-      }
-      Path console = lab.files().directory().resolve(node + ".console.log");
-      if (Files.exists(console)) {
-        Files.copy(
-            console,
-            directory.resolve(node + "-console.log"),
-            java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-      }
-    }
-    log("evidence of the failed run is kept in " + directory);
+    new LabEvidence(lab, this::runIfUp)
+        .save(lab.settings().nodeNames(), KEPT.resolve(subdirectory));
   }
 }

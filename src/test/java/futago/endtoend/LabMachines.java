@@ -34,9 +34,13 @@ final class LabMachines implements AutoCloseable {
   private final Lab lab;
   private final SpareMachines spares;
 
+  /// The lab's own nodes, and the spare machines that were added.
+  private final List<String> nodes;
+
   LabMachines(Lab lab) throws LabException {
     this.lab = lab;
     this.spares = new SpareMachines(lab, LabHome.ofUser(System.getenv()));
+    this.nodes = new ArrayList<>(lab.settings().nodeNames());
   }
 
   /// Work on one machine.
@@ -61,6 +65,11 @@ final class LabMachines implements AutoCloseable {
   Optional<String> tryRun(String machine, String command) throws Exception {
     Result result = ssh(machine, command, new File("/dev/null"), TIMEOUT_IF_IT_MIGHT_BE_OFF);
     return result.status() == 0 ? Optional.of(result.output()) : Optional.empty();
+  }
+
+  /// Runs a shell command and returns its output, whatever its exit status.
+  String outputOf(String machine, String command) throws Exception {
+    return ssh(machine, command, new File("/dev/null"), TIMEOUT).output();
   }
 
   /// Runs one of the scripts in the test resources.
@@ -88,7 +97,13 @@ final class LabMachines implements AutoCloseable {
 
   /// Boots a blank machine.
   SpareMachines.Addresses addSpare(String name) throws Exception {
-    return spares.add(name, "eth0");
+    return addSpare(name, "eth0");
+  }
+
+  /// Boots a blank machine whose interface in the cluster network has the given name.
+  SpareMachines.Addresses addSpare(String name, String interfaceName) throws Exception {
+    nodes.add(name);
+    return spares.add(name, interfaceName);
   }
 
   /// Powers off a node together with its fence device, so that the cluster cannot restart it.
@@ -102,6 +117,11 @@ final class LabMachines implements AutoCloseable {
   /// Empty while the machine does not accept logins.
   Optional<String> bootId(String machine) throws Exception {
     return tryRun(machine, "cat /proc/sys/kernel/random/boot_id");
+  }
+
+  /// Saves the logs and status of all nodes after a failure, including the spare machines.
+  void keepEvidence() throws Exception {
+    new LabEvidence(lab, this::outputOf).save(nodes, LabCluster.KEPT);
   }
 
   private Result ssh(String machine, String command, File input, Duration timeout)

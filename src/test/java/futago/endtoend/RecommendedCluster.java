@@ -165,8 +165,10 @@ final class RecommendedCluster implements BeforeAllCallback, AfterAllCallback {
     if (application.isPresent()) {
       application.get().close();
     }
-    if (application.isEmpty() || StopAtFirstFailure.hasFailed(context.getRequiredTestClass())) {
+    if (application.isEmpty()) {
       cluster.keepEvidence();
+    } else if (StopAtFirstFailure.hasFailed(context.getRequiredTestClass())) {
+      machines.keepEvidence();
     }
     if (REUSED.isEmpty()) {
       if (machines != null) {

@@ -5,9 +5,7 @@ import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
-import futago.practice.lab.LabHome;
 import futago.practice.lab.SpareMachines;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +48,7 @@ class ReplaceNodeLabTest {
 
   private static LabCluster cluster;
   private static LabNas nas;
-  private static SpareMachines machines;
+  private static LabMachines machines;
   private static JsonLines webhook;
   private static ObjectNode spec;
   private static Optional<ClientRun> client = Optional.empty();
@@ -62,7 +60,7 @@ class ReplaceNodeLabTest {
       cluster.lab().down(false);
       cluster.lab().up();
     }
-    machines = new SpareMachines(cluster.lab(), LabHome.ofUser(System.getenv()));
+    machines = new LabMachines(cluster.lab());
     nas = new LabNas(cluster);
     nas.setUp();
     List<String> sink =
@@ -93,6 +91,9 @@ class ReplaceNodeLabTest {
       client.get().close();
     }
     Optional.ofNullable(webhook).ifPresent(JsonLines::close);
+    if (StopAtFirstFailure.hasFailed(ReplaceNodeLabTest.class)) {
+      machines.keepEvidence();
+    }
     if (GIVEN.isEmpty()) {
       machines.close();
       cluster.lab().down(false);
@@ -111,14 +112,17 @@ class ReplaceNodeLabTest {
     if (isActive("bob")) {
       futago(0, "switchover", "--yes");
     }
+    String started = sql("alice", SERVER_START);
     // Adding a machine restarts every fence device, so it must come first.
     addMachine(1, "carol", "eth0");
-    destroy("bob");
+    // A database that is being restarted would stay down, because bob can no longer be fenced.
+    assertThat(sql("alice", SERVER_START)).as("before bob is destroyed").isEqualTo(started);
+    machines.destroy("bob");
+    awaitWrites();
     for (String command : List.of("check", "apply")) {
       assertThat(futago(3, command)).contains("futago replace-node").doesNotContain("[ ok ]");
     }
     assertThat(futago(3, "replace-node", "--confirm", "carol")).doesNotContain("[ ok ]");
-    String started = sql("alice", SERVER_START);
     Instant began = Instant.now();
 
     log(futago(0, "replace-node", "--confirm", "bob"));
@@ -139,13 +143,16 @@ class ReplaceNodeLabTest {
     await(
         "bob has elected itself",
         DEADLINE,
-        () -> on("bob", "crm_mon -1").matches("(?s).*DC: bob .*WITHOUT quorum.*"));
+        () -> machines.outputOf("bob", "crm_mon -1").matches("(?s).*DC: bob .*WITHOUT quorum.*"));
     await(
         "the witness rejects bob",
         DEADLINE,
-        () -> on("witness", "journalctl -u corosync-qnetd").contains("has been revoked"));
+        () ->
+            machines
+                .outputOf("witness", "journalctl -u corosync-qnetd")
+                .contains("has been revoked"));
     awaitHealthy();
-    assertThat(on("bob", "crm_mon -1; ip -o address"))
+    assertThat(machines.outputOf("bob", "crm_mon -1; ip -o address"))
         .contains("No active resources")
         .doesNotContain("192.168.137.201");
     assertNoDowntime("alice", started, began);
@@ -192,7 +199,7 @@ class ReplaceNodeLabTest {
 
     assertThat(last.end(DEADLINE)).as(last.output()).isZero();
     assertNoDowntime("carol", started, began);
-    assertThat(on("alice", "systemctl is-enabled corosync pacemaker futago-alert"))
+    assertThat(machines.outputOf("alice", "systemctl is-enabled corosync pacemaker futago-alert"))
         .doesNotContain("enabled");
     futago(0, "switchover", "--yes");
     awaitWrites();
@@ -200,24 +207,16 @@ class ReplaceNodeLabTest {
     awaitHealthy();
   }
 
-  /// Powers off a node together with its fence device, so that the cluster cannot restart it.
-  private static void destroy(String node) throws Exception {
-    Path pid = cluster.lab().files().directory().resolve(node + ".switch.pid");
-    ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
-        .ifPresent(ProcessHandle::destroyForcibly);
-    cluster.lab().powerOff(node);
-    awaitWrites();
-  }
-
   /// Boots a blank machine, and puts it at this position in `cluster.json`.
   private static void addMachine(int position, String name, String interfaceName) throws Exception {
-    SpareMachines.Addresses addresses = machines.add(name, interfaceName);
+    SpareMachines.Addresses addresses = machines.addSpare(name, interfaceName);
     if (nas.isShare()) {
       // The NFS client's accounts would otherwise take the UID that postgres has on the peer.
-      on(name, "echo FIRST_SYSTEM_UID=900 >>/etc/adduser.conf");
-      on(name, "apt-get -q update && apt-get -qy --no-install-recommends install nfs-common");
-      on(name, "echo " + Shell.quote(on("alice", "grep /srv/nas /etc/fstab")) + " >>/etc/fstab");
-      assertThat(on(name, "mount -m /srv/nas && echo mounted")).endsWith("mounted");
+      machines.run(name, "echo FIRST_SYSTEM_UID=900 >>/etc/adduser.conf");
+      machines.run(
+          name, "apt-get -q update && apt-get -qy --no-install-recommends install nfs-common");
+      String share = machines.run("alice", "grep /srv/nas /etc/fstab");
+      machines.run(name, "echo " + Shell.quote(share) + " >>/etc/fstab && mount -m /srv/nas");
     }
     var node = (ObjectNode) spec.withArray("nodes").get(position);
     node.put("name", name).put("address", addresses.cluster()).put("interface", interfaceName);
@@ -271,14 +270,8 @@ class ReplaceNodeLabTest {
   }
 
   private static String sql(String node, String statement) throws Exception {
-    return on(node, "cd /; runuser -u postgres -- psql -XAt -d app -c " + Shell.quote(statement));
-  }
-
-  private static String on(String node, String command) throws Exception {
-    Process ssh =
-        new ProcessBuilder(machines.sshCommand(node, command)).redirectErrorStream(true).start();
-    ssh.getOutputStream().close();
-    return new String(ssh.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    return machines.outputOf(
+        node, "cd /; runuser -u postgres -- psql -XAt -d app -c " + Shell.quote(statement));
   }
 
   /// Runs a command without the backup key, which the new nodes must get from their peer.

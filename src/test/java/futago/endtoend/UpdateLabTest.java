@@ -60,6 +60,9 @@ class UpdateLabTest {
 
   @AfterAll
   static void removeLab() throws Exception {
+    if (StopAtFirstFailure.hasFailed(UpdateLabTest.class)) {
+      cluster.keepEvidence();
+    }
     lab.close();
   }
 
