@@ -32,7 +32,7 @@
   <actions>
     <action name="start" timeout="3600s"/>
     <action name="stop" timeout="120s"/>
-    <action name="monitor" timeout="60s" interval="1s" depth="0"/>
+    <action name="monitor" timeout="300s" interval="1s" depth="0"/>
     <action name="validate-all" timeout="20s"/>
     <action name="meta-data" timeout="5s"/>
   </actions>

@@ -17,6 +17,9 @@ class MonitorTest {
   /// Longer than the monitor needs to declare a server hung.
   private static final Duration OBSERVED = Duration.ofSeconds(25);
 
+  /// Monitors have taken more than a minute on a node with a third of a CPU core.
+  private static final Duration STARVED = Duration.ofSeconds(80);
+
   private static TwoHosts hosts;
   private static Futago futago;
 
@@ -61,6 +64,31 @@ class MonitorTest {
     blockConnections("DO $$ BEGIN LOOP END LOOP; END $$");
 
     futago.awaitCondition("the server answers", () -> futago.serves(futago.active()));
+
+    assertThat(futago.server()).isEqualTo(server);
+    assertThat(active.sh("crm_mon -1 -f")).doesNotContain("fail-count");
+  }
+
+  /// An overloaded node runs its monitors very slowly. Here, they do not run at all for a while.
+  @Test
+  void slowMonitorsRestartNothing() throws Exception {
+    String monitors = "-f '/ocf/resource[.]d/.* monitor$'";
+    Instant resumption = Instant.now().plus(STARVED);
+    try {
+      while (Instant.now().isBefore(resumption)) {
+        active.sh(
+            "timeout 5 sh -c \"while :; do pkill -STOP %s; sleep 0.05; done\" || :"
+                .formatted(monitors));
+      }
+      assertThat(
+              active.sh("ps -o stat= -p \"$(pgrep -f '/futago/pgsq[l] monitor$' | paste -sd,)\""))
+          .as("the state of PostgreSQL's monitor")
+          .contains("T");
+    } finally {
+      active.sh("pkill -CONT %s || :".formatted(monitors));
+    }
+
+    futago.awaitHealthy();
 
     assertThat(futago.server()).isEqualTo(server);
     assertThat(active.sh("crm_mon -1 -f")).doesNotContain("fail-count");
