@@ -9,12 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Runs `futago` in the lab on a pseudo-terminal from script(1), with no secrets in its
 /// environment.
 final class LabTerminal implements AutoCloseable {
+  /// Futago can build a whole cluster between two prompts, which takes over 20 minutes on a busy
+  /// machine.
+  private static final Duration DEADLINE = Duration.ofMinutes(60);
+
   private final Path screen = Path.of("target/lab/terminal.log");
   private final Process process;
   private int read;
@@ -39,7 +42,7 @@ final class LabTerminal implements AutoCloseable {
   void answerPrompt(String question, String line) throws Exception {
     LabCluster.await(
         "it asks: " + question,
-        Duration.ofMinutes(20),
+        DEADLINE,
         () -> !process.isAlive() || shown().indexOf(question, read) >= 0);
     assertThat(shown().substring(read)).contains(question);
     read = shown().length();
@@ -49,7 +52,7 @@ final class LabTerminal implements AutoCloseable {
 
   /// Waits for a successful exit and returns all terminal output.
   String succeeds() throws Exception {
-    assertThat(process.waitFor(60, TimeUnit.MINUTES)).isTrue();
+    assertThat(process.waitFor(DEADLINE)).isTrue();
     assertThat(process.exitValue()).as(shown()).isZero();
     return shown();
   }
