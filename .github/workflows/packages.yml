@@ -65,8 +65,9 @@ jobs:
             jpackage "${options[@]}" --app-version "$version" --icon jpackage/futago.ico \
               --win-menu --win-per-user-install --add-launcher futago-cli=jpackage/console.properties
           else
-            # macOS rejects a version that begins with 0, so 0.1.0 becomes 1.0.
-            jpackage "${options[@]}" --app-version "${version#0.}" --icon jpackage/futago.icns
+            # macOS rejects a version that begins with 0, so 0.1.0 becomes 1.1.0, and 1.0.0 becomes 2.0.0.
+            mac_version=$((${version%%.*} + 1)).${version#*.}
+            jpackage "${options[@]}" --app-version "$mac_version" --icon jpackage/futago.icns
             # jpackage gives both kinds of Mac the same file name.
             mv target/packages/*.dmg "target/packages/${app##*/}.dmg"
           fi
