@@ -369,9 +369,15 @@ class BackupLabTest {
 
   /// Asserts that the backups recover with only the work that the timer does.
   private static String assertBackupsRecover() throws Exception {
+    String active = inspector.active();
+    // The timer might have started the service during the fault.
+    await(
+        "the backup service is idle",
+        LONG,
+        () -> cluster.on(active, "systemctl is-active futago-backup").matches("inactive|failed"));
     cluster.runOrFail(
-        inspector.active(),
-        "rm -f /run/futago-backup.tried; futago-backup flush; futago-backup tick");
+        active,
+        "rm -f /run/futago-backup.tried; futago-backup flush; systemctl start futago-backup");
     nas.futago(0, "drill", "restore");
     String said = nas.futago(0, "backups");
     log(said);
