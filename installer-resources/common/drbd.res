@@ -57,6 +57,9 @@ resource {{resource}} {
 {{#waits}}
     # Until a person has chosen, futago-reconnect leaves the two apart.
     split-brain "touch /run/futago-split-brain";
+    # Forbids a resynchronization with a disk that has gone back in time.
+    before-resync-source "/usr/local/sbin/futago-rollback before-resync-source";
+    before-resync-target "/usr/local/sbin/futago-rollback before-resync-target";
 {{/waits}}
   }
 {{#nodes}}

@@ -24,9 +24,11 @@ serves_alone() {
 {{^nine}}
 serves_alone() { grep -q ro:Primary/Unknown /proc/drbd; }
 {{/nine}}
+# The time of day is often stepped just after a virtual machine resumes.
+uptime_seconds() { IFS=. read -r seconds _ </proc/uptime && echo "$seconds"; }
 # It may just have woken, and its network a moment later. One that is to take over has listened for 3 s already.
 serves_alone && hurry= || hurry="timeout 0.5"
-until=$(($(date +%s) + 30))
+until=$(($(uptime_seconds) + 30))
 # With fencing, Pacemaker promotes a node only when its peer is known to be down. If that one answers, it is booting.
 if ! serves_alone && [ "$(timeout 5 crm_attribute --name stonith-enabled --query --quiet)" = true ]; then until=0; fi
 # A firewall might block ping, but a node that has taken over accepts clients.
@@ -37,15 +39,20 @@ other_answers() {
     wait
   } 2>/dev/null | grep -q yes
 }
-while [ "$(date +%s)" -lt "$until" ] && other_answers && ! one_cluster; do sleep 1; done
+while [ "$(uptime_seconds)" -lt "$until" ] && other_answers && ! one_cluster; do sleep 1; done
+# A machine that was restored with its memory must not go on with its old data. After a reboot, it copies the peer's.
+if serves_alone && timeout -s KILL 5 /usr/local/sbin/futago-rollback is-older; then
+  echo b >/proc/sysrq-trigger
+  exit 1
+fi
 {{#witnessAndFencing}}
 # While this node has the witness's vote, the other one has no quorum and can neither fence nor take over. The fence
 # device then gets 10 s instead of 90 s. Pacemaker learns of the membership and of the vote together, so the order matters.
 other_has_left() { [ "$(echo $(timeout 5 crm_node -p))" = "$node" ]; }
 fencing_timeout=90
 if serves_alone; then
-  until=$(($(date +%s) + 30))
-  until other_has_left || timeout 1 crmadmin -S "$other" 2>&1 | grep -q ok || [ "$(date +%s)" -ge "$until" ]; do sleep 0.2; done
+  until=$(($(uptime_seconds) + 30))
+  until other_has_left || timeout 1 crmadmin -S "$other" 2>&1 | grep -q ok || [ "$(uptime_seconds)" -ge "$until" ]; do sleep 0.2; done
   if other_has_left && [ "$(crm_node -q)" = 1 ] && corosync-quorumtool -s | grep -q '^ *0  *1  *Qdevice'; then
     fencing_timeout=10
   fi

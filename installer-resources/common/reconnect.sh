@@ -10,7 +10,8 @@ if [ "$node" = {{one}} ]; then own={{oneAddress}}; else own={{twoAddress}}; fi
 state=$(drbdadm cstate {{resource}} 2>/dev/null)
 case $1:$state in
   # Twice in a row: whoever has just disconnected them may be about to connect them in another way.
-  StandAlone:StandAlone) [ -e $split ] || [ -z "$(ip -o address show to $own)" ] ||
+  StandAlone:StandAlone) [ -e $split ] || [ -e /run/futago-rollback/keep-apart ] ||
+    [ -z "$(ip -o address show to $own)" ] ||
     drbdadm connect {{resource}} 2>&1 | sed 's/--shared-secret=[^ ]*//' ;;
   *:Connected | *:Sync*) rm -f $split ;;
 esac

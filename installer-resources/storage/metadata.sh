@@ -8,6 +8,7 @@ MINOR={{minor}}
 # Exists from before the move until all blocks are marked, so that a power loss in between cannot skip the marking.
 # It contains "unmarked" if no block was marked before the move.
 MOVE_MARKER=/var/lib/drbd/futago-minor-$MINOR.moving
+ROLLBACK_PROGRAM=/usr/local/sbin/futago-rollback
 
 # Succeeds if DRBD's superblock is at the end of the disk. Returns 1 if it is not, and 2 if the disk cannot be read.
 metadata_is_at_end() {
@@ -78,6 +79,10 @@ do_drbdmeta() {
     echo "futago-storage: $disk has grown, but its blocks could not be marked for a full resynchronization." \
       "Check the disk with \"journalctl -k\", and start DRBD again." >&2
     return 1
+  fi
+  # DRBD applies the activity log just before each attach, and does not attach the disk if that fails.
+  if ((status == 0)) && [[ " $* " == *' apply-al '* && -x $ROLLBACK_PROGRAM ]]; then
+    exec "$ROLLBACK_PROGRAM" before-attach "$disk"
   fi
   return "$status"
 }

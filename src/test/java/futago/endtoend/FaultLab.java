@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -43,6 +44,11 @@ final class FaultLab implements BeforeAllCallback, AfterAllCallback {
       status = Optional.of(new JsonLines(watch, json -> json.path("health")));
     }
     return new LabReports(webhook, status.get());
+  }
+
+  /// Returns the texts of the alerts that have arrived.
+  List<String> alertsSince(Instant moment) {
+    return webhook.since(moment).stream().map(line -> line.json().path("text").asString()).toList();
   }
 
   private void startWebhook() throws IOException {

@@ -181,8 +181,41 @@ class LifecycleLabTest {
     application.assertStatusAgrees(true);
   }
 
+  /// The standby returns from a snapshot, and must then serve an update that the snapshot lacks.
   @Test
   @Order(4)
+  void rollback() throws Exception {
+    var trial = new RollbackTrial(CLUSTER.lab(), machines, client);
+    String boot = machines.bootId(standby).orElseThrow();
+    try (var snapshot = trial.snapshotAndUpdate(standby, active)) {
+      snapshot.restore(MachineSnapshot.Scope.MACHINE);
+    }
+    await(
+        "the fence device has restarted the standby",
+        RECOVERY_TIMEOUT,
+        () -> machines.bootId(standby).filter(id -> !id.equals(boot)).isPresent());
+    application.awaitRedundancy();
+    trial.assertEqualDisks(active, standby);
+    await("the status is healthy", RECOVERY_TIMEOUT, () -> CLUSTER.futago("status").status() == 0);
+
+    CLUSTER.lab().powerOff(active);
+
+    trial.assertUpdated();
+    assertThat(client.servingHost()).isEqualTo(standby);
+    trial.dropTable();
+    application.assertHealthyAndComplete();
+    assertThat(CLUSTER.futago("status").output()).contains(RollbackFixture.ROLLBACK_WORDS);
+    assertThat(CLUSTER.futago("history").output()).contains(RollbackFixture.ROLLBACK_WORDS);
+    await(
+        "an alert says why",
+        RECOVERY_TIMEOUT,
+        () ->
+            CLUSTER.alerts().stream()
+                .anyMatch(alert -> alert.contains(RollbackFixture.ROLLBACK_WORDS)));
+  }
+
+  @Test
+  @Order(5)
   void tableRestore() throws Exception {
     String beforeTheMistake = client.query("app", "SELECT now()");
     CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
@@ -195,7 +228,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void rejectedSetting() throws Exception {
     String sharedBuffers = client.query("app", "SHOW shared_buffers");
     CLUSTER.spec().withObject("/postgresql/settings").put("shared_buffers", "900GB");
@@ -213,7 +246,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void update() throws Exception {
     String round = Long.toString(start.getEpochSecond());
     String postgresql = "postgresql-" + CLUSTER.spec().at("/postgresql/version").asString();
@@ -236,7 +269,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void grow() throws Exception {
     long before = fileSystemMiB();
     for (String node : CLUSTER.nodes()) {
@@ -258,7 +291,7 @@ class LifecycleLabTest {
 
   /// The standby dies together with its fence device. The new node must then serve all data.
   @Test
-  @Order(8)
+  @Order(9)
   void replaceNode() throws Exception {
     // Adding a machine starts every fence device, so it must come first.
     SpareMachines.Addresses addresses = machines.addSpare("carol");
@@ -283,7 +316,7 @@ class LifecycleLabTest {
 
   /// The data must stay usable by a single PostgreSQL server.
   @Test
-  @Order(9)
+  @Order(10)
   void remove() throws Exception {
     CLUSTER.succeeds("remove", "--yes");
 

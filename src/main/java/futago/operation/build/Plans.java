@@ -12,6 +12,7 @@ import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupSteps;
 import futago.stage.drbd.DrbdSteps;
 import futago.stage.drbd.RemoveResource;
+import futago.stage.drbd.RollbackSteps;
 import futago.stage.install.InstallSteps;
 import futago.stage.install.PackagingRemoval;
 import futago.stage.install.TalkPackages;
@@ -102,6 +103,7 @@ public final class Plans {
             MembershipRemoval.removeFromWitness(input),
             pacemaker.deleteConfiguration(),
             corosync ? MembershipRemoval.corosync(input) : MembershipRemoval.heartbeat(input),
+            new RollbackSteps(input).removal(),
             RemoveResource.step(input, eraseData),
             corosync ? settings.undo() : settings.undoOfTalk(),
             corosync ? PackagingRemoval.step() : PackagingRemoval.stepOfTalk());

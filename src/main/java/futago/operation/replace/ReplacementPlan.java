@@ -128,6 +128,8 @@ final class ReplacementPlan {
     return only(
         List.of(
             "drbd.handlers",
+            "drbd.rollback",
+            "drbd.rollback-service",
             "drbd.usage-count",
             "drbd.resync",
             "drbd.key",

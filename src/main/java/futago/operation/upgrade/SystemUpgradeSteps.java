@@ -26,7 +26,12 @@ record SystemUpgradeSteps(UpgradeSite site) {
   private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(62);
 
   private static final Set<String> FENCE_HANDLERS =
-      Set.of("drbd.handlers", "drbd.resource", "drbd.adjust");
+      Set.of(
+          "drbd.handlers",
+          "drbd.rollback",
+          "drbd.rollback-service",
+          "drbd.resource",
+          "drbd.adjust");
 
   /// Prepares both nodes for running different releases. DRBD's own fence handler cannot read the
   /// node states of Pacemaker 3, which appear only when the second node leaves the cluster.

@@ -41,9 +41,12 @@ public final class DrbdSteps {
 
   public List<Step> inOrder() {
     var replication = new Replication(input);
+    var rollback = new RollbackSteps(input);
     return StepBuilder.inOrder(
         new BackingDisk(input).step(),
         handlers(),
+        rollback.program(),
+        rollback.service(),
         GlobalCommonConf.disableUsageCount(input),
         GlobalCommonConf.replicateDuringResync(input),
         ResourceFile.key(input),

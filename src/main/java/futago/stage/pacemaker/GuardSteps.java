@@ -2,6 +2,7 @@ package futago.stage.pacemaker;
 
 import futago.command.Action;
 import futago.command.Run;
+import futago.stage.NodeService;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import java.util.ArrayList;

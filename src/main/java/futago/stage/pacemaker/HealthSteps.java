@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.FileScripts;
 import futago.command.Run;
 import futago.platform.program.HealthProgram;
+import futago.stage.NodeService;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import java.util.ArrayList;

@@ -1,13 +1,10 @@
-package futago.stage.pacemaker;
+package futago.stage;
 
 import futago.command.Action;
 import futago.command.FileScripts;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.platform.Services;
-import futago.stage.PlanInput;
-import futago.stage.ServiceConfigDigest;
-import futago.stage.StepBuilder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,13 +12,13 @@ import java.util.List;
 ///
 /// @param directory where its scripts are
 /// @param paths all of its files
-record NodeService(PlanInput input, String name, String directory, List<String> paths) {
-  boolean isPlanned() {
+public record NodeService(PlanInput input, String name, String directory, List<String> paths) {
+  public boolean isPlanned() {
     return input.platform().name().hasCorosync();
   }
 
   /// Starts the service, or restarts it if its files have changed.
-  StepBuilder start(StepBuilder step, String probeName) {
+  public StepBuilder start(StepBuilder step, String probeName) {
     Probe runs = Probe.yesOrNo(probeName, Services.RUNS + "runs " + name);
     return step.plannedIf(isPlanned())
         .probing(runs, started().probe())
@@ -33,13 +30,13 @@ record NodeService(PlanInput input, String name, String directory, List<String> 
             started().recordDigest());
   }
 
-  Run stop() {
+  public Run stop() {
     return Run.script(
         "[ ! -e /etc/systemd/system/%1$s.service ] || systemctl disable --now %1$s"
             .formatted(name));
   }
 
-  List<Action> removeFiles() {
+  public List<Action> removeFiles() {
     var actions = new ArrayList<Action>();
     actions.add(started().clear());
     paths.reversed().forEach(path -> actions.add(FileScripts.restore(path)));
@@ -49,7 +46,7 @@ record NodeService(PlanInput input, String name, String directory, List<String> 
 
   /// Returns the removal step. The directory is deleted last, because its presence marks an
   /// incomplete removal.
-  StepBuilder removal(String id, List<Action> before) {
+  public StepBuilder removal(String id, List<Action> before) {
     var actions = new ArrayList<Action>(before);
     actions.add(Run.script("[ ! -d \"$1\" ] || rmdir \"$1\"", directory));
     return StepBuilder.removal(id, "[ -d " + directory + " ]").plannedIf(isPlanned()).runs(actions);

@@ -1,0 +1,72 @@
+# shellcheck shell=bash
+# Written by Futago, the same on both nodes. To undo: futago remove.
+# This node's name, clock, log and DRBD state.
+
+{ read -r NODE </usr/local/lib/futago/node-name; } 2>/dev/null || NODE=$(uname -n)
+if [ "$NODE" = "$FIRST_NODE" ]; then PEER=$SECOND_NODE; else PEER=$FIRST_NODE; fi
+readonly NODE PEER
+
+uptime=0
+timer=
+
+# The kernel discards the output of DRBD's handlers.
+log() {
+  timeout 5 logger --tag futago-rollback --priority local0.warning -- "$*"
+}
+
+read_uptime() {
+  IFS=. read -r uptime _ </proc/uptime
+}
+
+# Argument: an uptime.
+has_passed() {
+  read_uptime
+  ((uptime >= $1))
+}
+
+# Nothing is ever written to the pipe. Unlike sleep, waiting on it starts no process.
+pause() {
+  [ -n "$timer" ] || exec {timer}<> <(:)
+  read -r -t "$1" -u "$timer" _ || true
+}
+
+# Notes that something has happened, for this program's other processes. Argument: its name.
+note_event() {
+  read_uptime
+  echo "$uptime" 1<>"$RUN_DIRECTORY/$1"
+}
+
+# Arguments: the event's name, a number of seconds.
+happened_within() {
+  local noted
+  { read -r noted <"$RUN_DIRECTORY/$1"; } 2>/dev/null && ! has_passed $((noted + $2))
+}
+
+# Sets role, disk, connection, peer_role and peer_disk. Each is Unknown while DRBD is down.
+read_drbd_state() {
+  local state=
+  role=Unknown disk=Unknown connection=Unknown peer_role=Unknown peer_disk=Unknown
+  # drbdsetup would load the kernel module.
+  [ ! -e /proc/drbd ] || state=$(exec drbdsetup events2 --now "$RESOURCE" 2>/dev/null)
+  state=${state//$'\n'/ ;}
+  # DRBD 8.4 does not list a connection that is StandAlone.
+  [[ ! $state =~ 'exists resource '[^\;]*' role:'([A-Za-z]+) ]] || role=${BASH_REMATCH[1]} connection=StandAlone
+  [[ ! $state =~ 'exists device '[^\;]*' disk:'([A-Za-z]+) ]] || disk=${BASH_REMATCH[1]}
+  [[ ! $state =~ 'exists connection '[^\;]*' connection:'([A-Za-z]+) ]] || connection=${BASH_REMATCH[1]}
+  [[ ! $state =~ 'exists connection '[^\;]*' role:'([A-Za-z]+) ]] || peer_role=${BASH_REMATCH[1]}
+  [[ ! $state =~ 'exists peer-device '[^\;]*' peer-disk:'([A-Za-z]+) ]] || peer_disk=${BASH_REMATCH[1]}
+}
+
+# Whether DRBD takes the two disks for equal, and writes to both.
+is_mirroring() {
+  [ "$connection $disk $peer_disk" = 'Connected UpToDate UpToDate' ]
+}
+
+is_attached() {
+  [[ ! $disk =~ ^(Unknown|Diskless|Failed)$ ]]
+}
+
+# Prints the path of the backing disk.
+backing_disk() {
+  drbdadm sh-ll-dev "$RESOURCE" 2>/dev/null
+}

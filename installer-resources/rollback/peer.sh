@@ -1,0 +1,101 @@
+# shellcheck shell=bash
+# Written by Futago, the same on both nodes. To undo: futago remove.
+# Exchanges descriptions with the peer, through private Pacemaker attributes with the value ID/DESCRIPTION.
+# An answer repeats its question's random ID, because a machine that was restored with its memory has old attributes.
+
+readonly QUESTION=futago-rollback-question ANSWER=futago-rollback-answer
+readonly NO_SUCH_OBJECT=105
+readonly SHORTEST_ANSWER_WAIT=8 LONGEST_ANSWER_WAIT=32
+readonly IDLE_POLL_ROUNDS=10
+readonly WATCHDOG_SECONDS=30
+
+answer_wait=$SHORTEST_ANSWER_WAIT
+
+# Any of Pacemaker's daemons might be frozen.
+pacemaker() {
+  timeout -s KILL 10 "$@" 2>/dev/null
+}
+
+# Succeeds only if that is certain.
+pacemaker_is_stopped() {
+  pgrep --exact pacemakerd >/dev/null
+  (($? == 1))
+}
+
+# Succeeds only if that is certain.
+peer_is_absent() {
+  local members
+  members=$(pacemaker crm_node --partition) && [[ " $members " == *" $NODE "* && " $members " != *" $PEER "* ]]
+}
+
+# Succeeds only if that is certain. Corosync can run without Pacemaker.
+peer_runs_no_pacemaker() {
+  pacemaker cibadmin --query --xpath "//node_state[@uname='$PEER' and @join='member']" >/dev/null
+  (($? == NO_SUCH_OBJECT))
+}
+
+# Arguments: the attribute, the ID, the description.
+send() {
+  pacemaker attrd_updater --private --name "$1" --update "$2/$3" >/dev/null
+}
+
+# Sets received_id and peer_copy. Argument: the attribute.
+receive() {
+  [[ $(pacemaker attrd_updater --query --name "$1" --node "$PEER") =~ value=\"([0-9a-f-]+)/($COPY_PATTERN)\" ]] &&
+    received_id=${BASH_REMATCH[1]} peer_copy=${BASH_REMATCH[2]}
+}
+
+# Pacemaker can drop an attribute while a node joins, so a question is soon given up. An overloaded peer gets more
+# time with each further question.
+ask_peer() {
+  local id deadline
+  read -r id </proc/sys/kernel/random/uuid
+  send "$QUESTION" "$id" "$own_copy" || return 0
+  read_uptime
+  deadline=$((uptime + answer_wait))
+  until receive "$ANSWER" && [ "$received_id" = "$id" ]; do
+    if peer_is_absent; then
+      verdict=absent
+      return
+    elif has_passed "$deadline"; then
+      ((answer_wait >= LONGEST_ANSWER_WAIT)) || answer_wait=$((2 * answer_wait))
+      return
+    fi
+    pause 0.5
+  done
+  answer_wait=$SHORTEST_ANSWER_WAIT
+  judge_copies "$own_copy" "$peer_copy" "$(describe_copy)"
+}
+
+# Sets own_copy, and what judge_copies sets. Three more verdicts are possible:
+#   unmanaged   Pacemaker does not run on this node
+#   absent      the peer is not a cluster member
+#   silent      no answer has arrived
+compare_copies() {
+  verdict=silent older_node=- data_time=0 own_copy=
+  if pacemaker_is_stopped; then
+    verdict=unmanaged
+    return
+  fi
+  own_copy=$(describe_copy)
+  # A node has only one question at a time.
+  { ! flock --wait "$LONGEST_ANSWER_WAIT" 9 || ask_peer; } 9>"$RUN_DIRECTORY/question.lock"
+}
+
+# Questions follow a change of DRBD's state, so they are seldom looked for while the service reports that it is idle.
+answer_questions() {
+  local round answered='' next_watchdog=0
+  for ((round = 0; ; round++)); do
+    if ((round % IDLE_POLL_ROUNDS == 0)) || ! happened_within idle 3; then
+      if receive "$QUESTION" && [ "$received_id" != "$answered" ]; then
+        note_event asked
+        ! send "$ANSWER" "$received_id" "$(describe_copy)" || answered=$received_id
+      fi
+    fi
+    if [ -n "${NOTIFY_SOCKET:-}" ] && has_passed "$next_watchdog"; then
+      next_watchdog=$((uptime + WATCHDOG_SECONDS))
+      systemd-notify WATCHDOG=1
+    fi
+    pause 1
+  done
+}

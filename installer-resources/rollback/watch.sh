@@ -1,0 +1,147 @@
+# shellcheck shell=bash
+# Written by Futago, the same on both nodes. To undo: futago remove.
+# The service. It compares the copies whenever DRBD has not been mirroring, and advances the stamp once they agree.
+
+# While this file exists, futago-reconnect leaves the nodes disconnected.
+readonly KEEP_APART=$RUN_DIRECTORY/keep-apart
+readonly COMPARE_SECONDS=5
+# The peer might still have a question for this long after the copies have agreed.
+readonly IDLE_AFTER_SECONDS=10
+# After the active node has vanished, this node is normally promoted within this time.
+readonly PROMOTION_SECONDS=5
+readonly UNMOUNT_SECONDS=10
+readonly REPORT_AFTER_SECONDS=60
+
+verdict=unmanaged older_node=- data_time=0
+next_comparison=0
+# These are uptimes, or empty.
+agreed_at=
+primary_seen_at=
+database_seen_at=
+silent_since=
+failing_since=
+stamp_writer=
+
+keep_apart() {
+  : >"$KEEP_APART"
+  disconnect
+}
+
+allow_connection() {
+  [ -e "$KEEP_APART" ] || return 0
+  rm "$KEEP_APART"
+  [ "$connection" != StandAlone ] || connect
+}
+
+# If the active node returned with older memory and this node had not been promoted, DRBD would continue without a
+# resynchronization, and so without a check. The old machine would then write into this copy.
+guard_against_restored_primary() {
+  if [ "$connection $peer_role" = 'Connected Primary' ]; then
+    primary_seen_at=$uptime
+  elif [ "$role" != Secondary ] || [ "$connection" = Connected ]; then
+    primary_seen_at=
+    [ "$verdict" != absent ] || allow_connection
+  elif [ -n "$primary_seen_at" ] && [ "$verdict $disk $connection" = 'absent UpToDate Connecting' ] &&
+    has_passed $((primary_seen_at + PROMOTION_SECONDS)); then
+    primary_seen_at=
+    log "$PEER has vanished while it was active. DRBD stays disconnected until its disk has been compared."
+    keep_apart
+  fi
+}
+
+# A node without a disk depends on the connection, and passes before_attach anyway.
+act_on_rollback() {
+  read_drbd_state
+  is_attached && [ "$peer_disk" != Diskless ] || return 0
+  if [ "$verdict $older_node $role" = "older $NODE Secondary" ]; then
+    keep_apart && while_detached discard_older_copy && next_comparison=0
+  elif is_mirroring; then
+    log "The disk of $older_node has gone back in time. Disconnecting DRBD."
+    keep_apart
+  else
+    : >"$KEEP_APART"
+  fi
+}
+
+compare_and_act() {
+  compare_copies
+  read_uptime
+  next_comparison=$((uptime + COMPARE_SECONDS))
+  if [ "$verdict" = silent ]; then silent_since=${silent_since:-$uptime}; else silent_since=; fi
+  case $verdict in
+    ok)
+      ! is_mirroring || agreed_at=$uptime
+      allow_connection
+      ;;
+    older | conflict) act_on_rollback ;;
+  esac
+}
+
+# The write runs in the background, because it waits while DRBD is suspended or the file system is frozen.
+collect_stamp_writer() {
+  [ -n "$stamp_writer" ] && [ ! -e "/proc/$stamp_writer" ] || return 0
+  if wait "$stamp_writer"; then failing_since=; else failing_since=${failing_since:-$uptime}; fi
+  stamp_writer=
+}
+
+# An open file would delay the unmount that follows PostgreSQL's stop in a switchover.
+unmount_is_expected() {
+  if [ -e "$MOUNT/data/postmaster.pid" ]; then
+    database_seen_at=$uptime
+    return 1
+  fi
+  [ -n "$database_seen_at" ] && ! has_passed $((database_seen_at + UNMOUNT_SECONDS))
+}
+
+start_stamp_writer() {
+  if [ "$role" != Primary ] || ! data_is_mounted; then
+    failing_since=
+  elif [ -z "$stamp_writer" ] && ! unmount_is_expected; then
+    advance_stamp &
+    stamp_writer=$!
+  fi
+}
+
+# Argument: the uptime at which a problem began, or nothing.
+has_lasted() {
+  [ -n "$1" ] && has_passed $(($1 + REPORT_AFTER_SECONDS))
+}
+
+# For futago-health. A single write of a fixed size replaces the line, which needs no program.
+publish_status() {
+  local finding='ok - 0'
+  if [ "$older_node" != - ]; then
+    finding="$verdict $older_node $data_time"
+  elif has_lasted "$silent_since"; then
+    finding="silent $PEER 0"
+  elif { [ "$verdict" = unreadable ] && is_attached; } || has_lasted "$failing_since"; then
+    finding="unprotected $NODE 0"
+  fi
+  printf '%-319s\n' "$uptime $finding" 1<>"$RUN_DIRECTORY/status"
+}
+
+watch() {
+  local responder last_state=
+  restore_rollback_record
+  answer_questions &
+  responder=$!
+  trap 'rm -f "$KEEP_APART"' EXIT
+  trap 'exit 0' TERM INT
+  while [ -e "/proc/$responder" ]; do
+    read_uptime
+    # In this order: a write is confirmed only if DRBD is still mirroring after it.
+    collect_stamp_writer
+    read_drbd_state
+    [ "$connection $disk $peer_disk" = "$last_state" ] || agreed_at='' next_comparison=0
+    last_state="$connection $disk $peer_disk"
+    guard_against_restored_primary
+    if [ -n "$agreed_at" ]; then
+      start_stamp_writer
+      ! has_passed $((agreed_at + IDLE_AFTER_SECONDS)) || note_event idle
+    elif has_passed "$next_comparison"; then
+      compare_and_act
+    fi
+    publish_status
+    pause 1
+  done
+}

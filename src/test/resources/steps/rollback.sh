@@ -1,0 +1,65 @@
+# shellcheck shell=bash
+# Prepares RollbackProgramTest in a private mount namespace. This node is alice, with the loop device $own. The stubs
+# of Pacemaker's tools answer for bob, from the loop device $peer. Arguments: the metadata format, the mount point.
+metadata_format=$1 mount_point=$2 work=$PWD
+for directory in /usr/local/sbin /usr/local/lib /var/lib /run /mnt; do
+  mount -t tmpfs none "$directory" || exit
+done
+mkdir -p /usr/local/lib/futago /var/lib/drbd /run/lock /run/futago-rollback "$mount_point"
+echo alice >/usr/local/lib/futago/node-name
+cp -r parts /usr/local/lib/futago-rollback
+sed -i -E 's/(GATE_SECONDS|SHORTEST_ANSWER_WAIT)=[0-9]+/\1=1/' /usr/local/lib/futago-rollback/*
+install futago-rollback /usr/local/sbin
+PATH=/usr/local/sbin:/usr/sbin:/usr/bin
+
+truncate -s 32M own.image peer.image
+own=$(losetup --find --show own.image) && peer=$(losetup --find --show peer.image) || exit
+trap 'losetup -d "$own" "$peer"' EXIT
+
+# Arguments: a program, its commands.
+stub() {
+  printf '#!/bin/bash\n%s\n' "$2" >"/usr/local/sbin/$1" && chmod +x "/usr/local/sbin/$1"
+}
+
+# shellcheck disable=SC2016 # The stub expands them.
+stub call 'for part in /usr/local/lib/futago-rollback/{settings,node,stamp,metadata,copy}.sh; do . $part; done; "$@"'
+stub pgrep true
+stub logger true
+stub cibadmin true
+stub drbdsetup 'echo Unconfigured'
+stub crm_node 'echo alice bob'
+stub drbdadm "echo $own"
+stub attrd_updater "case \$1 in
+  --private) [ -e $work/old-answer ] || echo \${5%/*} >$work/id ;;
+  --query) echo \"value=\\\"\$(<$work/id)/\$(attaching_disk=$peer call describe_copy)\\\"\" ;;
+esac"
+
+# Arguments: a disk, a command of drbdmeta.
+meta() {
+  local options=()
+  [[ $metadata_format == v08 || $2 != ?et-gi ]] || options=(--node-id=0)
+  drbdmeta --force 0 "$metadata_format" "$1" internal "${options[@]}" "${@:2}" 2>>log
+}
+
+# Arguments: a disk, its generation identifiers and flags, and its stamp unless it has none.
+make_copy() {
+  local files
+  files=$(mktemp -d -p .)
+  [ $# = 2 ] || printf '%15d %15d\n' "$3" "$4" >"$files/futago-stamp"
+  mkfs.ext4 -q -b 4096 -d "$files" "$1" 30M
+  if [ "$metadata_format" = v09 ]; then meta "$1" create-md 1; else meta "$1" create-md; fi
+  meta "$1" set-gi "$2"
+} >>log 2>&1
+
+# Prints whether DRBD may attach this node's disk, and what drbdmeta then finds on it.
+attach() {
+  local before after result=attaches
+  before=$(meta "$own" get-gi)
+  futago-rollback before-attach "$own" 2>>log || result=refuses
+  after=$(meta "$own" get-gi)
+  case $after in
+    "$before") echo "$result unchanged" ;;
+    0000000000000004:*) echo "$result blank $(cut -d : -f 5,6 <<<"$after")" ;;
+    *) echo "$result diverged $(cut -d : -f 5,6 <<<"$after")" ;;
+  esac
+}
