@@ -26,6 +26,10 @@ declare -grA WARNINGS=(
   [inodes]="disk:inodes- health.warning.inodes"
   [forced-stop]="failover:forced-stop- health.warning.forced-stop"
   [emptied]="failover:forced-stop- health.warning.emptied"
+  [rollback-conflict]="replication:rollback-conflict health.rollback.conflict"
+  [rollback-silent]="replication:comparison- health.rollback.silent"
+  [rollback-unprotected]="monitoring:rollback- health.rollback.unprotected"
+  [rollback-stopped]="monitoring:rollback- health.rollback.stopped"
   [unmet-program]="cluster:readiness- health.unmet.program"
   [unmet-owner]="cluster:readiness- health.unmet.owner"
   [unmet-port]="cluster:readiness- health.unmet.port"
@@ -235,6 +239,7 @@ health_findings() {
     *) report_ok "monitoring:health-$NODE" ;;
   esac
   report_ok {disk:read-only,disk:inodes,failover:forced-stop,cluster:readiness}-"$NODE"
+  report_ok {replication:comparison,monitoring:rollback}-"$NODE"
   ! is_active "$own_check" ||
     report_ok capacity:{connections,wraparound,slot} cluster:configuration monitoring:{limited,local-login,unchecked}
   for file in "$HEALTH_DIRECTORY"/*.warnings; do
@@ -242,10 +247,14 @@ health_findings() {
   done
 }
 
-# Reads futago-health's warnings from standard input.
+# Reads futago-health's warnings and events from standard input.
 report_warnings() {
   local fields severity warning problem
   while IFS=$TAB read -r -a fields; do
+    if [ "${fields[0]}" = event ]; then
+      report_event "${fields[@]:1}"
+      continue
+    fi
     severity=$TODAY
     [ "${fields[2]}" != now ] || severity=$URGENT
     warning=${WARNINGS[${fields[1]}]:-}

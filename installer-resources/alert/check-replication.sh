@@ -35,7 +35,7 @@ check_drbd_disk() {
 
 check_drbd_connection() {
   case $connection in
-    Connected | Sync* | PausedSync? | Verify?) report_ok replication:link ;;
+    Connected | Sync* | PausedSync? | Verify?) report_ok replication:{link,rollback-conflict} ;;
     Unconfigured | StandAlone) ;;
     *)
       # A missing node has its own finding.
@@ -68,9 +68,16 @@ check_links() {
   esac
 }
 
+# The conflict has its own finding, and the usual advice to reconnect DRBD would be wrong.
+has_rollback_conflict() {
+  local notices=$HEALTH_DIRECTORY/notices.warnings
+  read_health
+  [[ -n $own_check && -s $notices && $(<"$notices") == *"warning${TAB}rollback-conflict$TAB"* ]]
+}
+
 node_findings() {
   report_ok "monitoring:pacemaker-$NODE"
-  if [ -n "$connection" ]; then
+  if [ -n "$connection" ] && ! has_rollback_conflict; then
     check_drbd_disk
     check_drbd_connection
   fi

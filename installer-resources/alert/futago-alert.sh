@@ -26,6 +26,7 @@ readonly PARTS='{{directory}}'
 . "$PARTS/ledger.sh"
 . "$PARTS/problems.sh"
 . "$PARTS/news.sh"
+. "$PARTS/events.sh"
 . "$PARTS/message.sh"
 . "$PARTS/peer.sh"
 . "$PARTS/round.sh"

@@ -50,6 +50,7 @@ apply_due_actions() {
       remind) remind_of_problem ;;
       resolve) resolve_problem "alerts.mended" ;;
       mention) resolve_problem "alerts.passed" ;;
+      announce) announce_event ;;
     esac
     version=$((version + 1))
     store_problem

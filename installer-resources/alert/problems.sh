@@ -14,7 +14,7 @@ readonly SILENTLY_RESOLVED_TOPICS='^(updates|reboot)$'
 readonly HEAT_SECONDS=$((2 * HOUR)) FLAPPING_OCCURRENCES=5 QUIET_SECONDS=$HOUR
 
 declare -gA findings=()
-# Entries are "ACTION PROBLEM", where ACTION is raise, remind, resolve or mention.
+# Entries are "ACTION PROBLEM", where ACTION is raise, remind, resolve, mention or announce.
 due=()
 
 is_muted() {
@@ -140,6 +140,7 @@ track_problems() {
     store_problem
   done
   for name in "${!findings[@]}"; do
+    ! is_event "$name" || continue
     [[ ${findings[$name]} != 0* || ${ledger[$name]:-closed} != closed* ]] || continue
     select_problem "$name"
     select_finding "$name"

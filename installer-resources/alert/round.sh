@@ -98,6 +98,7 @@ run_round() {
   else
     load_findings <<<"$(database_findings)"$'\n'"$cluster"$'\n'"$own"$'\n'"$peer_findings"
     [ -z "${ledger[cluster:earlier]:-}" ] || load_findings <<<"$(earlier_service_finding)"
+    track_events
     track_problems
     report_what_is_due
   fi

@@ -20,6 +20,8 @@ umask 077
 . "${0%/*}/readiness.sh"
 . "${0%/*}/history.sh"
 . "${0%/*}/causes.sh"
+. "${0%/*}/events.sh"
+. "${0%/*}/rollback.sh"
 . "${0%/*}/status.sh"
 export LC_ALL=C TMPDIR=$RUN_DIRECTORY
 
@@ -29,6 +31,7 @@ readonly QUICK_RETRY_SECONDS=30 SLOW_RETRY_SECONDS=5
 watch() {
   write_password_file || exit
   open_history
+  restore_rollback_phase
   watch_readiness &
   readiness_watcher=$!
   trap 'rm -f "$STATUS"; kill "$readiness_watcher"; close_session; save_history' EXIT

@@ -56,6 +56,7 @@ set_result() {
 publish_status() {
   local text shared
   read_server
+  publish_notices
   shared=$server
   ! $serves_others || [[ ! $server =~ ^(serving|refused-login|unknown)$ ]] || shared=serving-others
   printf -v text '%s\t' "uptime $uptime" "state $state" "since $state_since" "checked $checked" \

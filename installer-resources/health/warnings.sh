@@ -32,16 +32,22 @@ warn() {
   printf 'warning\t%s\n' "$*"
 }
 
+# Arguments: the fields of the line.
+add_notice() {
+  local IFS=$'\t'
+  notices+="$*"$'\n'
+}
+
 # Adds a warning that is not urgent to notices. Arguments: the code, the values.
 note() {
-  local IFS=$'\t'
-  notices+="warning$IFS$1${IFS}today$IFS${*:2}"$'\n'
+  add_notice warning "$1" today "${@:2}"
 }
 
 # These come from variables, so they are checked every second without starting a program.
 publish_notices() {
   local notices='' refused=("${refusals[@]}")
   note_server_problems
+  note_rollbacks
   ! $active || ((${#refused[@]} == 0)) || note limited "${refused[0]}"
   [ "$notices" = "$published_notices" ] || printf %s "$notices" >"$NOTICES"
   published_notices=$notices
@@ -92,7 +98,6 @@ disk_warnings() {
 }
 
 check_warnings() {
-  publish_notices
   if ((uptime >= next_disk_check)); then
     next_disk_check=$((uptime + WARNING_SECONDS))
     # A hanging disk must not hold up the client check.

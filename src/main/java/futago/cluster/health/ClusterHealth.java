@@ -112,6 +112,7 @@ public record ClusterHealth(
         && status.nodes().stream()
             .noneMatch(each -> TakeoverFindings.isUnready(each.node(), status))
         && !status.splitBrain()
+        && RollbackFindings.ofObstacles(status).isEmpty()
         && !StorageFindings.isFull(status)
         && GuardFindings.ofLostClients(status).isEmpty()
         && status.virtualIpOn().equals(status.groupOn())

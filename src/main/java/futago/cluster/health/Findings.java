@@ -29,9 +29,10 @@ public final class Findings {
     }
     var findings = new ArrayList<Finding>();
     ManualCommands commands = ManualCommands.of(status.platform());
-    if (status.splitBrain()) {
+    if (status.splitBrain() && !status.hasRollbackConflict()) {
       findings.add(Finding.of("cluster.finding.split-brain", status.drbdResource()));
     }
+    findings.addAll(RollbackFindings.ofObstacles(status));
     if (status.partitioned()) {
       List<String> nodes = status.nodes().stream().map(NodeReport::node).toList();
       String check = commands.showLinks(nodes);
@@ -83,10 +84,13 @@ public final class Findings {
               status.service().address()));
     }
     LinkHealth.finding(status).ifPresent(findings::add);
+    findings.addAll(RollbackFindings.ofResynchronization(status));
     findings.addAll(StaleDataFindings.of(status));
     findings.addAll(DrbdFindings.of(status));
     findings.addAll(TakeoverFindings.of(status));
-    ClientFindings.warnings(status).forEach(warning -> findings.add(warning.finding()));
+    ClientFindings.warnings(status)
+        .filter(warning -> !RollbackFindings.isObstacle(warning))
+        .forEach(warning -> findings.add(warning.finding()));
     findings.addAll(StorageFindings.ofRisks(status));
     findings.addAll(GuardFindings.ofMonitoring(status));
     findings.addAll(ClientFindings.ofMonitoring(status));

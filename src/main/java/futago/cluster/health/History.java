@@ -37,7 +37,9 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
     }
     List<Timeline.Period> periods = Timeline.of(logs);
     return new History(
-        withFencing(periods, logs),
+        Stream.concat(withFencing(periods, logs).stream(), DiskIncidents.of(logs).stream())
+            .sorted(Comparator.comparing(Incident::start))
+            .toList(),
         Stream.of(30, 365).map(days -> uptime(days, periods, logs.now())).toList());
   }
 
@@ -87,7 +89,7 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
                     record instanceof HistoryRecord.Clue clue ? Stream.of(clue) : Stream.empty())
             .filter(clue -> clue.subject().equals("-") || clue.subject().equals(from))
             .map(HistoryRecord.Clue::cause)
-            .filter(cause -> cause != OutageCause.FENCED);
+            .filter(cause -> cause != OutageCause.FENCED && !cause.isDiskEvent());
     OutageCause cause =
         Stream.concat(clues, down.stream().map(Timeline.Period::symptom))
             .min(Comparator.naturalOrder())
@@ -116,7 +118,6 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
                 () -> all.add(Incident.of(fencing, wasServing(node, time, periods))));
       }
     }
-    all.sort(Comparator.comparing(Incident::start));
     return all;
   }
 

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// An outage, a move of the database, the fencing of a node, or several of these.
+/// An outage, a move of the database, the fencing of a node, or several of these; or a disk event.
 ///
 /// @param seconds how long clients could not write; 0 if no check noticed an interruption
 /// @param ongoing whether they still cannot
-/// @param from the node that was active before
+/// @param from the node that was active before, or the node of a disk event
 /// @param to the node that was active afterward; empty while that is unknown
 /// @param fencing the fencing that was part of it
 public record Incident(
@@ -43,6 +43,9 @@ public record Incident(
 
   /// Such as "alice failed. Down for 6 s. The database moved to bob."
   public Message describe() {
+    if (cause.isDiskEvent()) {
+      return cause.describe(from);
+    }
     if (cause == OutageCause.FENCED) {
       Message fenced = fencing.orElseThrow().describe();
       return to.isPresent() ? Message.of("cluster.now.but", fenced, cause.describe(from)) : fenced;

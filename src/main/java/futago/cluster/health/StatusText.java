@@ -117,10 +117,11 @@ public record StatusText(Function<Message, String> translate, ZoneId zone) {
   }
 
   private void dataDisk(ClusterStatus status, List<String> lines) {
-    if (status.dataDisk().isPresent()) {
+    List<Message> messages = StorageMessages.of(status, zone);
+    if (!messages.isEmpty()) {
       lines.add("");
       lines.add(translate("storage.heading"));
-      StorageMessages.of(status, zone).forEach(line -> lines.add("  " + translate.apply(line)));
+      messages.forEach(line -> lines.add("  " + translate.apply(line)));
       FailoverEstimate.of(status)
           .ifPresent(time -> lines.add("  " + translate.apply(time.describe())));
     }

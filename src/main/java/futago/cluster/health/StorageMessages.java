@@ -2,6 +2,7 @@ package futago.cluster.health;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DataDisk;
+import futago.cluster.model.Rollback;
 import futago.text.Message;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -16,9 +17,12 @@ public final class StorageMessages {
 
   private StorageMessages() {}
 
-  /// Free space, the reserve and the last verification; empty if no node has mounted the disk.
+  /// Free space, the reserve and the last verification if the disk is mounted, then recent events.
   public static List<Message> of(ClusterStatus status, ZoneId zone) {
-    return status.dataDisk().map(disk -> of(disk, zone)).orElse(List.of());
+    var lines = new ArrayList<Message>();
+    status.dataDisk().ifPresent(disk -> lines.addAll(of(disk, zone)));
+    RollbackFindings.recent(status).forEach(last -> lines.add(rollback(last, zone)));
+    return lines;
   }
 
   private static List<Message> of(DataDisk disk, ZoneId zone) {
@@ -44,6 +48,14 @@ public final class StorageMessages {
     return last.differingKib() == 0
         ? Message.of("storage.verified.same", time)
         : Message.of("storage.verified.differs", time, last.differingKib());
+  }
+
+  private static Message rollback(Rollback last, ZoneId zone) {
+    String detected = TIME.format(last.detected().atZone(zone));
+    return last.dataTime()
+        .map(time -> TIME.format(time.atZone(zone)))
+        .map(time -> Message.of("health.rollback.last-dated", last.node(), detected, time))
+        .orElseGet(() -> Message.of("health.rollback.last", last.node(), detected));
   }
 
   /// A size in MiB or GiB.

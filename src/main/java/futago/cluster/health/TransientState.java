@@ -75,6 +75,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
       return Optional.of(noNodeAnswers(findings));
     }
     if (status.splitBrain()
+        || RollbackFindings.isComparisonUnanswered(status)
         || (status.partitioned() && status.isolatedNode().isEmpty())
         || StorageFindings.isFull(status)
         || PlannedStop.of(status).isPresent()

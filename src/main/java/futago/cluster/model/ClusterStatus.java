@@ -23,7 +23,8 @@ import java.util.Optional;
 ///   node runs all three. In a cluster that Futago did not build, the node that runs PostgreSQL
 /// @param virtualIpOn the node that has the virtual IP; empty if no node has it
 /// @param partitioned whether each node reports itself as a member and its peer as not a member
-/// @param splitBrain whether the DRBD data of the two nodes is known to have diverged
+/// @param splitBrain whether the DRBD data of the two nodes is known to have diverged, or might
+///   have after a rollback
 /// @param oldData the node whose data is stale, or might be
 /// @param unfenced the nodes on which DRBD runs without resource fencing, as older releases
 ///   configured it, so that stale data could be promoted
@@ -174,6 +175,12 @@ public record ClusterStatus(
         .filter(_ -> isManagedWithCorosync())
         .flatMap(report -> report.dataDisk().stream())
         .findFirst();
+  }
+
+  /// Whether a disk has gone back in time, and a person must choose the copy to keep. This counts
+  /// as a split brain, whatever DRBD makes of it.
+  public boolean hasRollbackConflict() {
+    return splitBrain && nodes.stream().anyMatch(NodeReport::hasRollbackConflict);
   }
 
   /// Whether Pacemaker is running and has been given its resources.

@@ -52,6 +52,13 @@ public record NodeReport(
     return drbd.filter(device -> device.role() == DrbdRole.PRIMARY).isPresent();
   }
 
+  /// Whether the node reports a disk that has gone back in time, and that it must not overwrite.
+  public boolean hasRollbackConflict() {
+    return health.stream()
+        .flatMap(report -> report.warnings().stream())
+        .anyMatch(warning -> warning.hasKey(HealthReport.Warning.ROLLBACK_CONFLICT));
+  }
+
   /// Whether the node has begun to answer, but has not finished in time.
   @JsonIgnore
   public boolean isSlow() {

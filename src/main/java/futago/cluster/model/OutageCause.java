@@ -22,7 +22,11 @@ public enum OutageCause {
   STALLED("history.cause.stalled"),
   UNKNOWN("history.cause.unknown"),
   /// A node was fenced outside any recorded outage.
-  FENCED("history.cause.fenced");
+  FENCED("history.cause.fenced"),
+  /// A data disk went back in time, and its copy was discarded.
+  ROLLED_BACK("history.cause.rolled-back"),
+  /// A data disk went back in time, and a person had to choose a copy.
+  ROLLBACK_CONFLICT("history.cause.rollback-conflict");
 
   private final String key;
 
@@ -33,6 +37,11 @@ public enum OutageCause {
   /// The cause as a sentence about the node that was active.
   public Message describe(String node) {
     return Message.of(key, node);
+  }
+
+  /// Whether this happened to a node's disk, and is listed separately from any outage.
+  public boolean isDiskEvent() {
+    return this == ROLLED_BACK || this == ROLLBACK_CONFLICT;
   }
 
   /// Whether an administrator caused it on purpose.

@@ -40,6 +40,7 @@ final class HealthStatusQuery {
 
   private static final String UNMET = "unmet-";
 
+  /// The warnings that `futago-alert` reports too.
   private static final Map<String, String> WARNINGS =
       Map.ofEntries(
           Map.entry("connections", "health.warning.connections"),
@@ -51,6 +52,10 @@ final class HealthStatusQuery {
           Map.entry("unchecked", "health.warning.unchecked"),
           Map.entry("read-only", "health.warning.read-only"),
           Map.entry("inodes", "health.warning.inodes"),
+          Map.entry("rollback-conflict", HealthReport.Warning.ROLLBACK_CONFLICT),
+          Map.entry("rollback-silent", HealthReport.Warning.ROLLBACK_SILENT),
+          Map.entry("rollback-unprotected", "health.rollback.unprotected"),
+          Map.entry("rollback-stopped", "health.rollback.stopped"),
           Map.entry("forced-stop", HealthReport.Warning.FORCED_STOP),
           Map.entry("emptied", HealthReport.Warning.EMPTIED));
 
@@ -69,12 +74,12 @@ final class HealthStatusQuery {
                       node, fields.getOrDefault("state", ""), fields.getOrDefault("detail", "")),
                   secondsSince("checked", fields),
                   ServerState.parse(fields.getOrDefault("server", "")),
-                  status.lines().flatMap(line -> warning(line).stream()).toList()));
+                  status.lines().flatMap(line -> warning(line).stream()).toList(),
+                  HealthEvents.rollback(node, status)));
     }
     return switch (unit.strip()) {
       case "" -> Optional.empty();
-      case "active" ->
-          Optional.of(new HealthReport(true, Optional.empty(), 0, ServerState.UNKNOWN, List.of()));
+      case "active" -> Optional.of(HealthReport.STARTING);
       default -> Optional.of(HealthReport.STOPPED);
     };
   }
@@ -89,7 +94,7 @@ final class HealthStatusQuery {
     var fields = new HashMap<String, String>();
     status
         .lines()
-        .filter(line -> !line.startsWith("warning\t"))
+        .filter(line -> !line.startsWith("warning\t") && !line.startsWith("event\t"))
         .flatMap(line -> Stream.of(line.split("\t")))
         .map(field -> field.split(" ", 2))
         .filter(words -> words.length == 2)
@@ -118,6 +123,10 @@ final class HealthStatusQuery {
     if (code.startsWith(UNMET) && values.size() == 3) {
       return new Requirement(code.substring(UNMET.length()), values.get(1), values.get(2))
           .unmetOn(values.getFirst());
+    }
+    if (code.equals("rollback-older") && values.size() == 2) {
+      return Optional.of(
+          Finding.of(HealthReport.Warning.ROLLBACK_OLDER, values.getFirst(), values.getLast()));
     }
     return Optional.ofNullable(WARNINGS.get(code)).map(key -> Finding.of(key, values.toArray()));
   }

@@ -19,11 +19,20 @@ import java.util.List;
 ///   reconnect, and also after one of them has been demoted.
 ///
 /// If a node is unreachable, no split brain is reported.
+///
+/// A rollback conflict needs the same repair, so it counts too. One node's report is enough, and
+/// DRBD can be down.
 final class SplitBrain {
   private SplitBrain() {}
 
   /// Whether the answers of the two nodes prove a split brain.
   static boolean provenBy(List<NodeAnswer> answers) {
+    if (answers.stream().anyMatch(answer -> answer.report().hasRollbackConflict())) {
+      // The report lags a few seconds behind a repair.
+      return answers.stream()
+          .flatMap(answer -> answer.report().drbd().stream())
+          .noneMatch(device -> device.connection().established());
+    }
     if (answers.size() != 2 || answers.stream().anyMatch(SplitBrain::isConnectedOrUnknown)) {
       return false;
     }

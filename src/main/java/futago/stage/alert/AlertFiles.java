@@ -43,6 +43,7 @@ public record AlertFiles(ClusterSpec spec) {
                   "ledger",
                   "problems",
                   "news",
+                  "events",
                   "message",
                   "peer",
                   "round",

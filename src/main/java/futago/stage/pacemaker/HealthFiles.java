@@ -38,6 +38,8 @@ public record HealthFiles(ClusterSpec spec, String psql) {
           "unmet-requirements",
           "history",
           "causes",
+          "events",
+          "rollback",
           "status",
           HealthProgram.SERVICE);
 

@@ -68,6 +68,35 @@ class HistoryTest {
   }
 
   @Test
+  void aRollbackIsListedBesideTheOutageAndCostsNoAvailability() {
+    History history =
+        history(
+            ALICE_ACTIVE + "4970 off\n5010 cause rolled-back alice\n5040 resynchronized\n",
+            BOB_TAKES_OVER,
+            11_002);
+
+    assertThat(history.incidents())
+        .map(Incident::cause)
+        .containsExactly(OutageCause.NODE_LOST, OutageCause.ROLLED_BACK);
+    assertThat(words(history).getLast()).contains("alice went back in time").doesNotContain("Down");
+    assertThat(history.availability().getFirst()).isEqualTo(new Uptime(30, 10_000, 6));
+  }
+
+  @Test
+  void eachConflictThatBothNodesRecordIsListedOnce() {
+    String conflicts = "%d cause rollback-conflict bob\n%d cause rollback-conflict bob\n";
+    History history =
+        history(
+            ALICE_ACTIVE + conflicts.formatted(2000, 2202),
+            BOB_STANDBY + conflicts.formatted(2002, 2200),
+            3000);
+
+    assertThat(history.incidents())
+        .map(incident -> incident.start().getEpochSecond())
+        .containsExactly(2000L, 2200L);
+  }
+
+  @Test
   void aSwitchoverIsPlanned() {
     History history =
         history(

@@ -19,7 +19,6 @@ class HealthWarningsTest {
       """
       active=true uptime=0 next_disk_check=1 session_pid=1 TIMEOUT_SECONDS=1 columns=("$@")
       ask() { :; }
-      publish_notices() { :; }
       check_warnings
       is_near_wraparound
       cat database.warnings 2>/dev/null
