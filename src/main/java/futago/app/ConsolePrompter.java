@@ -17,7 +17,7 @@ record ConsolePrompter(Console console) implements Prompter {
   }
 
   /// Converts a typed password and wipes all intermediate copies from memory.
-  private static Secret secret(char[] typed) {
+  static Secret secret(char[] typed) {
     byte[] space = new byte[typed.length * 4];
     ByteBuffer encoded = ByteBuffer.wrap(space);
     StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(typed), encoded, true);

@@ -2,6 +2,7 @@ package futago.app;
 
 import futago.cli.FutagoCommand;
 import futago.cli.context.CliContext;
+import futago.cli.context.Prompter;
 import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -30,16 +31,26 @@ public final class Futago {
     return FutagoCommand.run(context(), arguments);
   }
 
-  private static CliContext context() {
+  static CliContext context() {
     // Present only if both standard input and standard output are a terminal.
     Optional<Console> console = Optional.ofNullable(System.console()).filter(Console::isTerminal);
+    Optional<Prompter> prompter = console.map(ConsolePrompter::new);
+    PrintStream out = stream(new FileOutputStream(FileDescriptor.out), charset("stdout"));
+    PrintStream err = stream(new FileOutputStream(FileDescriptor.err), charset("stdout"));
+    TerminalInput input = TerminalInput.ofThisSystem();
+    if (console.isEmpty() && input.isTerminal()) {
+      var unseen = new UnseenOutput();
+      out = unseen.recording(out, 1);
+      err = unseen.recording(err, 2);
+      prompter = Optional.of(new RedirectedPrompter(input, charset("stdin"), unseen));
+    }
     var connector = new LazySsh();
     return new CliContext(
         System.in,
-        stream(FileDescriptor.out),
-        stream(FileDescriptor.err),
+        out,
+        err,
         System.getenv(),
-        console.map(ConsolePrompter::new),
+        prompter,
         console.map(_ -> new TerminalScreen()),
         language(),
         Clock.system(ZoneId.systemDefault()),
@@ -52,27 +63,25 @@ public final class Futago {
 
   /// Returns a stream without automatic flushing, because a plan has thousands of lines. Code that
   /// prints progress must flush.
-  private static PrintStream stream(FileDescriptor descriptor) {
-    OutputStream out = new FileOutputStream(descriptor);
-    Charset charset = charset();
+  static PrintStream stream(OutputStream out, Charset charset) {
     return new PrintStream(
         charset.equals(StandardCharsets.UTF_8) ? out : new TranscodingOutputStream(out, charset),
         false,
         StandardCharsets.UTF_8);
   }
 
-  /// Returns the charset of the terminal. Without a locale, Java assumes ASCII and would print
-  /// question marks, so use UTF-8, which every current terminal supports.
-  private static Charset charset() {
+  /// Returns the charset of a stream. Without a locale, Java assumes ASCII and would print question
+  /// marks, so use UTF-8, which every current terminal supports.
+  private static Charset charset(String stream) {
     Charset reported =
-        Charset.forName(System.getProperty("stdout.encoding", "UTF-8"), StandardCharsets.UTF_8);
+        Charset.forName(System.getProperty(stream + ".encoding", "UTF-8"), StandardCharsets.UTF_8);
     return reported.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : reported;
   }
 
   /// Determines the language from the environment variables, because Java falls back to English if
   /// the requested locale is not installed.
   private static Locale language() {
-    if (!charset().newEncoder().canEncode('語')) {
+    if (!charset("stdout").newEncoder().canEncode('語')) {
       return Locale.ENGLISH;
     }
     for (String variable : new String[] {"LC_ALL", "LC_MESSAGES", "LANG"}) {

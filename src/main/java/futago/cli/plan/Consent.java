@@ -25,7 +25,7 @@ public interface Consent {
     return new ConsentOptions(given, Map.of());
   }
 
-  /// Asks a yes/no question. Without a terminal, the command line itself counts as consent.
+  /// Asks a yes/no question. If standard input is no terminal, the command line counts as consent.
   ///
   /// @throws CliFailure if the answer is anything but yes
   static void requireYes(Cli cli, String question) throws CliFailure {
