@@ -35,10 +35,13 @@ public final class Shell {
   }
 
   /// Returns the argv as one command line. Words without special characters stay unquoted, so that
-  /// the line looks as a user would type it.
+  /// the line looks as a user would type it. An empty list gives an empty line.
   ///
   /// @throws IllegalArgumentException if a word contains a NUL, which cannot be passed to a program
   public static String quote(List<String> argv) {
+    if (argv.isEmpty()) {
+      return "";
+    }
     String first = argv.getFirst();
     boolean special = ASSIGNMENT.matcher(first).matches() || RESERVED.contains(first);
     String head = special ? inQuotes(first) : quote(first);

@@ -101,6 +101,11 @@ public final class ScriptedHosts {
     return this;
   }
 
+  ScriptedHosts withSpec(ClusterSpec other) {
+    spec = other;
+    return this;
+  }
+
   private ScriptedHosts withBackupSection() throws InvalidSpecException {
     spec = BackupExample.spec("{\"to\": \"/mnt/nas\"}");
     return this;
@@ -135,7 +140,8 @@ public final class ScriptedHosts {
     alice
         .answers("applied-spec", 0, members + "end")
         .answers("cib-resources", 0, ResourceNames.GROUP + "\n.")
-        .answers("survivor", 0, "serving\nmembers 1\nuid 102\ngid 109\ndisk 1073741824");
+        .answers(
+            "survivor", 0, "serving\nmembers 1\nwitness-votes\nuid 102\ngid 109\ndisk 1073741824");
     bob.answers("disk-size", 0, "1073741824");
     return this;
   }
