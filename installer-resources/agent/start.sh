@@ -9,14 +9,23 @@ readonly EARLY_FAILURE_SECONDS=30
 readonly START_LOG=$SOCKET_DIRECTORY/futago-start.log
 readonly WITHOUT_PAM=(setpriv --reuid=postgres --regid=postgres --init-groups)
 
+# As in PostgreSQL's packaged units, the OOM killer spares the postmaster, and each child gives up that protection.
+# A container might not allow a lower score.
+with_oom_protection() (
+  if { echo -900 >/proc/self/oom_score_adj; } 2>/dev/null; then
+    export PG_OOM_ADJUST_FILE=/proc/self/oom_score_adj PG_OOM_ADJUST_VALUE=0
+  fi
+  exec "$@" {timer}>&-
+)
+
 # Arguments: the file for the server's standard error, then the command that changes the user. $server_options
 # override the usual ones.
 launch() {
   # Sessions that outlived their postmaster hold the shared memory, and the PID file might be the peer's.
   read_uptime
   kill_server $((now + STOP_SECONDS)) && rm -f "$DATA/postmaster.pid" || return
-  "${@:2}" "$PROGRAMS/pg_ctl" start -s -w -t "$START_SECONDS" -D "$DATA" -l "$1" \
-    -o "${OCF_RESKEY_start_opt:-} -p $PORT -c unix_socket_directories=$SOCKET_DIRECTORY ${server_options:-}" </dev/null {timer}>&-
+  with_oom_protection "${@:2}" "$PROGRAMS/pg_ctl" start -s -w -t "$START_SECONDS" -D "$DATA" -l "$1" \
+    -o "${OCF_RESKEY_start_opt:-} -p $PORT -c unix_socket_directories=$SOCKET_DIRECTORY ${server_options:-}" </dev/null
 }
 
 # runuser applies the owner's resource limits through PAM. The second attempt works without PAM.

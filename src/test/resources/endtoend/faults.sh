@@ -147,6 +147,38 @@ free_memory() {
   (($(oom_kills) > $(cat /run/oom-kills)))
 }
 
+# Arguments: what is compared, the actual value, the expected value.
+require_equal() {
+  [ "$2" = "$3" ] || { echo "$1: expected $3, found $2" >&2; return 1; }
+}
+
+pacemaker_and_postmaster() {
+  systemctl show --value --property MainPID pacemaker
+  head -n 1 "$DATA/data/postmaster.pid"
+}
+
+# One backend sorts in memory until the kernel kills it.
+start_huge_query() {
+  pacemaker_and_postmaster >/run/huge-query.survivors
+  in_background "cd /; runuser -u postgres -- psql -XAtq -c 'SELECT pg_backend_pid()' -c \"SET work_mem = '1TB'\" \
+    -c \"SELECT repeat(generate_series(1, 100000000)::text, 10000) ORDER BY 1\" >/run/huge-query.backend"
+}
+
+# Fails unless the kernel has killed that backend, and Pacemaker and the postmaster have survived.
+await_recovery_in_place() {
+  local deadline=$((SECONDS + 180))
+  until dmesg | grep -q "Killed process $(head -n 1 /run/huge-query.backend) (postgres)" && pg_isready -q; do
+    ((SECONDS < deadline)) || { echo "The backend was not killed, or PostgreSQL has not recovered" >&2; return 1; }
+    sleep 1
+  done
+  require_equal "Pacemaker's state" "$(systemctl is-active pacemaker)" active
+  require_equal "PIDs of Pacemaker and the postmaster" "$(pacemaker_and_postmaster)" "$(cat /run/huge-query.survivors)"
+  # Without a memory cgroup, systemd would not have noticed the kill.
+  require_equal OOMPolicy "$(systemctl show --value --property OOMPolicy pacemaker)" continue
+  require_equal "The postmaster's oom_score_adj" "$(cat "/proc/$(head -n 1 "$DATA/data/postmaster.pid")/oom_score_adj")" -900
+  require_equal "A child's oom_score_adj" "$(cat "/proc/$(pgrep -fo '^postgres: .*checkpointer')/oom_score_adj")" 0
+}
+
 # Takes the connections that are reserved for superusers too.
 exhaust_connections() {
   in_background "cd /; timeout $1 runuser -u postgres -- python3 -c '

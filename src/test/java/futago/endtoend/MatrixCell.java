@@ -27,7 +27,7 @@ record MatrixCell(
     RESTART,
     /// The client can write, and the database has moved to the peer.
     FAILOVER,
-    /// The client can write, and PostgreSQL has not been restarted.
+    /// The client can write, and the postmaster has not been restarted.
     UNDISTURBED,
     /// Neither node could accept writes, and the database does not move.
     UNAVAILABLE
@@ -89,6 +89,8 @@ record MatrixCell(
     cells.active(Outcome.UNDISTURBED);
     cells.fault("memory-exhausted", "exhaust_memory", "free_memory", 40);
     cells.both(Outcome.AVAILABLE);
+    cells.fault("backend-out-of-memory", "start_huge_query", "await_recovery_in_place", 40);
+    cells.active(Outcome.UNDISTURBED);
     cells.fault("clock-forward", "shift_clock +5", "shift_clock -5", 20);
     cells.both(Outcome.UNDISTURBED);
     cells.fault("reboot", "reboot_cleanly", "", 20);

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `ocf:futago:pgsql` with a real PostgreSQL, called as Pacemaker calls it.
 @Tag("failover")
@@ -66,6 +68,25 @@ class ResourceAgentTest {
                 "ocf-tester -n pgsql -o bindir=%s -o pgdata=%s %s"
                     .formatted(PROGRAMS, DATA, ResourceAgent.PROGRAM)))
         .contains("passed all tests");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "setpriv --bounding-set -sys_resource"})
+  void onlyThePostmasterIsProtectedFromTheOomKillerIfTheHostAllowsIt(String limit)
+      throws Exception {
+    boolean allowed = run(limit + " sh -c 'echo -900 >/proc/self/oom_score_adj'").status() == 0;
+    String inherited = run("cat /proc/self/oom_score_adj").answer().strip();
+
+    KernelNode.Result result =
+        run(
+            """
+            %s $agent start && cd / && cat /proc/%s/oom_score_adj
+            runuser -u postgres -- psql -XAtc "SELECT pg_read_file('/proc/self/oom_score_adj')::int"
+            """
+                .formatted(limit, POSTMASTER));
+
+    assertThat(result.answer().lines())
+        .containsExactly(allowed ? "-900" : inherited, allowed ? "0" : inherited);
   }
 
   @Test

@@ -6,14 +6,17 @@ import futago.stage.NodeService;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import java.util.ArrayList;
-import java.util.List;
 
-/// Installs and removes `futago-guard`.
+/// Installs and removes `futago-guard` and the [OomPolicy].
 public record GuardSteps(PlanInput input) {
   StepBuilder program() {
+    var actions = new ArrayList<Action>(new GuardFiles(input.spec()).files());
+    actions.addAll(OomPolicy.install());
     return StepBuilder.of("pacemaker.guard")
         .plannedIf(guard().isPlanned())
-        .runs(List.<Action>copyOf(new GuardFiles(input.spec()).files()));
+        .probing(OomPolicy.LOADED.probe())
+        .missingIf(context -> !OomPolicy.LOADED.isCurrent(context.facts()), "platform.oom-policy")
+        .runs(actions);
   }
 
   StepBuilder service() {
@@ -25,6 +28,7 @@ public record GuardSteps(PlanInput input) {
   public StepBuilder removal() {
     var actions = new ArrayList<Action>();
     actions.add(guard().stop());
+    actions.addAll(OomPolicy.remove());
     actions.addAll(guard().removeFiles());
     actions.add(
         Run.script(
