@@ -10,6 +10,7 @@ import futago.command.Secret;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
 import futago.remote.CommandResult;
+import futago.spec.FenceSecretMask;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import futago.text.TerminalText;
@@ -35,8 +36,14 @@ final class Masker {
   private static final int LONGEST_ARGUMENT = 4096;
 
   private final List<String> secrets;
+  private final FenceSecretMask fenceOptions;
 
   Masker(Collection<Secret> secrets) {
+    this(secrets, new FenceSecretMask(List.of()));
+  }
+
+  private Masker(Collection<Secret> secrets, FenceSecretMask fenceOptions) {
+    this.fenceOptions = fenceOptions;
     this.secrets =
         secrets.stream()
             .flatMap(Masker::recognizable)
@@ -63,7 +70,9 @@ final class Masker {
             .forEach(secrets::add);
       }
     }
-    return new Masker(secrets);
+    FenceSecretMask fenceOptions = FenceSecretMask.of(plan.spec());
+    secrets.addAll(fenceOptions.secrets());
+    return new Masker(secrets, fenceOptions);
   }
 
   private static Stream<Secret> secretsOf(Action action) {
@@ -88,7 +97,7 @@ final class Masker {
   /// Sanitizes a single line.
   String line(String line) {
     // Remove escape sequences first, because one inside a secret would prevent a match.
-    String masked = TerminalText.clean(line);
+    String masked = fenceOptions.text(TerminalText.clean(line));
     for (String secret : secrets) {
       masked = masked.replace(secret, Secret.MASK);
     }

@@ -101,7 +101,7 @@ final class ClusterSection {
                 facts.add(
                     Fact.code(
                         texts.of("report.spec.fencing"),
-                        fencing.agent() + options(fencing.options()))));
+                        fencing.agent() + options(fencing.maskedOptions()))));
     return facts;
   }
 

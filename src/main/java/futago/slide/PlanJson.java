@@ -11,6 +11,7 @@ import futago.command.WriteFile;
 import futago.engine.Plan;
 import futago.engine.Stage;
 import futago.engine.Step;
+import futago.spec.FenceSecretMask;
 import futago.spec.NodeSpec;
 import futago.text.Texts;
 import java.time.Duration;
@@ -57,10 +58,18 @@ public record PlanJson(Plan plan, Texts texts) {
       ArrayNode probes = part.putArray("probes");
       step.probes(node)
           .forEach(
-              probe -> probes.addObject().put("name", probe.name()).put("script", probe.script()));
+              probe ->
+                  probes
+                      .addObject()
+                      .put("name", probe.name())
+                      .put("script", mask().text(probe.script())));
       actions(part.putArray("actions"), step.actions(node));
       actions(part.putArray("verification"), step.verification(node));
     }
+  }
+
+  private FenceSecretMask mask() {
+    return FenceSecretMask.of(plan.spec());
   }
 
   private void name(ObjectNode json, NodeSpec node) {
@@ -68,7 +77,7 @@ public record PlanJson(Plan plan, Texts texts) {
   }
 
   private void actions(ArrayNode array, List<? extends Action> actions) {
-    actions.forEach(action -> action(array.addObject(), action));
+    mask().actions(actions).forEach(action -> action(array.addObject(), action));
   }
 
   private void action(ObjectNode json, Action action) {

@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.engine.Plan;
 import futago.engine.Stage;
 import futago.engine.Step;
+import futago.spec.FenceSecretMask;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import futago.text.Texts;
@@ -85,6 +86,7 @@ public final class Slides {
   }
 
   private NodeBlock block(List<Badge> badges, List<Action> actions) {
-    return new NodeBlock(badges, actions.stream().map(lines::of).toList());
+    return new NodeBlock(
+        badges, FenceSecretMask.of(plan.spec()).actions(actions).stream().map(lines::of).toList());
   }
 }

@@ -1,12 +1,14 @@
 package futago.slide;
 
 import futago.command.Action;
+import futago.command.Secret;
 import futago.command.Shell;
 import futago.command.ShellScript;
 import futago.engine.Plan;
 import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.Target;
+import futago.spec.FenceSecretMask;
 import futago.spec.IpFamily;
 import futago.spec.NodeSpec;
 import futago.text.Message;
@@ -23,11 +25,13 @@ final class StageScript {
   private final Plan plan;
   private final Texts texts;
   private final ShellScript shell;
+  private final FenceSecretMask mask;
 
   StageScript(Plan plan, Texts texts) {
     this.plan = plan;
     this.texts = texts;
     this.shell = new ShellScript(texts::format);
+    this.mask = FenceSecretMask.of(plan.spec());
   }
 
   /// Returns the script of a stage for a host.
@@ -43,6 +47,9 @@ final class StageScript {
     comment(format("slide.script.header", title, plan.spec().name(), badge), lines);
     lines.addAll(begin);
     lines.addAll(guard(node));
+    if (needsFenceSecrets(stage, node)) {
+      lines.add("echo " + Shell.quote(format("slide.script.masked", Secret.MASK)) + " >&2; exit 1");
+    }
     int syncPoints = 0;
     for (int i = 0; i < stage.steps().size(); i++) {
       Step step = stage.steps().get(i);
@@ -53,7 +60,7 @@ final class StageScript {
       List<Action> verification = here ? List.copyOf(step.verification(node)) : List.of();
       if (here) {
         heading(number + "." + (i + 1), step, lines);
-        step.actions(node).forEach(action -> lines.addAll(shell.lines(action)));
+        mask.actions(step.actions(node)).forEach(action -> lines.addAll(shell.lines(action)));
       }
       if (isVerifiedOnBoth(step)) {
         addSyncPoint(++syncPoints, lines);
@@ -63,6 +70,13 @@ final class StageScript {
     lines.add("");
     lines.add("echo " + Shell.quote(format("slide.script.end", title, badge)));
     return String.join("\n", lines) + "\n";
+  }
+
+  private boolean needsFenceSecrets(Stage stage, NodeSpec node) {
+    return stage.steps().stream()
+        .filter(step -> plan.nodesOf(step).contains(node))
+        .map(step -> step.actions(node))
+        .anyMatch(actions -> !mask.actions(actions).equals(actions));
   }
 
   /// Whether two consecutive steps need a sync point between them. A single-node step starts after

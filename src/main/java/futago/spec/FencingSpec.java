@@ -1,11 +1,14 @@
 package futago.spec;
 
+import futago.command.Secret;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The fence device (STONITH) that can power off a node.
 ///
@@ -21,6 +24,12 @@ public record FencingSpec(
 
   /// The key that some IPMI devices require in addition to the password.
   private static final String IPMI_KEY = "hexadecimal_kg";
+
+  /// Matches what quoting for a shell, crmsh or pcs can insert into a value.
+  private static final String QUOTING = "['\"\\\\]*";
+
+  /// Keeps a value from matching only the beginning of the peer's value.
+  private static final String END_OF_VALUE = "(?=['\"\\\\\\s]|$)";
 
   public FencingSpec {
     options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
@@ -38,10 +47,48 @@ public record FencingSpec(
     return secret.isPresent() ? secretOptions() : List.of();
   }
 
+  /// Whether the value of an option with this name must never be displayed.
+  public static boolean isSecretOption(String name) {
+    return LEGACY_SECRET_OPTIONS.contains(name) || name.equals(IPMI_KEY);
+  }
+
+  /// Returns the options for display.
+  public SortedMap<String, String> maskedOptions() {
+    var masked = new TreeMap<>(options);
+    secretOptions().forEach(name -> masked.put(name, Secret.MASK));
+    return masked;
+  }
+
+  /// Returns the values of the secrets in `options`.
+  public List<Secret> secretValues() {
+    return secretOptions().stream().map(name -> Secret.of(options.get(name))).toList();
+  }
+
+  /// Masks the secrets in a command or file that contains the options as `name=value`.
+  public String mask(String text) {
+    String masked = text;
+    for (String name : secretOptions()) {
+      String value =
+          options
+              .get(name)
+              .codePoints()
+              .mapToObj(Character::toString)
+              .map(Pattern::quote)
+              .collect(Collectors.joining(QUOTING));
+      masked =
+          masked.replaceAll(
+              "(" + name + "=" + QUOTING + ")" + value + END_OF_VALUE, "$1" + Secret.MASK);
+    }
+    return masked;
+  }
+
+  @Override
+  public String toString() {
+    return agent + " " + maskedOptions();
+  }
+
   private List<String> secretOptions() {
-    return options.keySet().stream()
-        .filter(name -> LEGACY_SECRET_OPTIONS.contains(name) || name.equals(IPMI_KEY))
-        .toList();
+    return options.keySet().stream().filter(FencingSpec::isSecretOption).toList();
   }
 
   /// Returns the name of the secret option that an agent needs by default.

@@ -1,5 +1,6 @@
 package futago.spec;
 
+import futago.command.Secret;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -8,7 +9,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /// Flattens a spec into the fields that describe the cluster, for comparing two specs. Fields that
-/// matter only to the control machine, such as SSH settings, are omitted. No value is a secret.
+/// matter only to the control machine, such as SSH settings, are omitted.
 public final class SpecFields {
   private static final Pattern LOCAL =
       Pattern.compile("platform|pacemaker\\..*|sources\\..*|backup\\.identity|.*\\.ssh\\..*");
@@ -36,6 +37,12 @@ public final class SpecFields {
               .collect(Collectors.joining("; ")));
     }
     return fields;
+  }
+
+  /// Returns a field's value for display. Only a fence option can be a secret.
+  public static String masked(String path, String value) {
+    String option = path.replaceFirst("^nodes\\[\\d]\\.fencing\\.options\\.", "");
+    return FencingSpec.isSecretOption(option) ? Secret.MASK : value;
   }
 
   private static void collect(String path, JsonNode node, Map<String, String> fields) {

@@ -29,8 +29,8 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
 
   private static final String HEADER = "# Futago: applied spec, format 1";
 
-  /// Prints the relevant configuration lines, each prefixed with its source. No line contains a
-  /// secret.
+  /// Prints the relevant configuration lines, each prefixed with its source. Only fence options can
+  /// contain a secret.
   public static final Probe PROBE =
       Probe.text("applied-spec", "(?s)(.*\\n)?end", CommonProbes.shell("applied-spec", Map.of()));
 

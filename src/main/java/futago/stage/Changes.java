@@ -42,8 +42,8 @@ public record Changes(AppliedSpec applied, ClusterSpec spec) {
     Optional<String> obstacle = obstacle(path);
     return new Change(
         path,
-        applied.value(path),
-        after,
+        applied.value(path).map(value -> SpecFields.masked(path, value)),
+        after.map(value -> SpecFields.masked(path, value)),
         obstacle.isPresent() ? Impact.IMPOSSIBLE : impact(path, after),
         obstacle.or(() -> note(path)).map(Message::of));
   }

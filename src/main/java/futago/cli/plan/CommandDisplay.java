@@ -10,6 +10,7 @@ import futago.engine.RunOutcome;
 import futago.engine.Step;
 import futago.operation.OperationResult;
 import futago.slide.SlideText;
+import futago.spec.FenceSecretMask;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import java.nio.file.Path;
@@ -27,7 +28,8 @@ record CommandDisplay(Cli cli, Plan plan, boolean fullScripts) implements RunDis
       for (NodeSpec node : plan.nodesOf(step)) {
         if (!step.actions(node).isEmpty()) {
           cli.out(cli.text("cli.cluster.commands", node.name()));
-          text.work(step.actions(node)).forEach(line -> cli.out(cli.style().faint(line)));
+          text.work(FenceSecretMask.of(plan.spec()).actions(step.actions(node)))
+              .forEach(line -> cli.out(cli.style().faint(line)));
         }
       }
     }

@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.engine.Plan;
 import futago.engine.Step;
 import futago.engine.StepId;
+import futago.spec.FenceSecretMask;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import futago.ui.slide.CodeBlock;
@@ -24,7 +25,7 @@ public final class PlanViews {
     String above = "";
     for (Step step : regularSteps(plan)) {
       for (NodeSpec node : plan.nodesOf(step)) {
-        List<Action> actions = step.actions(node);
+        List<Action> actions = FenceSecretMask.of(plan.spec()).actions(step.actions(node));
         if (actions.isEmpty()) {
           continue;
         }

@@ -1,5 +1,7 @@
 package futago.ui.settings;
 
+import futago.command.Secret;
+import futago.spec.FencingSpec;
 import futago.ui.theme.Value;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,6 +17,9 @@ final class FenceDeviceInput {
   private final int node;
   private final Function<FormField, StringProperty> typed;
   private final Value<FenceDeviceKind> kind = new Value<>(FenceDeviceKind.NONE);
+
+  /// The values of the secret options, for which the form shows a mask.
+  private final Map<String, String> secrets = new HashMap<>();
 
   /// @param typed returns the text property of a field
   FenceDeviceInput(int node, Function<FormField, StringProperty> typed) {
@@ -88,6 +93,7 @@ final class FenceDeviceInput {
               }
             });
     options.putAll(FenceOptionsFormat.read(value(FormField.fenceExtraOptions(node))));
+    secrets.forEach((option, secret) -> options.replace(option, Secret.MASK, secret));
     return options;
   }
 
@@ -98,6 +104,10 @@ final class FenceDeviceInput {
     fields.keySet().retainAll(kind.get().fields().keySet());
     others.keySet().removeAll(fields.keySet());
     fields.forEach((option, value) -> text(FormField.fenceOption(node, option)).set(value));
+    secrets.clear();
+    secrets.putAll(others);
+    secrets.keySet().removeIf(option -> !FencingSpec.isSecretOption(option));
+    secrets.keySet().forEach(option -> others.put(option, Secret.MASK));
     text(FormField.fenceExtraOptions(node)).set(FenceOptionsFormat.write(others));
   }
 

@@ -17,10 +17,13 @@ import futago.text.Texts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +109,23 @@ class ProtectionModelTest {
         .isEqualTo("ip=192.168.137.11 username=admin");
     model.choose(0, FenceDeviceKind.NONE);
     assertThat(spec().hasFenceDevices()).isFalse();
+  }
+
+  @Test
+  void aSecretOptionIsMaskedAndKeepsItsValueUntilItIsReplaced() {
+    var fields = new HashMap<FormField, StringProperty>();
+    var input =
+        new FenceDeviceInput(
+            0, field -> fields.computeIfAbsent(field, _ -> new SimpleStringProperty("")));
+    input.load(
+        Optional.of(
+            new FenceDeviceDraft("fence_ipmilan", Map.of("hexadecimal_kg", "c0ffee42"), "")));
+    StringProperty shown = fields.get(FormField.fenceExtraOptions(0));
+
+    assertThat(shown.get()).isEqualTo("hexadecimal_kg=********");
+    assertThat(input.draft().orElseThrow().options()).containsEntry("hexadecimal_kg", "c0ffee42");
+    shown.set("hexadecimal_kg=beef");
+    assertThat(input.draft().orElseThrow().options()).containsEntry("hexadecimal_kg", "beef");
   }
 
   @Test
