@@ -24,7 +24,10 @@ metadata_is_at_end() {
 # Reads the metadata at its old location, and moves nothing.
 begin_move() {
   local format=$1 disk=$2 counts
-  counts=$(drbdmeta --force "$MINOR" "$format" "$disk" internal dump-md 2>/dev/null | grep '^# bits-set ' | sort -u)
+  counts=$(drbdmeta --force "$MINOR" "$format" "$disk" internal dump-md 2>&1 |
+    grep -e '^# bits-set ' -e '^No valid meta data found' | sort -u)
+  # The metadata that create-md is about to write on a blank disk has not moved.
+  [ "$counts" != 'No valid meta data found' ] || return 0
   if [ "$counts" = '# bits-set 0;' ]; then echo unmarked; fi >"$MOVE_MARKER" && sync --file-system "$MOVE_MARKER"
 }
 
