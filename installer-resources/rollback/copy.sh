@@ -39,7 +39,7 @@ has_stamp() {
 }
 
 # Arguments: two descriptions. Succeeds if the first copy is being overwritten from the second one, which makes its
-# stamp meaningless. DRBD gives each resynchronization a UUID, and starts over if the target has an earlier one.
+# stamp meaningless. DRBD 8.4 gives each resynchronization a UUID, and starts over if the target has an earlier one.
 is_resync_target_of() {
   local kind own_uuids
   IFS=: read -r kind _ _ own_uuids _ <<<"$1"
@@ -49,10 +49,10 @@ is_resync_target_of() {
 # Arguments: two descriptions. Succeeds if the first copy lacks a write that the second one knows to be on both disks.
 # The second one must have been read first, because the stamp might be advancing.
 has_forgotten_writes() {
-  local latest confirmed
-  IFS=: read -r _ _ latest _ <<<"$1"
-  IFS=: read -r _ confirmed _ <<<"$2"
-  ((latest < confirmed))
+  local present required
+  IFS=: read -r _ _ present _ <<<"$1"
+  IFS=: read -r _ required _ <<<"$2"
+  ((present < required))
 }
 
 # Arguments: the older copy's node, its description, the newer copy's description.

@@ -8,7 +8,7 @@
 #   futago-rollback before-resync-source    DRBD's handlers
 #   futago-rollback before-resync-target
 #   futago-rollback is-older                called by DRBD's fence-peer handler
-#   futago-rollback keep | discard          called by "futago repair"
+#   futago-rollback keep|discard|connect    called by "futago repair"
 # Durations are measured by the uptime, which never jumps.
 # shellcheck source-path=SCRIPTDIR
 set -u -o pipefail
@@ -34,8 +34,9 @@ case ${1:-} in
   is-older) is_older_than_last_question ;;
   keep) keep_copy ;;
   discard) while_detached mark_as_blank ;;
+  connect) connect ;;
   *)
-    echo "Usage: $0 watch|before-attach DISK|before-resync-source|before-resync-target|is-older|keep|discard" >&2
+    echo "Usage: $0 watch|before-attach DISK|before-resync-source|before-resync-target|is-older|keep|discard|connect" >&2
     exit 2
     ;;
 esac

@@ -16,8 +16,13 @@ must_wait_to_attach() {
   [[ $verdict =~ ^(silent|unreadable)$ ]] || [[ "$verdict $older_node" == "older $PEER" && $peer_copy == *:attached ]]
 }
 
-# A node that has booted cannot serve before it has attached its disk. If the peer is absent, DRBD refuses to promote
-# the node, and the peer compares the copies when it returns. Argument: the disk.
+# A copy that has run alone is the only one that could serve, and before_resync still protects the peer's.
+can_attach_without_answer() {
+  ! has_stamp "$own_copy" || [[ $own_copy == changed:* ]] || peer_runs_no_pacemaker
+}
+
+# A node that has booted cannot serve before it has attached its disk. If the peer is absent, Corosync waits for it,
+# and the peer compares the copies when it returns. Argument: the disk.
 before_attach() {
   local attaching_disk=$1 deadline
   [ -z "${FUTAGO_COPY_IS_DECIDED:-}" ] && [[ $(describe_copy) != blank:* ]] || return 0
@@ -36,8 +41,9 @@ before_attach() {
     "conflict $PEER") mark_as_diverged "$1" ;;
     'unreadable -') refuse "Not attaching $1: debugfs cannot read /$STAMP_FILE on it. Check or replace the disk." ;;
     'silent -')
-      ! has_stamp "$own_copy" || peer_runs_no_pacemaker ||
-        refuse "Not attaching $1: futago-rollback on $PEER does not answer. Start it there, or run \"futago apply\"."
+      ! can_attach_without_answer || return 0
+      ban_unchecked_peer
+      refuse "Not attaching $1: futago-rollback on $PEER does not answer. Start it there, or run \"futago apply\"."
       ;;
   esac
 }
@@ -68,16 +74,14 @@ before_resync() {
   esac
 }
 
-# Commits wait for the target's handler, so it leaves the comparison to the source. Only a source that was restored
-# from an image without this program has asked nothing.
+# Commits wait for the target's handler, so it does not repeat a comparison that has just passed.
 peer_has_just_compared() {
   read_drbd_state
-  [ "$disk" = Inconsistent ] || happened_within asked "$GATE_SECONDS"
+  [ "$disk" = Inconsistent ] || happened_within agreed "$GATE_SECONDS"
 }
 
 # For an active node that might have been restored with its memory. Commits are waiting, so this uses the question
 # that the peer has been asking since it lost the connection. An old question only understates the peer's stamp.
 is_older_than_last_question() {
-  receive "$QUESTION" && own_copy=$(describe_copy) && judge_copies "$own_copy" "$peer_copy" "$own_copy" &&
-    [ "$verdict $older_node" = "older $NODE" ]
+  receive "$QUESTION" && judge_question && [ "$verdict $older_node" = "older $NODE" ]
 }

@@ -36,6 +36,10 @@ note_event() {
   echo "$uptime" 1<>"$RUN_DIRECTORY/$1"
 }
 
+forget_event() {
+  : >"$RUN_DIRECTORY/$1"
+}
+
 # Arguments: the event's name, a number of seconds.
 happened_within() {
   local noted

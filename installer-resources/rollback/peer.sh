@@ -82,14 +82,25 @@ compare_copies() {
   { ! flock --wait "$LONGEST_ANSWER_WAIT" 9 || ask_peer; } 9>"$RUN_DIRECTORY/question.lock"
 }
 
+# Sets own_copy, and what judge_copies sets. The question might be old, so that verdict never discards a copy.
+judge_question() {
+  own_copy=$(describe_copy)
+  judge_copies "$own_copy" "$peer_copy" "$own_copy"
+}
+
+answer_question() {
+  judge_question
+  if [ "$verdict" = ok ]; then note_event agreed; else forget_event agreed; fi
+  send "$ANSWER" "$received_id" "$own_copy"
+}
+
 # Questions follow a change of DRBD's state, so they are seldom looked for while the service reports that it is idle.
 answer_questions() {
   local round answered='' next_watchdog=0
   for ((round = 0; ; round++)); do
     if ((round % IDLE_POLL_ROUNDS == 0)) || ! happened_within idle 3; then
       if receive "$QUESTION" && [ "$received_id" != "$answered" ]; then
-        note_event asked
-        ! send "$ANSWER" "$received_id" "$(describe_copy)" || answered=$received_id
+        ! answer_question || answered=$received_id
       fi
     fi
     if [ -n "${NOTIFY_SOCKET:-}" ] && has_passed "$next_watchdog"; then

@@ -1,27 +1,40 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# The stamp: a file on the data disk with two numbers, CONFIRMED and LATEST. While DRBD writes to both disks, the
+# The stamp: a file on the data disk that yields two numbers, CONFIRMED and LATEST. While DRBD writes to both disks, the
 # active node keeps copying LATEST to CONFIRMED and raising LATEST. One disk can miss the last of these writes, but not
 # the one before it. So a disk whose LATEST is below its peer's CONFIRMED has forgotten an acknowledged write.
 # The numbers follow the time of day so that messages can date a copy, but they rise whatever the clock does.
+# The writes alternate between two slots in separate blocks. DRBD resends a pending write when the peer returns, and
+# with one slot that would make an old disk look current.
 
 readonly STAMP_FILE=futago-stamp
-readonly STAMP_PATTERN='^ *(0|[1-9][0-9]{0,14}) +(0|[1-9][0-9]{0,14})$'
-readonly STAMP_CHARACTERS=31
+readonly SLOT_FORMAT='%15d %15d' SLOT_CHARACTERS=31 SLOT_DISTANCE=4096
+readonly SLOT_PATTERN='^(0|[1-9][0-9]{0,14}) +(0|[1-9][0-9]{0,14})$'
+
+# Reads the file from standard input. Sets the arrays confirmed and latest, and the indexes older_slot and newer_slot.
+parse_stamp() {
+  local line
+  confirmed=() latest=()
+  while read -r line; do
+    [[ ! $line =~ $SLOT_PATTERN ]] || confirmed+=("${BASH_REMATCH[1]}") latest+=("${BASH_REMATCH[2]}")
+  done
+  ((${#latest[@]} == 2)) && newer_slot=$((latest[1] >= latest[0])) && older_slot=$((1 - newer_slot))
+}
 
 # Prints "CONFIRMED LATEST" as the backing disk has them, mounted or not. Prints nothing if the disk has no stamp, and
 # fails if that cannot be told. Argument: the disk.
 stamp_on_disk() {
-  local output line
+  local output
   # -c skips the allocation bitmaps. -D bypasses the page cache, which does not see DRBD's writes.
   output=$(debugfs -c -D -R "cat /$STAMP_FILE" "$1" 2>&1 | tr -d '\0')
-  while read -r line; do
-    if [[ $line =~ $STAMP_PATTERN ]]; then
-      echo "${BASH_REMATCH[1]} ${BASH_REMATCH[2]}"
-      return
-    fi
-  done <<<"$output"
-  [[ $output == *'File not found by ext2_lookup'* ]]
+  if ! parse_stamp <<<"$output"; then
+    [[ $output == *'File not found by ext2_lookup'* ]]
+  elif ((confirmed[newer_slot] == latest[older_slot])); then
+    echo "${confirmed[newer_slot]} ${latest[newer_slot]}"
+  else
+    # The disk lacks the writes between the two slots.
+    echo "${confirmed[newer_slot]} ${latest[older_slot]}"
+  fi
 }
 
 data_is_mounted() {
@@ -30,12 +43,14 @@ data_is_mounted() {
   [[ $'\n'$mounts == *$'\n'"$DEVICE $MOUNT "* ]]
 }
 
-# Arguments: CONFIRMED, LATEST. The file is overwritten in place, which needs neither free space nor the journal.
+# Arguments: the slot, CONFIRMED, LATEST. An overwrite in place needs neither free space nor the journal.
 # DRBD does not wait for the peer to flush its disk cache, but the next write does. The line break is that next write.
-overwrite_stamp() {
+overwrite_slot() {
   local text
-  printf -v text '%15d %15d' "$1" "$2"
-  exec dd of="$MOUNT/$STAMP_FILE" bs="$STAMP_CHARACTERS" conv=nocreat,notrunc oflag=dsync,nofollow status=none <<<"$text"
+  # shellcheck disable=SC2059 # The format is a constant.
+  printf -v text "$SLOT_FORMAT" "$2" "$3"
+  exec dd of="$MOUNT/$STAMP_FILE" seek=$(($1 * SLOT_DISTANCE)) bs="$SLOT_CHARACTERS" conv=nocreat,notrunc \
+    oflag=dsync,nofollow,seek_bytes status=none <<<"$text"
 }
 
 # debugfs does not read the journal, so the new file must reach its final place before it counts.
@@ -43,16 +58,22 @@ overwrite_stamp() {
 create_stamp() (
   cd "$MOUNT" && [ "$(stat -c %d .)" != "$(stat -c %d ..)" ] && rm -f "$STAMP_FILE" || exit
   set -o noclobber
-  printf '%15d %15d\n' 0 0 >"$STAMP_FILE" && sync --file-system . &&
-    [ "$(stamp_on_disk "$(backing_disk)")" = '0 0' ]
+  printf "$SLOT_FORMAT\n%-*s\n$SLOT_FORMAT\n" 0 0 $((SLOT_DISTANCE - SLOT_CHARACTERS - 2)) \
+    'Do not change or delete this file. Futago uses it to detect a disk that has gone back in time.' 0 0 >"$STAMP_FILE" &&
+    sync --file-system . && [ "$(stamp_on_disk "$(backing_disk)")" = '0 0' ]
 )
+
+read_mounted_stamp() {
+  [ -f "$MOUNT/$STAMP_FILE" ] && parse_stamp <"$MOUNT/$STAMP_FILE"
+}
 
 # Call this in a subshell, and only if DRBD has been seen mirroring since the previous call ended.
 advance_stamp() {
-  local text='' latest=0 now
-  [ ! -f "$MOUNT/$STAMP_FILE" ] || IFS='' read -r text <"$MOUNT/$STAMP_FILE"
-  [[ ! $text =~ $STAMP_PATTERN ]] || latest=${BASH_REMATCH[2]}
-  ((latest > 0)) || create_stamp || return
+  local now last
+  if ! read_mounted_stamp || ((latest[newer_slot] == 0)); then
+    create_stamp && read_mounted_stamp || return
+  fi
+  last=${latest[newer_slot]}
   printf -v now '%(%s)T' -1
-  overwrite_stamp "$latest" $((now > latest ? now : latest + 1))
+  overwrite_slot "$older_slot" "$last" $((now > last ? now : last + 1))
 }

@@ -60,6 +60,7 @@ act_on_rollback() {
     keep_apart
   else
     : >"$KEEP_APART"
+    [ "$older_node $role" != "$NODE Secondary" ] || outdate_unless_kept
   fi
 }
 
@@ -70,10 +71,12 @@ compare_and_act() {
   if [ "$verdict" = silent ]; then silent_since=${silent_since:-$uptime}; else silent_since=; fi
   case $verdict in
     ok)
-      ! is_mirroring || agreed_at=$uptime
+      if lift_ban && is_mirroring; then agreed_at=$uptime; fi
       allow_connection
       ;;
-    older | conflict) act_on_rollback ;;
+    older) act_on_rollback ;;
+    conflict) act_on_rollback && lift_ban ;;
+    absent) lift_ban ;;
   esac
 }
 
@@ -125,8 +128,6 @@ watch() {
   restore_rollback_record
   answer_questions &
   responder=$!
-  trap 'rm -f "$KEEP_APART"' EXIT
-  trap 'exit 0' TERM INT
   while [ -e "/proc/$responder" ]; do
     read_uptime
     # In this order: a write is confirmed only if DRBD is still mirroring after it.

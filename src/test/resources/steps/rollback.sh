@@ -41,11 +41,12 @@ meta() {
   drbdmeta --force 0 "$metadata_format" "$1" internal "${options[@]}" "${@:2}" 2>>log
 }
 
-# Arguments: a disk, its generation identifiers and flags, and its stamp unless it has none.
+# Arguments: a disk, its generation identifiers and flags, and unless it has no stamp: the two numbers of the newer
+# slot, and the older slot's LATEST if writes are missing between the two.
 make_copy() {
   local files
   files=$(mktemp -d -p .)
-  [ $# = 2 ] || printf '%15d %15d\n' "$3" "$4" >"$files/futago-stamp"
+  [ $# = 2 ] || printf '%15d %15d\n%4063s\n%15d %15d\n' 0 "${5:-$3}" '' "$3" "$4" >"$files/futago-stamp"
   mkfs.ext4 -q -b 4096 -d "$files" "$1" 30M
   if [ "$metadata_format" = v09 ]; then meta "$1" create-md 1; else meta "$1" create-md; fi
   meta "$1" set-gi "$2"

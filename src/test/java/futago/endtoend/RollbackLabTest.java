@@ -109,6 +109,49 @@ class RollbackLabTest extends RollbackFixture {
     assertRecovery(standby);
   }
 
+  /// DRBD reconnects without a resynchronization, and resends the pending write of the stamp.
+  @Test
+  void theStandbyWithItsMemoryWhileTheActiveNodeWaitsForFencing() throws Exception {
+    String handler = "/usr/lib/drbd/crm-fence-peer.sh";
+    try (var snapshot = trial.snapshotAndUpdate(standby, active)) {
+      machines.run(
+          active,
+          """
+          cp -p %1$s /run/slow-fencing && mount --bind /run/slow-fencing %1$s && mount -o remount,bind,exec %1$s &&
+          printf '#!/bin/sh\\nuntil grep -q cs:Connected /proc/drbd; do sleep 0.1; done; umount -l $0; exit 1\\n' >%1$s
+          """
+              .formatted(handler));
+      restoreWithMemory(snapshot, "cs:WFConnection");
+    }
+
+    assertRecovery(standby);
+  }
+
+  /// Such an image checks nothing and answers nothing, so the cluster waits for `apply`.
+  @Test
+  void theActiveNodeFromAnImageWithoutTheDetection() throws Exception {
+    try (var snapshot = trial.snapshotAndUpdate(active, active)) {
+      machines.run(
+          active,
+          "systemctl disable --now futago-rollback && rm /usr/local/sbin/futago-rollback &&"
+              + " sed -i /before-resync/d /etc/drbd.d/pgsql.res && sync");
+      LabMachines.inParallel(List.of(active, standby), lab::powerOff);
+      snapshot.restore(Scope.DATA_DISK);
+    }
+    lab.powerOn(active);
+    lab.powerOn(standby);
+    await(
+        "DRBD has failed to start",
+        RECOVERY_TIMEOUT,
+        () -> machines.outputOf(standby, "crm_mon -1").contains("failed to attach"));
+    assertThat(futago("status").output()).contains("futago-rollback", "futago apply");
+    assertThat(machines.run(active, "dmesg")).doesNotContain("-> Primary");
+
+    succeeds("apply", "--yes");
+
+    assertRecovery(active);
+  }
+
   /// DRBD would reconnect without a resynchronization, and write into the good copy.
   @Test
   void theActiveNodeWithItsMemoryWhileItsPeerCannotBePromoted() throws Exception {

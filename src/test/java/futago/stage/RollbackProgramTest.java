@@ -79,6 +79,8 @@ class RollbackProgramTest {
           the peer's newer copy is given up,  changed 10 11,      target 50 51,       attaches unchanged,    0
           the peer has new metadata,          shared 10 11,       blank 50 51,        attaches unchanged,    0
           the shortest detectable rollback,   shared 10 11,       changed 12 13,      attaches blank 0:0,    1
+          a pending write was resent to it,   shared 50 51 11,    shared 50 51,       attaches blank 0:0,    1
+          an old write was resent from it,    primary 10 11,      shared 50 51 11,    attaches blank 0:0,    1
           a restored active node,             primary 10 11,      shared 50 51,       attaches blank 0:0,    1
           an image from before the stamp,     shared,             shared 50 51,       attaches blank 0:0,    1
           an image from generations ago,      shared 10 11,       later 50 51,        attaches blank 0:0,    1
@@ -145,7 +147,7 @@ class RollbackProgramTest {
                 EQUAL_COPIES
                     + "stub attrd_updater true;"
                     + handler
-                    + "call note_event asked;"
+                    + "call note_event agreed;"
                     + handler))
         .isEqualTo("1\n0");
   }

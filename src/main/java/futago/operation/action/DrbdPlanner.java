@@ -3,6 +3,7 @@ package futago.operation.action;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDevice;
+import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.DrbdRole;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeCondition;
@@ -13,6 +14,7 @@ import futago.command.Action;
 import futago.operation.action.ActionRequest.Reconnect;
 import futago.operation.action.ActionRequest.Repair;
 import futago.operation.action.PlannedAction.Work;
+import futago.platform.program.RollbackProgram;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +73,9 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     if (request.save() && !status.isManagedWithCorosync()) {
       throw new ActionRefusedException("cluster.refused.save", victim);
     }
-    if (!kept.disk().canBeSyncSource()) {
+    // In a rollback conflict, the older copy is Outdated until the owner chooses it.
+    boolean revives = status.hasRollbackConflict() && kept.disk() == DrbdDisk.OUTDATED;
+    if (!kept.disk().canBeSyncSource() && !revives) {
       throw new ActionRefusedException(
           "cluster.refused.survivor", survivor, kept.disk().toString());
     }
@@ -102,6 +106,9 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     }
     if (!moves && !work.isEmpty() && !status.service().builtByFutago()) {
       throw preconditions.foreignClusterRefusal();
+    }
+    if (revives) {
+      work.addFirst(new Work("keep", survivor, List.of(RollbackProgram.keepCopy())));
     }
     if (moves) {
       requireMovable(victim, survivor);
@@ -147,13 +154,21 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     if (save) {
       here.add(commands.saveSide());
     }
-    here.add(commands.drbdadm("connect", "--discard-my-data"));
+    if (status.hasRollbackConflict()) {
+      // DRBD's bitmaps lack the forgotten writes, so the entire disk must be copied.
+      here.add(RollbackProgram.discardCopy());
+      here.add(RollbackProgram.connect());
+    } else {
+      here.add(commands.drbdadm("connect", "--discard-my-data"));
+    }
     return here;
   }
 
   private List<Action> accept(DrbdDevice survivor) {
     var here = new ArrayList<Action>();
-    if (survivor.connection() == DrbdConnection.STAND_ALONE) {
+    if (status.hasRollbackConflict()) {
+      here.add(RollbackProgram.connect());
+    } else if (survivor.connection() == DrbdConnection.STAND_ALONE) {
       here.add(commands.drbdadm("connect"));
     } else {
       here.add(commands.connectIfStandAlone());

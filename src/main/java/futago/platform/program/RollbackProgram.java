@@ -46,6 +46,11 @@ public record RollbackProgram(ClusterSpec spec) {
     return Run.asRoot(PATH, "keep");
   }
 
+  /// Connects DRBD, which the service might be doing at the same moment.
+  public static Run connect() {
+    return Run.asRoot(PATH, "connect");
+  }
+
   /// Makes a disconnected Secondary the target of a full resynchronization.
   public static Run discardCopy() {
     return Run.asRoot(PATH, "discard");
