@@ -18,9 +18,12 @@ remove_constraints() {
   [ -z "$last" ] || move_id -D
 }
 
+# Unlike the time of day, the uptime never jumps.
+uptime_seconds() { cut -d . -f 1 /proc/uptime; }
+
 # "crm_resource --locate" would name a node as soon as a start begins.
 read_status() {
-  polled=$(date +%s)
+  polled=$(uptime_seconds)
   status=$(crm_mon -1 -r 2>/dev/null)
 }
 
@@ -45,7 +48,7 @@ offline_target() {
 
 # To spare a busy node, sleeps for as long as the last poll took. Fails at the deadline.
 pause() {
-  [ "$polled" -lt "$deadline" ] && sleep $(($(date +%s) - polled + 1))
+  [ "$polled" -lt "$deadline" ] && sleep $(($(uptime_seconds) - polled + 1))
 }
 
 members=$(echo "$*" | tr ' ' '|')
@@ -58,7 +61,7 @@ trap '' PIPE
 move_id -v "$move" || exit
 {{move}}
 
-deadline=$(($(date +%s) + seconds))
+deadline=$(($(uptime_seconds) + seconds))
 while read_status; ! runs_on "$node" "$@"; do
   failures=$(failed_starts; offline_target)
   [ "${failures:-$earlier_failures}" = "$earlier_failures" ] || break
@@ -72,7 +75,7 @@ fi
 trap '' EXIT
 remove_constraints
 echo "$failures" >&2
-deadline=$(($(date +%s) + seconds))
+deadline=$(($(uptime_seconds) + seconds))
 while read_status; ! runs_on "$source" "$@"; do
   pause || exit 4
 done

@@ -14,6 +14,11 @@ fail() {
   exit 1
 }
 
+# Unlike SECONDS and date, the uptime never jumps.
+uptime_seconds() {
+  cut -d . -f 1 /proc/uptime
+}
+
 is_mounted() {
   [[ $'\n'$(</proc/mounts) == *$'\n'"$DEVICE $MOUNT "* ]]
 }

@@ -37,7 +37,7 @@ start_resync() {
 
 # On the active node. Argument: the KiB that the user has agreed to overwrite.
 do_resync() {
-  local confirmed=${1:-} said marked deadline=$((SECONDS + RECONNECT_SECONDS))
+  local confirmed=${1:-} said marked deadline=$(($(uptime_seconds) + RECONNECT_SECONDS))
   is_mounted || fail not-active
   is_at_rest || fail not-at-rest
   marked=$(out_of_sync_kib) || fail not-at-rest
@@ -45,9 +45,9 @@ do_resync() {
   said=$(start_resync 2>&1) || fail not-resynced "$said"
   until is_at_rest && [ "$(out_of_sync_kib)" = 0 ]; do
     if [[ $(drbdsetup events2 --now "$RESOURCE") == *replication:SyncSource* ]]; then
-      deadline=$((SECONDS + RECONNECT_SECONDS))
+      deadline=$(($(uptime_seconds) + RECONNECT_SECONDS))
     fi
-    ((SECONDS < deadline)) || fail not-resynced "$(drbdadm cstate "$RESOURCE")"
+    (($(uptime_seconds) < deadline)) || fail not-resynced "$(drbdadm cstate "$RESOURCE")"
     sleep 1
   done
   emit resynced

@@ -42,10 +42,10 @@ clear_failures() {
 }
 
 await_mount() {
-  local deadline=$((SECONDS + MOUNT_SECONDS))
+  local deadline=$(($(uptime_seconds) + MOUNT_SECONDS))
   is_mounted || clear_failures
   until is_mounted; do
-    ((SECONDS < deadline)) || return
+    (($(uptime_seconds) < deadline)) || return
     sleep 1
   done
 }
@@ -56,11 +56,11 @@ pacemaker_reports_started() {
 
 # Fails as soon as Pacemaker has nothing left to try.
 start_postgresql() {
-  local deadline=$((SECONDS + START_SECONDS)) idle=0
+  local deadline=$(($(uptime_seconds) + START_SECONDS)) idle=0
   clear_failures
   until pacemaker_reports_started && accepts_queries; do
     if crm_resource --wait --timeout=10s >/dev/null 2>&1; then ((++idle)); else idle=0; fi
-    ((idle < 10 && SECONDS < deadline)) || return
+    ((idle < 10 && $(uptime_seconds) < deadline)) || return
     sleep 1
   done
 }
