@@ -6,6 +6,8 @@
 
 # These leave time for the real start within the timeout of "op start".
 readonly REINDEX_SECONDS=3000 CHECK_SECONDS=240
+read_uptime
+readonly REINDEX_DEADLINE=$((now + REINDEX_SECONDS))
 readonly REINDEX_DIRECTORY=$SOCKET_DIRECTORY/futago-reindex
 readonly REINDEX_LOG=$DATA/futago-reindex.log
 
@@ -86,7 +88,8 @@ reset_private_server() {
 
 # reindex_database STATEMENTS: an index's function can depend on the settings that clients get.
 reindex_database() {
-  local remaining=$((REINDEX_SECONDS - SECONDS)) set_files=${1%%$'\n'*} styles='DateStyle IntervalStyle' sound='' invalid
+  read_uptime
+  local remaining=$((REINDEX_DEADLINE - now)) set_files=${1%%$'\n'*} styles='DateStyle IntervalStyle' sound='' invalid
   [ -n "$1" ] || return 0
   if ((remaining > 0)); then
     inherited="search_path $styles" private_sql "$remaining" <<<"$1" 2>&1 | log_reindexing

@@ -32,10 +32,12 @@ launch() {
 start_server() {
   local began
   rebuild_collated_indexes || return
-  began=$SECONDS
+  read_uptime
+  began=$now
   rm -f "$START_LOG"
   ! launch /dev/null runuser -u postgres -- || return 0
-  ((SECONDS - began < EARLY_FAILURE_SECONDS)) && launch "$START_LOG" "${WITHOUT_PAM[@]}" || return 1
+  read_uptime
+  ((now - began < EARLY_FAILURE_SECONDS)) && launch "$START_LOG" "${WITHOUT_PAM[@]}" || return 1
   # A server that logs to its standard error would fill that file system.
   find_postmaster
   read_uptime

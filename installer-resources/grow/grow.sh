@@ -11,13 +11,13 @@ keep_mounted() {
 
 # DRBD resizes only while one node is Primary. It then copies the added space to the peer.
 do_resize_drbd() {
-  local before deadline=$((SECONDS + 120))
+  local before deadline=$(($(uptime_seconds) + 120))
   keep_mounted "$1"
   before=$(blockdev --getsize64 "$DEVICE") || return
   drbdadm resize "$RESOURCE" || return
   # DRBD 8.4 returns before its peer has answered. Until then, resize2fs would find nothing to do.
   until [ "$(blockdev --getsize64 "$DEVICE")" -gt "$before" ]; do
-    if [ "$SECONDS" -ge "$deadline" ]; then
+    if [ "$(uptime_seconds)" -ge "$deadline" ]; then
       echo "$DEVICE did not grow. Check the DRBD connection, and try again." >&2
       return 1
     fi

@@ -43,6 +43,11 @@ floor_bytes() {
   echo $((bytes < least ? least : bytes > most ? most : bytes))
 }
 
+# Unlike SECONDS and date, the uptime never jumps.
+uptime_seconds() {
+  cut -d . -f 1 /proc/uptime
+}
+
 milliseconds() {
   date +%s%3N
 }
