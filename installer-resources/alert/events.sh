@@ -16,6 +16,7 @@ report_event() {
   local subject=event-$1-$NODE-$2
   case $1 in
     rolled-back) report "replication:$subject" "$TODAY" "health.rollback.discarded" "${@:3}" ;;
+    thawed) report "disk:$subject" "$TODAY" "health.thawed" "${@:3}" ;;
   esac
 }
 
@@ -30,7 +31,8 @@ has_waited_for_peer() {
 track_events() {
   local name
   for name in "${!ledger[@]}"; do
-    is_event "$name" && [ -z "${findings[$name]:-}" ] || continue
+    is_event "$name" || continue
+    [ -z "${findings[$name]:-}" ] || continue
     select_problem "$name"
     ((now < remind_at)) || unset "ledger[$name]"
   done

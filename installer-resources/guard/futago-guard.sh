@@ -4,6 +4,7 @@
 # - the standby takes over if the active node has lost the client network or its disk;
 # - the active node reboots if its data disk hangs, its system disk fails or a resource fails to stop;
 # - the active node keeps the database while the data disk is full;
+# - a file system that stays frozen is thawed;
 # - a promotion score that Pacemaker has lost is written again, and a promotion that cannot succeed is ended;
 # - no failure expires while Pacemaker is still recovering from it.
 # Durations are counted in rounds, so neither a clock jump nor a paused virtual machine can trigger anything.
@@ -14,6 +15,7 @@
 . "${0%/*}/clients.sh"
 . "${0%/*}/network.sh"
 . "${0%/*}/storage.sh"
+. "${0%/*}/freeze.sh"
 . "${0%/*}/placement.sh"
 . "${0%/*}/failures.sh"
 . "${0%/*}/promotion.sh"
@@ -51,6 +53,7 @@ for ((round = 0; ; round++)); do
     pause "$ROUND_SECONDS"
   fi
   check_system_disk || continue
+  keep_watching_freezes
   refresh_drbd_state
   if ((round % RARE_ROUNDS == 0)) || { ((round % SLOW_ROUNDS == 0)) && [ "$network" != reachable ]; }; then
     find_ping_targets

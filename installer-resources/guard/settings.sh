@@ -2,6 +2,8 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 readonly FIRST_NODE='{{firstNode}}' SECOND_NODE='{{secondNode}}'
 readonly DRBD_RESOURCE='{{resource}}' DRBD_DEVICE='{{device}}' MOUNT='{{mount}}'
+# Empty if DRBD is on a device.
+readonly DISK_IMAGE='{{image}}'
 readonly FULL_DISK_KIB='{{fullDiskKiB}}'
 readonly VIRTUAL_IP='{{virtualIp}}' PREFIX='{{prefix}}' PORT='{{port}}'
 # With a single network, a node that loses it leaves the cluster, and Pacemaker handles that.

@@ -90,6 +90,8 @@ check_disk_responds() {
   elif [ -z "$disk_reader" ] || [ ! -e "/proc/$disk_reader" ]; then
     stalled_rounds=0 disk_reader=
     ((round % SLOW_ROUNDS != 0)) || start_disk_read
+  elif disk_image_is_frozen; then
+    stalled_rounds=0
   elif { read -r reads _ _ _ writes _ <"/sys/class/block/${backing_device##*/}/stat"; } 2>/dev/null; then
     [ "$reads $writes" = "$completed_io" ] || stalled_rounds=0
     completed_io="$reads $writes"

@@ -27,3 +27,12 @@ event_is_recent() {
   printf -v now '%(%s)T' -1
   ((now - $2 < EVENT_SECONDS)) || { [ -n "$recorded" ] && ((uptime - recorded < EVENT_SECONDS)); }
 }
+
+# Adds to notices that futago-guard has thawed a file system.
+note_last_thaw() {
+  local time='' file_systems=''
+  { read -r time _ file_systems <"$GUARD_THAWED"; } 2>/dev/null
+  are_numbers "$time" && [[ $file_systems =~ ^/[[:print:]]*$ ]] || return 0
+  record_event thawed "$time"
+  ! event_is_recent thawed "$time" || add_notice event thawed "$time" "$NODE" "$file_systems"
+}

@@ -6,6 +6,6 @@ readonly POSTGRESQL_VERSION='{{version}}'
 readonly APPLICATION_DATABASE='{{database}}' APPLICATION_ROLE='{{owner}}'
 readonly DRBD_RESOURCE='{{resource}}' DRBD_DEVICE='{{device}}' MOUNT='{{mount}}' FULL_BYTES='{{fullBytes}}'
 readonly RUN_DIRECTORY='{{runDirectory}}' STATE_DIRECTORY='{{stateDirectory}}' AGENT_DIRECTORY='{{agentDirectory}}'
-readonly CLUSTER_KEY=/etc/corosync/authkey GUARD_STATUS=/run/futago-guard/status
+readonly CLUSTER_KEY=/etc/corosync/authkey GUARD_STATUS=/run/futago-guard/status GUARD_THAWED=/run/futago-guard/thawed
 readonly ROLLBACK_DIRECTORY=/run/futago-rollback ROLLBACK_UNIT=/etc/systemd/system/futago-rollback.service
 { read -r NODE </usr/local/lib/futago/node-name; } 2>/dev/null || NODE=$HOSTNAME

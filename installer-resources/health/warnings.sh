@@ -48,6 +48,7 @@ publish_notices() {
   local notices='' refused=("${refusals[@]}")
   note_server_problems
   note_rollbacks
+  note_last_thaw
   ! $active || ((${#refused[@]} == 0)) || note limited "${refused[0]}"
   [ "$notices" = "$published_notices" ] || printf %s "$notices" >"$NOTICES"
   published_notices=$notices

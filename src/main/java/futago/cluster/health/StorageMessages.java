@@ -3,6 +3,7 @@ package futago.cluster.health;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DataDisk;
 import futago.cluster.model.Rollback;
+import futago.cluster.model.Thaw;
 import futago.text.Message;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -22,6 +23,10 @@ public final class StorageMessages {
     var lines = new ArrayList<Message>();
     status.dataDisk().ifPresent(disk -> lines.addAll(of(disk, zone)));
     RollbackFindings.recent(status).forEach(last -> lines.add(rollback(last, zone)));
+    status.nodes().stream()
+        .flatMap(report -> report.health().stream())
+        .flatMap(health -> health.lastThaw().stream())
+        .forEach(last -> lines.add(thaw(last, zone)));
     return lines;
   }
 
@@ -56,6 +61,11 @@ public final class StorageMessages {
         .map(time -> TIME.format(time.atZone(zone)))
         .map(time -> Message.of("health.rollback.last-dated", last.node(), detected, time))
         .orElseGet(() -> Message.of("health.rollback.last", last.node(), detected));
+  }
+
+  private static Message thaw(Thaw last, ZoneId zone) {
+    String time = TIME.format(last.time().atZone(zone));
+    return Message.of("health.last-thaw", last.node(), String.join(", ", last.fileSystems()), time);
   }
 
   /// A size in MiB or GiB.

@@ -12,13 +12,15 @@ import java.util.Optional;
 /// @param server what the resource agent has observed, if the node is the active one
 /// @param warnings conditions that lead to an outage
 /// @param lastRollback the last rollback of this node's data disk, for a week
+/// @param lastThaw the last freeze that `futago-guard` had to end, for a week or until a reboot
 public record HealthReport(
     boolean running,
     Optional<ClientCheck> check,
     long secondsAgo,
     ServerState server,
     List<Warning> warnings,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Rollback> lastRollback) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Rollback> lastRollback,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Thaw> lastThaw) {
   /// A service that is installed but not working.
   public static final HealthReport STOPPED = withoutResult(false);
 
@@ -31,7 +33,13 @@ public record HealthReport(
 
   private static HealthReport withoutResult(boolean running) {
     return new HealthReport(
-        running, Optional.empty(), 0, ServerState.UNKNOWN, List.of(), Optional.empty());
+        running,
+        Optional.empty(),
+        0,
+        ServerState.UNKNOWN,
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /// A condition that leads to an outage.

@@ -26,7 +26,9 @@ public enum OutageCause {
   /// A data disk went back in time, and its copy was discarded.
   ROLLED_BACK("history.cause.rolled-back"),
   /// A data disk went back in time, and a person had to choose a copy.
-  ROLLBACK_CONFLICT("history.cause.rollback-conflict");
+  ROLLBACK_CONFLICT("history.cause.rollback-conflict"),
+  /// A file system stayed frozen until `futago-guard` thawed it.
+  THAWED("history.cause.thawed");
 
   private final String key;
 
@@ -41,7 +43,7 @@ public enum OutageCause {
 
   /// Whether this happened to a node's disk, and is listed separately from any outage.
   public boolean isDiskEvent() {
-    return this == ROLLED_BACK || this == ROLLBACK_CONFLICT;
+    return this == ROLLED_BACK || this == ROLLBACK_CONFLICT || this == THAWED;
   }
 
   /// Whether an administrator caused it on purpose.

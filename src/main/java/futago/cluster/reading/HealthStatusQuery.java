@@ -75,7 +75,8 @@ final class HealthStatusQuery {
                   secondsSince("checked", fields),
                   ServerState.parse(fields.getOrDefault("server", "")),
                   status.lines().flatMap(line -> warning(line).stream()).toList(),
-                  HealthEvents.rollback(node, status)));
+                  HealthEvents.rollback(node, status),
+                  HealthEvents.thaw(node, status)));
     }
     return switch (unit.strip()) {
       case "" -> Optional.empty();

@@ -4,6 +4,7 @@ import futago.command.Template;
 import futago.command.WriteFile;
 import futago.spec.BackupRepository;
 import futago.spec.ClusterSpec;
+import futago.spec.DiskSpec;
 import futago.spec.WitnessSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ public record GuardFiles(ClusterSpec spec) {
           "clients",
           "network",
           "storage",
+          "freeze",
           "placement",
           "failures",
           "promotion",
@@ -71,6 +73,8 @@ public record GuardFiles(ClusterSpec spec) {
             Map.entry("resource", spec.drbd().resource()),
             Map.entry("device", spec.drbd().device()),
             Map.entry("mount", spec.drbd().mount()),
+            Map.entry(
+                "image", spec.drbd().disk() instanceof DiskSpec.Image file ? file.image() : ""),
             Map.entry("fullDiskKiB", FULL_DISK_KIB),
             Map.entry("virtualIp", spec.virtualIp().address()),
             Map.entry("prefix", spec.virtualIp().prefix()),

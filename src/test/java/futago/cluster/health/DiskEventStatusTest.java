@@ -67,6 +67,14 @@ class DiskEventStatusTest {
   }
 
   @Test
+  void aThawIsMentionedOnAHealthyCluster() {
+    ClusterStatus status = status("healthy", "event\tthawed\t1800000000\talice\t/, /data", "");
+
+    assertThat(ClusterHealth.of(status).overall()).isEqualTo(OverallHealth.GOOD);
+    assertThat(text(status)).contains("thawed /, /data on alice at 2027-01-15 08:00");
+  }
+
+  @Test
   void theClusterIsHealthyAsSoonAsBothDisksAreUpToDate() {
     ClusterStatus status = status("healthy", "", DISCARDED + "pending");
 

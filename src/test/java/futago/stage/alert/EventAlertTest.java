@@ -56,6 +56,12 @@ class EventAlertTest {
   }
 
   @Test
+  void aThawIsReportedOnce() throws Exception {
+    cluster.bob.write(NOTICES, "event\tthawed\t2000\tbob\t/, /data\n");
+    assertThat(only(cluster.after(10, 10, 600))).contains("bob stayed frozen", "(/, /data)");
+  }
+
+  @Test
   void aConflictIsUrgentUntilDrbdIsConnected() throws Exception {
     cluster.shows("healthy", "both: cs:Connected -> cs:StandAlone");
     for (AlertNode node : List.of(cluster.alice, cluster.bob)) {

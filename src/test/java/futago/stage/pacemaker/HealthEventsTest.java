@@ -18,11 +18,11 @@ class HealthEventsTest {
       """
       set -u
       RUN_DIRECTORY=. STATE_DIRECTORY=. ROLLBACK_DIRECTORY=. ROLLBACK_UNIT=unit GUARD_STATUS=guard
-      NODE=bob CONNECTIONS= uptime=1
+      GUARD_THAWED=thawed NODE=bob CONNECTIONS= uptime=1
       for part in warnings history events rollback; do . "installer-resources/health/$part.sh"; done
       cd "$1" && touch history unit
       restore_rollback_phase
-      at() { uptime=$1 notices=; note_rollbacks; printf %s "$notices"; }
+      at() { uptime=$1 notices=; note_rollbacks; note_last_thaw; printf %s "$notices"; }
       in_sync() { echo "uptime $1 drbd Secondary UpToDate Connected Primary UpToDate" >guard; }
       """;
 
@@ -74,6 +74,13 @@ class HealthEventsTest {
   void aRollbackStaysListedIfTheClockWasBehind() throws Exception {
     assertThat(run("echo 2000 0 >last; at 5; in_sync 40; at 40; at 41"))
         .endsWith("event rolled-back 2000 bob 0 resynchronized");
+  }
+
+  @Test
+  void aThawIsListedAndRecordedOnce() throws Exception {
+    assertThat(run("echo 2000 4 / >thawed; at 5; echo 2000 4 /, /data >thawed; at 6"))
+        .containsExactly("event thawed 2000 bob /", "event thawed 2000 bob /, /data");
+    assertThat(directory.resolve("history")).hasContent("2000 cause thawed bob");
   }
 
   /// Runs the commands in a service that has just started.
