@@ -22,12 +22,16 @@ record CommandEnvelope(String runVariable) {
   /// interprets backslashes.
   private static final String ESCAPED = "'!\\";
 
+  /// Precedes the search path of the login or of `sudo`. On Enterprise Linux, sudo omits
+  /// `/usr/local/sbin`, and `drbdadm` would then bypass the wrapper for `drbdmeta`.
+  private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
   /// Returns the argv that decodes and runs the given command.
   List<String> argv(List<String> command) {
     List<String> argv = new ArrayList<>(List.of("sh", "-c"));
     argv.add(
-        "echo %1$s; echo %1$s >&2; eval \"exec env LC_ALL=C LANGUAGE=C %1$s $(printf %%b \"$@\")\""
-            .formatted(runVariable));
+        "echo %1$s; echo %1$s >&2; export PATH=\"%2$s${PATH:+:$PATH}\"; eval \"exec env LC_ALL=C LANGUAGE=C %1$s $(printf %%b \"$@\")\""
+            .formatted(runVariable, PATH));
     argv.add("futago");
     argv.addAll(encode(Shell.quote(command)));
     return argv;

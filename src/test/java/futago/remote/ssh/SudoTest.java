@@ -129,6 +129,17 @@ class SudoTest {
   }
 
   @Test
+  void searchesUsrLocalSbinFirstWhateverPathSudoSets() throws Exception {
+    String restricted = home.resolve("bin") + ":/usr/bin:/bin";
+    server.with("SUDO_IS", "free").with("PATH", restricted);
+    try (RemoteNode node = client.connect(server)) {
+      assertThat(node.run(Run.asRoot("printenv", "PATH")).output().strip())
+          .startsWith("/usr/local/sbin:")
+          .endsWith(":" + restricted);
+    }
+  }
+
+  @Test
   void saysThatThereIsNoSudo() throws Exception {
     Path bin = Files.createDirectories(home.resolve("without-sudo"));
     program(bin.resolve("env"), "#!/bin/sh\nexec /usr/bin/env \"$@\"\n");
