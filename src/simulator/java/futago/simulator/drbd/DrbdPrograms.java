@@ -45,6 +45,7 @@ public final class DrbdPrograms {
     var setup = new Drbdsetup(drbd);
     machine.install("drbdadm", new Drbdadm(drbd).program());
     machine.install("drbdmeta", ((Tool) call -> Drbdmeta.run(drbd, call)).program());
+    machine.install(FutagoDisk.PATH, FutagoDisk::run);
     machine.install("drbdsetup", setup.program());
     if (!drbd.flavour().unfencePeer()) {
       machine.install("drbd-overview", ((Tool) setup::overview).program());

@@ -33,6 +33,10 @@ public record ShellProgram(Dialect dialect) implements Program {
       if (file.isEmpty()) {
         return call.fail(127, "0: cannot open " + name + ": No such file");
       }
+      if (!onlyReads && name.startsWith("/") && call.machine().program(name).isPresent()) {
+        // The simulator has a model of this script.
+        return call.become(call.launch().calling(call.arguments()));
+      }
       script = file.get();
     } else if (plain || option.equals("-s")) {
       try {
