@@ -71,13 +71,23 @@ finish_move() {
   rm -f "$MOVE_MARKER"
 }
 
+# Calls the program that knows the data disk by its identity. "futago apply" installs it after this one.
+futago_disk() {
+  [ ! -e /var/lib/futago/futago-disk ] || bash /var/lib/futago/futago-disk "$@" </dev/null
+}
+
 # Runs the real drbdmeta with these arguments: options, MINOR FORMAT DISK internal COMMAND.
 do_drbdmeta() {
   local ours=" ($MINOR|$DEVICE) (v0[89]) (.+) (flex-)?internal " format disk status=0
+  # The file of restore-md can be relative to the caller's directory.
+  cd "${OLDPWD:-/}" 2>/dev/null || true
   [[ " $* " =~ $ours ]] || exec drbdmeta "$@"
   format=${BASH_REMATCH[2]} disk=${BASH_REMATCH[3]}
+  futago_disk admit "$disk" "$@" || return 1
   [ -e "$MOVE_MARKER" ] || metadata_is_at_end "$disk" || begin_move "$format" "$disk" || return
   drbdmeta "$@" || status=$?
+  # New metadata has a new identity.
+  ((status != 0)) || futago_disk record
   if ! finish_move "$format" "$disk"; then
     echo "futago-storage: $disk has grown, but its blocks could not be marked for a full resynchronization." \
       "Check the disk with \"journalctl -k\", and start DRBD again." >&2

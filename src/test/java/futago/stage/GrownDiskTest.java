@@ -101,6 +101,27 @@ class GrownDiskTest {
     assertThat(run(format, "grow; meta apply-al >>log; report")).contains(ALL_BLOCKS);
   }
 
+  /// Older versions of `drbdmeta` lack `repair-md`, so `check-resize` does its move here.
+  @ParameterizedTest
+  @ValueSource(strings = {"v08", "v09"})
+  void anyOtherCommandThatWritesIsGuardedToo(String format) throws Exception {
+    String commands =
+        """
+        cp /sbin/drbdmeta /usr/local/sbin/real
+        echo '#!/bin/bash
+        exec /usr/local/sbin/real "${@/repair-md/check-resize}"' >newer
+        chmod +x newer && mount --bind newer /sbin/drbdmeta
+        grow; meta repair-md >>log; meta apply-al >>log; report
+        """;
+    assertThat(run(format, commands)).contains(ALL_BLOCKS);
+  }
+
+  @Test
+  void newMetadataDoesNotCountAsMoved() throws Exception {
+    assertThat(run("v08", "wipefs -aq $disk; meta create-md >>log; meta show-gi"))
+        .contains("flags: Secondary");
+  }
+
   @Test
   void aDiskThatWasKnownToDifferDoesNotBecomeTheSourceOfAResync() throws Exception {
     String flag = "meta show-gi | grep -o 'flags: .*'";
