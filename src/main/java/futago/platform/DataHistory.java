@@ -46,9 +46,9 @@ public final class DataHistory {
 
   /// Queries the last recorded write to the file system; {@link #time} parses the output.
   ///
-  /// @param disk DRBD's backing device or its image file
+  /// @param disk DRBD's backing device or its image file, as named in `cluster.json`
   public static Probe lastWriteTime(String disk) {
-    return Probe.unchecked("written", "disk=" + Shell.quote(disk) + "\n" + LAST_WRITE_TIME);
+    return Probe.unchecked("written", DiskProgram.locate(disk) + LAST_WRITE_TIME);
   }
 
   /// Parses a time reported by a node's own clock; empty if the node could not determine it.

@@ -58,7 +58,8 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
 
   private static final String NODE_SECTION = "on (?:\"_this_host\" )?(\\S+) \\{";
   private static final Pattern NODE_NAME = line("drbd", NODE_SECTION);
-  private static final Pattern NODE_DISK = line("drbd", "disk (/\\S+);");
+  private static final Pattern NODE_DISK =
+      line("drbd", "(?:disk .*; # cluster.json: )?disk (/\\S+);");
   private static final Pattern NODE_ID = line("drbd", NODE_SECTION + "\\ndrbd node-id ([01]);");
   private static final Pattern CLIENTS = line("clients", "host(?:ssl)? +all +all +(\\S+) .*");
   private static final Pattern MD5_CLIENTS = line("clients", "host(?:ssl)? +all +all +\\S+ +md5");

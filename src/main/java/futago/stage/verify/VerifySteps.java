@@ -10,6 +10,7 @@ import futago.command.WaitFor;
 import futago.command.WriteFile;
 import futago.engine.Step;
 import futago.engine.Target;
+import futago.platform.DiskProgram;
 import futago.platform.ResourceNames;
 import futago.platform.Superuser;
 import futago.spec.NodeSpec;
@@ -50,10 +51,12 @@ public final class VerifySteps {
   public VerifySteps(PlanInput input) {
     this.input = input;
     this.port = Integer.toString(input.spec().postgresql().port());
-    // A change to any of these files requires a new verification.
+    // A change to any of these files requires a new verification, unless only the name of the
+    // data disk has changed at a reboot.
     this.files =
-        "cat %s /etc/drbd.d/*.res %s"
+        "sed '%s' %s /etc/drbd.d/*.res %s"
             .formatted(
+                DiskProgram.RESTORE_NAME,
                 input.platform().membership().configuration(),
                 NodePaths.resources(input.platform()));
     this.verified = CommonProbes.matchesRecordedDigest("verified", files, MARK);
