@@ -23,7 +23,7 @@ final class LabState {
               "content /etc/((sub)?[ug]id|passwd|group|shadow|gshadow)-? .*",
               "content /etc/(ssh/ssh_host_.*|corosync/authkey|ssl/.*snakeoil.*) .*",
               // These depend on DRBD's secret. The script lists the rest of the resource file.
-              "content (/etc/drbd\\.d/pgsql\\.(key|res)|/var/lib/futago/verified) .*",
+              "content (/etc/drbd\\.d/pgsql\\.(key|res)|/var/lib/futago/(verified|data-disk)) .*",
               // Only Pacemaker Remote uses this key. If Debian's postinst script is interrupted
               // after creating it, the next attempt does not set its group.
               "(content|entry) /etc/pacemaker/authkey .*",

@@ -5,6 +5,7 @@ import futago.command.Run;
 import futago.command.Template;
 import futago.operation.ClusterContext;
 import futago.operation.NodeSurvey;
+import futago.platform.DiskProgram;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.spec.DiskSpec;
@@ -42,8 +43,9 @@ public record DiskSpace(List<NodeDisk> nodes) {
 
   private static Run survey(ClusterSpec spec, DiskSpec disk) {
     return Run.script(
-        Template.render("grow/survey.sh", Map.of()),
-        disk.backing(),
+        DiskProgram.locate(disk.backing())
+            + "set -- \"$disk\" \"$@\"\n"
+            + Template.render("grow/survey.sh", Map.of()),
         spec.drbd().device(),
         disk instanceof DiskSpec.Image image ? image.image() : "");
   }

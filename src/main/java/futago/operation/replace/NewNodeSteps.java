@@ -5,6 +5,7 @@ import futago.command.Probe;
 import futago.command.Run;
 import futago.command.WriteFile;
 import futago.engine.Step;
+import futago.platform.DiskProgram;
 import futago.platform.MembershipLayer;
 import futago.platform.ResourceNames;
 import futago.platform.Services;
@@ -40,7 +41,7 @@ record NewNodeSteps(PlanInput input, Replacement replacement) {
   StepBuilder begin() {
     Action note = WriteFile.text(Replacement.NOTE, replacement.note());
     // The record of a removed cluster would make its data count as this cluster's.
-    Action disownDisk = Run.asRoot("rm", "-f", NodePaths.STATE + "/disk");
+    Action disownDisk = Run.asRoot("rm", "-f", NodePaths.STATE + "/disk", DiskProgram.RECORD);
     return StepBuilder.of("replace.begin")
         .plannedIf(!replacement.hasReached(Replacement.Progress.BEGUN))
         .runs(node -> input.isNewcomer(node) ? List.of(disownDisk, note) : List.of(note));

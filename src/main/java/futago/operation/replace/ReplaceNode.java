@@ -3,7 +3,6 @@ package futago.operation.replace;
 import futago.cluster.model.Finding;
 import futago.command.Probe;
 import futago.command.Secret;
-import futago.command.Shell;
 import futago.command.UnansweredProbeException;
 import futago.engine.Plan;
 import futago.operation.ClusterContext;
@@ -18,6 +17,7 @@ import futago.operation.build.HostSurvey;
 import futago.operation.build.IncompatibleSpecException;
 import futago.operation.build.PostgresPassword;
 import futago.operation.build.Site;
+import futago.platform.DiskProgram;
 import futago.remote.RemoteException;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
@@ -152,7 +152,8 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
         Probe.text(
             "disk-size",
             "\\d{0,18}",
-            "[ ! -b %1$s ] || blockdev --getsize64 %1$s".formatted(Shell.quote(disk.backing())));
+            DiskProgram.locate(disk.backing())
+                + "[ ! -b \"$disk\" ] || blockdev --getsize64 \"$disk\"");
     return Optional.of(cluster.probe(node, List.of(size)).text(size))
         .filter(bytes -> !bytes.isEmpty())
         .map(Long::valueOf);

@@ -138,7 +138,8 @@ final class ReplacementPlan {
             "drbd.adjust",
             "drbd.start",
             "drbd.reconnect",
-            "drbd.storage"));
+            "drbd.storage",
+            "drbd.identity"));
   }
 
   private List<Step> join() {

@@ -2,8 +2,8 @@ package futago.operation.replace;
 
 import futago.cluster.model.Finding;
 import futago.command.Probe;
-import futago.command.Shell;
 import futago.command.Template;
+import futago.platform.DiskProgram;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.stage.PlanInput;
@@ -47,16 +47,17 @@ record Survivor(
     return Probe.text(
         "survivor",
         FORMAT,
-        Template.render(
-            "replace/survivor.sh",
-            Map.of(
-                "device", spec.drbd().device(),
-                "mount", spec.drbd().mount(),
-                "resource", spec.drbd().resource(),
-                "pgIsReady", input.postgresql("pg_isready"),
-                "virtualIp", spec.virtualIp().address(),
-                "port", spec.postgresql().port(),
-                "disk", Shell.quote(spec.diskOf(node).backing()))));
+        DiskProgram.locate(spec.diskOf(node).backing())
+            + Template.render(
+                "replace/survivor.sh",
+                Map.of(
+                    "device", spec.drbd().device(),
+                    "mount", spec.drbd().mount(),
+                    "resource", spec.drbd().resource(),
+                    "pgIsReady", input.postgresql("pg_isready"),
+                    "virtualIp", spec.virtualIp().address(),
+                    "port", spec.postgresql().port(),
+                    "disk", DiskProgram.LOCATED)));
   }
 
   /// Reads the answer to [#probe].

@@ -6,6 +6,7 @@ import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.engine.StepState;
+import futago.platform.DiskProgram;
 import futago.platform.Disks;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
@@ -76,6 +77,20 @@ record BackingDisk(PlanInput input) {
     if (found.startsWith("ours")) {
       return Optional.empty();
     }
+    String otherDisks = found.substring(found.indexOf(' ') + 1);
+    if (found.startsWith("ambiguous ")) {
+      return context.refused("stage.conflict.disk-copies", otherDisks);
+    }
+    if (found.startsWith("maybe-elsewhere ")) {
+      // The confirmation must not admit a disk that is too small, or is the peer's.
+      return validateDevice(context)
+          .filter(
+              state -> state instanceof StepState.Conflict conflict && conflict.subject().isEmpty())
+          .or(
+              () ->
+                  context.refusedUnlessConfirmed(
+                      device, "stage.conflict.disk-elsewhere", device, otherDisks));
+    }
     if (found.startsWith("blank")) {
       return input.spec().diskOf(context.node()) instanceof DiskSpec.Device
           ? validateDevice(context)
@@ -106,8 +121,11 @@ record BackingDisk(PlanInput input) {
   }
 
   /// Inspects the disk without changing it. Prints one of:
-  /// - `ours …`: DRBD already uses the disk for this resource, or the disk has DRBD metadata and a
-  ///   marker file on the node names it, as after `futago remove`
+  /// - `ours …`: DRBD already uses the disk for this resource, or a disk of any name has the
+  ///   recorded identity. Without that record, DRBD metadata and a marker file that names the disk
+  ///   suffice.
+  /// - `ambiguous DISKS`: several disks have the recorded identity
+  /// - `maybe-elsewhere DISKS`: the disk is blank, but one of these might be the data disk
   /// - `blank`: the disk has no signature and is not in use
   /// - `no-image`: the image or its loop device does not exist yet
   /// - anything else: a description of what was found.
@@ -124,6 +142,8 @@ record BackingDisk(PlanInput input) {
             "disk",
             Map.of(
                 "device", Shell.quote(device),
+                "search", DiskProgram.search(device),
+                "minor", input.spec().drbd().minor(),
                 "resource", Shell.quote(input.spec().drbd().resource()),
                 "image", image.isEmpty() ? "''" : Shell.quote(image),
                 "notes", NodePaths.STATE,
@@ -137,8 +157,8 @@ record BackingDisk(PlanInput input) {
     return Probe.text(
         "disk-identity",
         "(\\d+(\\n\\S+)*)?",
-        CommonProbes.shell(
-            "disk-identity", Map.of("device", Shell.quote(input.spec().diskOf(node).backing()))));
+        DiskProgram.locate(input.spec().diskOf(node).backing())
+            + CommonProbes.shell("disk-identity", Map.of("device", DiskProgram.LOCATED)));
   }
 
   /// Validates a blank disk against the peer's. It must be large enough, have the same size, and

@@ -2,6 +2,7 @@ package futago.stage.drbd;
 
 import futago.command.Run;
 import futago.command.Shell;
+import futago.platform.DiskProgram;
 import futago.text.Message;
 import java.util.Arrays;
 import java.util.List;
@@ -37,8 +38,11 @@ final class BlankDeviceGuard {
 
   /// Guards a command that writes DRBD metadata. It also accepts existing metadata from another
   /// DRBD series, which the command converts, keeping the data.
+  ///
+  /// @param device the disk's name in `cluster.json`
   static Run orOlderMetadata(String device, String... argv) {
-    return guard(OLDER_METADATA + REQUIRE_BLANK, device, argv);
+    String locate = DiskProgram.locate(device) + "shift; set -- \"$disk\" \"$@\"\n";
+    return guard(locate + OLDER_METADATA + REQUIRE_BLANK, device, argv);
   }
 
   private static Run guard(String script, String device, String... argv) {

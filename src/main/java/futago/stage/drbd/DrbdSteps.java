@@ -9,6 +9,7 @@ import futago.command.Shell;
 import futago.command.WriteFile;
 import futago.engine.Step;
 import futago.engine.Target;
+import futago.platform.DiskProgram;
 import futago.platform.DrbdSeries;
 import futago.platform.DrbdTools;
 import futago.platform.ResourceNames;
@@ -59,7 +60,8 @@ public final class DrbdSteps {
         mountPoint(),
         mounted(),
         new Reconnection(input).step(),
-        new StorageSteps(input).step());
+        new StorageSteps(input).step(),
+        DiskIdentity.step(input));
   }
 
   /// Installs the wrappers that DRBD calls, ahead of its stock fence-peer handlers, when it loses
@@ -196,9 +198,9 @@ public final class DrbdSteps {
     return Probe.text(
         "file-system",
         "[A-Za-z0-9_-]+",
-        CommonProbes.shell(
-            "file-system",
-            Map.of("disk", Shell.quote(input.spec().diskOf(node).backing()), "behind", behind)));
+        DiskProgram.locate(input.spec().diskOf(node).backing())
+            + CommonProbes.shell(
+                "file-system", Map.of("disk", DiskProgram.LOCATED, "behind", behind)));
   }
 
   /// Creates the mount point on both nodes, because the standby needs it after a switchover.

@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.FileScripts;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.platform.DiskProgram;
 import futago.platform.DrbdSeries;
 import futago.platform.DrbdTools;
 import futago.spec.DiskSpec;
@@ -15,6 +16,7 @@ import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// Undoes the DRBD stage. Unless erasing was requested, the data stays on the disk, and a marker
 /// file identifies the disk as Futago's so that a later `apply` reuses it.
@@ -32,25 +34,20 @@ public final class RemoveResource {
                         ResourceFile.of(input.spec()),
                         Shell.quote(input.spec().drbd().mount()),
                         DrbdTools.FUTAGO_HANDLERS)
-                + (eraseData ? " || [ -e " + NodePaths.STATE + "/disk ]" : ""))
+                + (eraseData
+                    ? " || [ -e %s/disk ] || [ -e %s ]".formatted(NodePaths.STATE, DiskProgram.PATH)
+                    : ""))
         .runs(node -> undo(input, node, eraseData));
   }
 
-  /// Wipes the device only if the marker file names it, because `cluster.json` might now specify a
-  /// different disk. It must also have DRBD metadata or be blank, because device names can change
-  /// at a reboot.
+  /// Wipes the disk that has the recorded identity. Without that record, the marker file must name
+  /// the device, because `cluster.json` might now specify a different disk. It must then also have
+  /// DRBD metadata or be blank, because device names can change at a reboot.
   private static Run erase(String device) {
     return Run.script(
-            """
-            [ -e %1$s ] || exit 0
-            read -r noted <%1$s
-            [ "$noted" = "$(readlink -f "$1")" ] || { echo "Futago took $noted, not $1: nothing was erased" >&2; exit 1; }
-            seen=$(blkid -p "$1" 2>&1)
-            case $?:$seen in 2: | *'TYPE="drbd"'*) exec wipefs -a "$1" ;; esac
-            echo "$1 is not the DRBD disk that Futago created, and was not erased: $seen" >&2
-            exit 1
-            """
-                .formatted(NodePaths.STATE + "/disk"),
+            CommonProbes.shell(
+                "disk-erase",
+                Map.of("marker", NodePaths.STATE + "/disk", "search", DiskProgram.search(device))),
             device)
         .withBrief(Message.of("stage.brief.erase"), "wipefs -a " + Shell.quote(device));
   }
@@ -101,7 +98,8 @@ public final class RemoveResource {
               DrbdTools.FUTAGO_HANDLERS));
     }
     if (eraseData) {
-      actions.add(Run.asRoot("rm", "-f", NodePaths.STATE + "/disk"));
+      actions.add(
+          Run.asRoot("rm", "-f", NodePaths.STATE + "/disk", DiskProgram.RECORD, DiskProgram.PATH));
     }
     // rmdir is safe here, because it only removes an empty directory.
     actions.add(Run.script("[ ! -d \"$1\" ] || rmdir \"$1\"", mount));

@@ -8,6 +8,7 @@ import futago.command.Shell;
 import futago.command.WaitFor;
 import futago.engine.StepState;
 import futago.engine.Target;
+import futago.platform.DiskProgram;
 import futago.platform.DrbdSeries;
 import futago.spec.NodeSpec;
 import futago.stage.CheckContext;
@@ -84,9 +85,9 @@ final class Replication {
     // node could have metadata but an empty marker file.
     Run writeMarker =
         Run.script(
-            "mkdir -p -m 0700 %1$s; readlink -f \"$1\" > %1$s/disk && sync"
-                .formatted(NodePaths.STATE),
-            device);
+            DiskProgram.locate(device)
+                + "mkdir -p -m 0700 %1$s; readlink -f \"$disk\" > %1$s/disk && sync"
+                    .formatted(NodePaths.STATE));
     boolean isBuilt = !input.hosts().applied().fields().isEmpty();
     if (isBuilt && !input.replacesNode()) {
       // A diskless node must stay connected, or its peer suspends writes until it has fenced it.
@@ -129,6 +130,10 @@ final class Replication {
   /// Creates the metadata if there is none. The disk was inspected in an earlier step, possibly
   /// minutes ago, and `--force` suppresses all prompts, so a different program checks it again.
   private OnlyIf metadata(String device) {
+    Run create =
+        BlankDeviceGuard.orOlderMetadata(
+            device, createMetadata(input.platform().drbd().createOptions()));
+    Run forgetOldDisk = Run.script(DiskProgram.callIfInstalled("forget-missing \"$1\""), device);
     return new OnlyIf(
         Message.of("stage.condition.no-metadata", device),
         // Only this message means that there is no metadata. dump-md also fails on valid metadata,
@@ -140,9 +145,7 @@ final class Replication {
             case $?:$seen in 12[67]:* | 1[3-9][0-9]:*) exit 2 ;; *'No valid meta data found'*) ;; *) exit 1 ;; esac
             """,
             resource),
-        List.of(
-            BlankDeviceGuard.orOlderMetadata(
-                device, createMetadata(input.platform().drbd().createOptions()))));
+        input.platform().name().hasCorosync() ? List.of(forgetOldDisk, create) : List.of(create));
   }
 
   private String[] createMetadata(List<String> options) {

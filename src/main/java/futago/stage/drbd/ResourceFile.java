@@ -5,6 +5,7 @@ import futago.command.FileScripts;
 import futago.command.Probe;
 import futago.command.Secret;
 import futago.command.WriteFile;
+import futago.platform.DiskProgram;
 import futago.platform.DrbdSeries;
 import futago.platform.DrbdTools;
 import futago.platform.MembershipLayer;
@@ -21,7 +22,8 @@ import java.util.Optional;
 /// DRBD's resource file, identical on both nodes (slide "DRBDリソースの設定"). It must contain the shared
 /// secret for peer authentication, because DRBD reads it from nowhere else. Each node inserts the
 /// secret locally from a key file, which only changes if a node lacks it. With Corosync, each node
-/// also marks its own section, so that DRBD does not depend on the host name.
+/// also marks its own section, so that DRBD does not depend on the host name, and [DiskProgram]
+/// keeps the current name of the data disk in that section.
 final class ResourceFile {
   /// drbdadm takes a section whose first name is this one for the local node's.
   private static final String OWN_SECTION = "\"_this_host\" ";
@@ -92,30 +94,43 @@ final class ResourceFile {
   /// Returns the start of a command line that edits the file `$1`.
   private static String markOwnSection(PlanInput input) {
     return input.platform().name().hasCorosync()
-        ? "read -r node <%s && sed -i \"s/^  on $node {/\"'  on %s'\"$node {/\" \"$1\" && "
-            .formatted(DrbdTools.NODE_NAME_FILE, OWN_SECTION)
+        ? "read -r node <%s && sed -i \"s/^  on $node {/\"'  on %s'\"$node {/\" \"$1\" && %s && "
+            .formatted(
+                DrbdTools.NODE_NAME_FILE,
+                OWN_SECTION,
+                DiskProgram.callIfInstalled("configure \"$1\""))
         : "";
   }
 
-  /// Checks whether the file consists of the given text, the secret and the mark of this node.
+  /// Checks whether the file consists of the given text, the secret, and this node's mark and disk.
   private static Probe isWritten(PlanInput input, String text) {
     ClusterSpec spec = input.spec();
     String isMarked =
         input.platform().name().hasCorosync()
-            ? "[ -e %1$s ] || exit 1; read -r node <%1$s || exit 2; grep -qxF '  on %2$s'\"$node {\" %3$s || exit\n"
-                .formatted(DrbdTools.NODE_NAME_FILE, OWN_SECTION, of(spec))
+            ? "[ -e %1$s ] || exit 1; read -r node <%1$s || exit 2; grep -qxF '  on %2$s'\"$node {\" %3$s || exit\n%4$s || exit\n"
+                .formatted(
+                    DrbdTools.NODE_NAME_FILE,
+                    OWN_SECTION,
+                    of(spec),
+                    DiskProgram.callIfInstalled("is-configured " + of(spec)))
             : "";
     return Probe.yesOrNo(
         "drbd-resource",
         """
         [ -e %1$s ] && [ -e %2$s ] || exit 1
         case $(stat -L -c '%%U:%%G %%a' %1$s) in 'root:root 600') ;; *:*) exit 1 ;; *) exit 2 ;; esac
-        read -r first <%1$s && text=$(sed -e /shared-secret/d -e 's/ on %4$s/ on /' %1$s) || exit 2
+        read -r first <%1$s && text=$(sed -e /shared-secret/d -e 's/ on %4$s/ on /' -e '%6$s' %1$s) || exit 2
         case $text in "$first"*) ;; *) exit 2 ;; esac
         case $(printf '%%s\n' "$text" | sha256sum) in '%3$s  -') ;; [0-9a-f]*'  -') exit 1 ;; *) exit 2 ;; esac
         %5$sgrep -qxFf %2$s %1$s
         """
-            .formatted(of(spec), keyOf(spec), FileScripts.digest(text), OWN_SECTION, isMarked));
+            .formatted(
+                of(spec),
+                keyOf(spec),
+                FileScripts.digest(text),
+                OWN_SECTION,
+                isMarked,
+                DiskProgram.RESTORE_NAME));
   }
 
   private static String text(PlanInput input) {

@@ -2,9 +2,9 @@ package futago.stage.drbd;
 
 import futago.command.Facts;
 import futago.command.Probe;
-import futago.command.Shell;
 import futago.engine.StepState;
 import futago.platform.DataHistory;
+import futago.platform.DiskProgram;
 import futago.platform.DrbdGenerations;
 import futago.platform.DrbdSeries;
 import futago.spec.NodeSpec;
@@ -51,14 +51,20 @@ final class SplitBrainCheck {
     return Probe.text(
         up.name(),
         "(?s)([0-9A-F]{16}:.*)?",
-        CommonProbes.shell(
-            "drbd-generations",
-            Map.of(
-                "asked", up.script(),
-                "disk", Shell.quote(input.spec().diskOf(node).backing()),
-                "minor", input.spec().drbd().minor(),
-                "format", nine ? "v09" : "v08",
-                "options", options)));
+        DiskProgram.locate(input.spec().diskOf(node).backing())
+            + CommonProbes.shell(
+                "drbd-generations",
+                Map.of(
+                    "asked",
+                    up.script(),
+                    "disk",
+                    DiskProgram.LOCATED,
+                    "minor",
+                    input.spec().drbd().minor(),
+                    "format",
+                    nine ? "v09" : "v08",
+                    "options",
+                    options)));
   }
 
   boolean hasMetadata(CheckContext context) {
