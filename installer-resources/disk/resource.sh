@@ -80,7 +80,8 @@ do_admit() {
   absent | unreadable)
     [[ " $* " == *' create-md '* ]] ||
       refuse "The data disk ($configured_name in cluster.json) was not found.${disks:+ Unreadable: $disks.}" \
-        'Reconnect it and run "futago cleanup", or install a blank disk and run "futago apply".'
+        'Reconnect it and run "futago cleanup", or install a blank disk and run "futago apply".' \
+        "If $configured_disk is the data disk, as after restoring an old system disk, run \"bash $0 record\" first."
     ;;
   esac
 }

@@ -33,6 +33,10 @@ candidates() {
     done
 }
 
+size_of() {
+  lsblk --nodeps --noheadings --raw --bytes --output SIZE "$1"
+}
+
 # Like search, for the candidates. Arguments: NAME, the recorded type, the recorded identity.
 scan() {
   local devices device matches=() unreadable=()
@@ -43,6 +47,10 @@ scan() {
     unreadable) unreadable+=("$device") ;;
     esac
   done <<<"$devices"
+  # The data disk might only be slow, and the match a copy of it.
+  for device in "${unreadable[@]}"; do
+    if ((${#matches[@]} == 1)) && [ "$(size_of "$device")" = "$(size_of "${matches[0]}")" ]; then matches=(); fi
+  done
   case ${#matches[@]}:${#unreadable[@]} in
   0:0) result=absent disks= ;;
   0:*) result=unreadable disks=${unreadable[*]} ;;
@@ -55,7 +63,7 @@ scan() {
 #   found       $disks is the data disk.
 #   ambiguous   All of $disks have the data disk's identity.
 #   absent      No disk has it.
-#   unreadable  No disk that could be read has it, but one of $disks might.
+#   unreadable  One of $disks, which cannot be read, might be the data disk.
 #   unrecorded  The identity is not known yet.
 search() {
   local name=$1 identity type recorded_name
@@ -90,4 +98,15 @@ do_search() {
 do_path() {
   search "$1"
   if [ "$result" = found ]; then echo "$disks"; else echo "$1"; fi
+}
+
+# Prints the data disk, and fails if it cannot be identified.
+do_identified() {
+  read_disk_line "$RESOURCE_FILE" || return
+  search "$configured_name"
+  case $result in
+  found) echo "$disks" ;;
+  unrecorded) echo "$configured_disk" ;;
+  *) return 1 ;;
+  esac
 }

@@ -11,6 +11,8 @@ readonly URGENT_ACTIONS='/resource\.d/[a-z]+/(pgsql stop|(drbd|Filesystem|IPaddr
 readonly ACTION_LIMIT_SECONDS=20
 # File systems that are thawed within this time are reported together.
 readonly SAME_THAW_SECONDS=60
+# Each of these can be a file system of its own.
+readonly SYSTEM_DIRECTORIES=(/ /boot /tmp /usr /var/lib /var/log /var/log/audit /var/tmp)
 
 freeze_watcher=
 # The mount points, with the data disk last; and the one that holds the disk image, if there is an image.
@@ -26,7 +28,7 @@ is_alive() {
 
 find_file_systems() {
   [ -z "$DISK_IMAGE" ] || image_file_system=$(stat -L -c %m "$DISK_IMAGE")
-  mapfile -t file_systems < <(stat -L -c %m / /tmp /var/lib /var/log ${DISK_IMAGE:+"$DISK_IMAGE"} | sort -u)
+  mapfile -t file_systems < <(stat -L -c %m "${SYSTEM_DIRECTORIES[@]}" ${DISK_IMAGE:+"$DISK_IMAGE"} 2>/dev/null | sort -u)
   file_systems+=("$MOUNT")
 }
 

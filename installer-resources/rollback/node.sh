@@ -70,7 +70,11 @@ is_attached() {
   [[ ! $disk =~ ^(Unknown|Diskless|Failed)$ ]]
 }
 
-# Prints the path of the backing disk.
+# Prints the path of the backing disk. Until DRBD has attached it, the resource file might name another disk.
 backing_disk() {
-  drbdadm sh-ll-dev "$RESOURCE" 2>/dev/null
+  if is_attached || [ ! -e "$DISK_PROGRAM" ]; then
+    drbdadm sh-ll-dev "$RESOURCE" 2>/dev/null
+  else
+    bash "$DISK_PROGRAM" identified
+  fi
 }

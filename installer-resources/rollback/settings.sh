@@ -3,3 +3,4 @@
 readonly FIRST_NODE='{{firstNode}}' SECOND_NODE='{{secondNode}}'
 readonly RESOURCE='{{resource}}' DEVICE='{{device}}' MINOR='{{minor}}' MOUNT='{{mount}}'
 readonly RUN_DIRECTORY=/run/futago-rollback STATE_DIRECTORY=/var/lib/futago-rollback
+readonly DISK_PROGRAM='{{diskProgram}}'

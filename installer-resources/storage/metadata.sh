@@ -83,7 +83,8 @@ do_drbdmeta() {
   cd "${OLDPWD:-/}" 2>/dev/null || true
   [[ " $* " =~ $ours ]] || exec drbdmeta "$@"
   format=${BASH_REMATCH[2]} disk=${BASH_REMATCH[3]}
-  futago_disk admit "$disk" "$@" || return 1
+  # futago-rollback sets the variable when it reattaches the disk that it has just detached.
+  [ -n "${FUTAGO_COPY_IS_DECIDED:-}" ] || futago_disk admit "$disk" "$@" || return 1
   [ -e "$MOVE_MARKER" ] || metadata_is_at_end "$disk" || begin_move "$format" "$disk" || return
   drbdmeta "$@" || status=$?
   # New metadata has a new identity.

@@ -8,10 +8,18 @@ import java.util.concurrent.TimeUnit;
 final class PosixInput implements TerminalInput {
   private static final int TIMEOUT_SECONDS = 30;
 
+  /// A background job inherits the terminal, but would be stopped as soon as it read from it.
+  private static final String CAN_READ_TERMINAL =
+      """
+      test -t 0 || exit
+      set -- $(ps -o pgid= -o tpgid= -p $$ 2>/dev/null)
+      [ $# != 2 ] || [ "$2" -le 0 ] || [ "$1" = "$2" ]
+      """;
+
   @Override
   public boolean isTerminal() {
     try {
-      return succeeds("test -t 0");
+      return succeeds(CAN_READ_TERMINAL);
     } catch (IOException unknown) {
       // If in doubt, prompt: without a terminal, operations need no confirmation.
       return true;

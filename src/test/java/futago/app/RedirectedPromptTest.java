@@ -55,7 +55,7 @@ class RedirectedPromptTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"< /dev/null", "< /dev/null | cat"})
+  @ValueSource(strings = {"< /dev/null", "< /dev/null | cat", "> log & wait; cat log"})
   void aScriptIsNotPrompted(String redirection) throws Exception {
     assertThat(screenAfter(redirection)).contains("unattended");
   }
@@ -73,7 +73,11 @@ class RedirectedPromptTest {
         new ProcessBuilder(
             "script",
             "-qec",
-            "trap : INT; env --default-signal=INT " + java + " " + redirection,
+            (redirection.contains("& wait") ? "set -m; " : "")
+                + "trap : INT; env --default-signal=INT "
+                + java
+                + " "
+                + redirection,
             "/dev/null");
     builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
     builder.environment().put("SHELL", "/bin/sh");

@@ -2,6 +2,7 @@ package futago.platform.program;
 
 import futago.command.Run;
 import futago.command.Template;
+import futago.platform.DiskProgram;
 import futago.spec.ClusterSpec;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +34,20 @@ public record RollbackProgram(ClusterSpec spec) {
     return Template.render(
         "rollback/" + file,
         Map.of(
-            "firstNode", spec.act().name(),
-            "secondNode", spec.sby().name(),
-            "resource", spec.drbd().resource(),
-            "device", spec.drbd().device(),
-            "minor", spec.drbd().minor(),
-            "mount", spec.drbd().mount()));
+            "diskProgram",
+            DiskProgram.PATH,
+            "firstNode",
+            spec.act().name(),
+            "secondNode",
+            spec.sby().name(),
+            "resource",
+            spec.drbd().resource(),
+            "device",
+            spec.drbd().device(),
+            "minor",
+            spec.drbd().minor(),
+            "mount",
+            spec.drbd().mount()));
   }
 
   /// Lets Pacemaker promote a copy that a conflict has left Outdated.

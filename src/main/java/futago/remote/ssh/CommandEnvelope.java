@@ -24,13 +24,13 @@ record CommandEnvelope(String runVariable) {
 
   /// Precedes the search path of the login or of `sudo`. On Enterprise Linux, sudo omits
   /// `/usr/local/sbin`, and `drbdadm` would then bypass the wrapper for `drbdmeta`.
-  private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+  private static final String PATH = "/usr/local/sbin";
 
   /// Returns the argv that decodes and runs the given command.
   List<String> argv(List<String> command) {
     List<String> argv = new ArrayList<>(List.of("sh", "-c"));
     argv.add(
-        "echo %1$s; echo %1$s >&2; export PATH=\"%2$s${PATH:+:$PATH}\"; eval \"exec env LC_ALL=C LANGUAGE=C %1$s $(printf %%b \"$@\")\""
+        "echo %1$s; echo %1$s >&2; export PATH=\"%2$s:$PATH\"; eval \"exec env LC_ALL=C LANGUAGE=C %1$s $(printf %%b \"$@\")\""
             .formatted(runVariable, PATH));
     argv.add("futago");
     argv.addAll(encode(Shell.quote(command)));
