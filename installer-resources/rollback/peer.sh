@@ -98,7 +98,7 @@ answer_question() {
 answer_questions() {
   local round answered='' next_watchdog=0
   for ((round = 0; ; round++)); do
-    if ((round % IDLE_POLL_ROUNDS == 0)) || ! happened_within idle 3; then
+    if ((round % IDLE_POLL_ROUNDS == 0)) || ! happened_within idle 2; then
       if receive "$QUESTION" && [ "$received_id" != "$answered" ]; then
         ! answer_question || answered=$received_id
       fi

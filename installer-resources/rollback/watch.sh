@@ -14,6 +14,7 @@ readonly REPORT_AFTER_SECONDS=60
 
 verdict=unmanaged older_node=- data_time=0
 next_comparison=0
+last_state=
 # These are uptimes, or empty.
 agreed_at=
 primary_seen_at=
@@ -64,7 +65,29 @@ act_on_rollback() {
   fi
 }
 
+# After a disconnection, the comparison waits, and leaves the processor to the failover.
+note_state_change() {
+  [ "$connection $disk $peer_disk" != "$last_state" ] || return 0
+  if [ "$connection" = Connected ]; then
+    next_comparison=0
+  elif [[ $last_state == Connected* && $verdict == ok ]]; then
+    verdict=postponed next_comparison=$((uptime + PROMOTION_SECONDS - 1))
+  fi
+  last_state="$connection $disk $peer_disk" agreed_at=
+}
+
+# Whether no question is to be expected.
+is_idle() {
+  if [ -n "$agreed_at" ]; then
+    has_passed $((agreed_at + IDLE_AFTER_SECONDS))
+  else
+    [[ $connection != Connected && $verdict =~ ^(postponed|absent|unmanaged)$ ]]
+  fi
+}
+
 compare_and_act() {
+  next_comparison=$((uptime + COMPARE_SECONDS))
+  [ "$verdict" != absent ] || ! peer_is_absent || return 0
   compare_copies
   read_uptime
   next_comparison=$((uptime + COMPARE_SECONDS))
@@ -72,6 +95,8 @@ compare_and_act() {
   case $verdict in
     ok)
       if lift_ban && is_mirroring; then agreed_at=$uptime; fi
+      # A resynchronization can take hours, and its end is a change of state.
+      [ "$connection" != Connected ] || is_mirroring || next_comparison=$((uptime + REPORT_AFTER_SECONDS))
       allow_connection
       ;;
     older) act_on_rollback ;;
@@ -124,7 +149,7 @@ publish_status() {
 }
 
 watch() {
-  local responder last_state=
+  local responder
   restore_rollback_record
   answer_questions &
   responder=$!
@@ -133,15 +158,14 @@ watch() {
     # In this order: a write is confirmed only if DRBD is still mirroring after it.
     collect_stamp_writer
     read_drbd_state
-    [ "$connection $disk $peer_disk" = "$last_state" ] || agreed_at='' next_comparison=0
-    last_state="$connection $disk $peer_disk"
+    note_state_change
     guard_against_restored_primary
     if [ -n "$agreed_at" ]; then
       start_stamp_writer
-      ! has_passed $((agreed_at + IDLE_AFTER_SECONDS)) || note_event idle
     elif has_passed "$next_comparison"; then
       compare_and_act
     fi
+    ! is_idle || note_event idle
     publish_status
     pause 1
   done
