@@ -6,7 +6,7 @@
 readonly QUESTION=futago-rollback-question ANSWER=futago-rollback-answer
 readonly NO_SUCH_OBJECT=105
 readonly SHORTEST_ANSWER_WAIT=8 LONGEST_ANSWER_WAIT=32
-readonly IDLE_POLL_ROUNDS=10
+readonly IDLE_POLL_ROUNDS=10 POLLS_PER_MEMBERSHIP_CHECK=4
 readonly WATCHDOG_SECONDS=30
 
 answer_wait=$SHORTEST_ANSWER_WAIT
@@ -48,13 +48,13 @@ receive() {
 # Pacemaker can drop an attribute while a node joins, so a question is soon given up. An overloaded peer gets more
 # time with each further question.
 ask_peer() {
-  local id deadline
+  local id deadline polls=0
   read -r id </proc/sys/kernel/random/uuid
   send "$QUESTION" "$id" "$own_copy" || return 0
   read_uptime
   deadline=$((uptime + answer_wait))
   until receive "$ANSWER" && [ "$received_id" = "$id" ]; do
-    if peer_is_absent; then
+    if ((polls++ % POLLS_PER_MEMBERSHIP_CHECK == 0)) && peer_is_absent; then
       verdict=absent
       return
     elif has_passed "$deadline"; then

@@ -4,7 +4,8 @@
 
 # While this file exists, futago-reconnect leaves the nodes disconnected.
 readonly KEEP_APART=$RUN_DIRECTORY/keep-apart
-readonly COMPARE_SECONDS=5
+# Pacemaker logs each comparison, so one that has passed is seldom repeated.
+readonly COMPARE_SECONDS=5 SLOW_COMPARE_SECONDS=60
 # The peer might still have a question for this long after the copies have agreed.
 readonly IDLE_AFTER_SECONDS=10
 # After the active node has vanished, this node is normally promoted within this time.
@@ -65,12 +66,14 @@ act_on_rollback() {
   fi
 }
 
-# After a disconnection, the comparison waits, and leaves the processor to the failover.
+# A new connection is left to DRBD's handlers, and a lost one leaves the processor to the failover at first.
 note_state_change() {
   [ "$connection $disk $peer_disk" != "$last_state" ] || return 0
-  if [ "$connection" = Connected ]; then
+  if is_mirroring || [ "$older_node" != - ]; then
     next_comparison=0
-  elif [[ $last_state == Connected* && $verdict == ok ]]; then
+  elif [ "$connection" = Connected ]; then
+    next_comparison=$((uptime + SLOW_COMPARE_SECONDS))
+  elif [[ $last_state == Connected* ]]; then
     verdict=postponed next_comparison=$((uptime + PROMOTION_SECONDS - 1))
   fi
   last_state="$connection $disk $peer_disk" agreed_at=
@@ -94,9 +97,10 @@ compare_and_act() {
   if [ "$verdict" = silent ]; then silent_since=${silent_since:-$uptime}; else silent_since=; fi
   case $verdict in
     ok)
-      if lift_ban && is_mirroring; then agreed_at=$uptime; fi
-      # A resynchronization can take hours, and its end is a change of state.
-      [ "$connection" != Connected ] || is_mirroring || next_comparison=$((uptime + REPORT_AFTER_SECONDS))
+      if lift_ban; then
+        next_comparison=$((uptime + SLOW_COMPARE_SECONDS))
+        ! is_mirroring || agreed_at=$uptime
+      fi
       allow_connection
       ;;
     older) act_on_rollback ;;

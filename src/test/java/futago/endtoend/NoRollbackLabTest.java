@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /// Ordinary faults under load must not be taken for a rollback.
 class NoRollbackLabTest extends RollbackFixture {
   private static final int FAULTS = 20;
+  private static final int MACHINE_FAULTS = Fault.values().length - 1;
   private static final Pattern RESYNC = Pattern.compile("will sync (\\d+) KB");
 
   /// Rewrites a table for as long as the server answers.
@@ -26,11 +27,11 @@ class NoRollbackLabTest extends RollbackFixture {
 
   private enum Fault {
     POWER_CUT_OF_ACTIVE,
-    LINK_CUT,
     POWER_CUT_OF_STANDBY,
     REBOOT_OF_ACTIVE,
     POWER_CUT_OF_BOTH,
-    REBOOT_OF_STANDBY
+    REBOOT_OF_STANDBY,
+    LINK_CUT
   }
 
   @Test
@@ -42,7 +43,7 @@ class NoRollbackLabTest extends RollbackFixture {
     List<String> earlierRollbacks = recordedRollbacks();
 
     for (int count = 0; count < FAULTS; count++) {
-      Fault fault = Fault.values()[count % Fault.values().length];
+      Fault fault = count % 2 == 0 ? Fault.values()[count / 2 % MACHINE_FAULTS] : Fault.LINK_CUT;
       machines.run(active, LOAD);
       LAB.cluster().runOnBothOrFail("dmesg --clear");
       trial.awaitNextStamp(active);

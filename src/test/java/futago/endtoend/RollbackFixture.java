@@ -61,6 +61,7 @@ abstract class RollbackFixture {
 
   /// Also notes the nodes' roles.
   void awaitRedundancy() throws Exception {
+    awaitDrbd("alice", "Primary.* ds:UpToDate/UpToDate");
     inspector.awaitHealthy(RECOVERY_TIMEOUT);
     active = inspector.active();
     standby = peerOf(active);
@@ -71,11 +72,15 @@ abstract class RollbackFixture {
     await("the client writes", RECOVERY_TIMEOUT, () -> writer.servedSince(now).isPresent());
   }
 
+  /// The loop runs on the node, because frequent logins would slow its recovery.
   void awaitDrbd(String node, String pattern) throws Exception {
+    String wait =
+        "timeout 20 sh -c 'until grep -sE \"%s\" /proc/drbd; do sleep 0.5; done'"
+            .formatted(pattern);
     await(
         node + " shows " + pattern,
         RECOVERY_TIMEOUT,
-        () -> machines.tryRun(node, "grep -E '" + pattern + "' /proc/drbd").isPresent());
+        () -> machines.tryRun(node, wait).isPresent());
   }
 
   static String peerOf(String node) {

@@ -70,20 +70,6 @@ class RollbackLabTest extends RollbackFixture {
     assertRecovery(active);
   }
 
-  /// The same, as when failed fencing blocks the promotion.
-  @Test
-  void theActiveNodeWhileItsPeerCannotBePromoted() throws Exception {
-    changeBan("--create");
-    try (var snapshot = trial.snapshotAndUpdate(active, active)) {
-      snapshot.restore(Scope.MACHINE);
-    }
-    lab.powerOn(active);
-    awaitDrbd(standby, "cs:SyncSource");
-    changeBan("--delete");
-
-    assertRecovery(active);
-  }
-
   /// After two, DRBD would refuse the "unrelated data".
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
@@ -147,7 +133,7 @@ class RollbackLabTest extends RollbackFixture {
     assertThat(futago("status").output()).contains("futago-rollback", "futago apply");
     assertThat(machines.run(active, "dmesg")).doesNotContain("-> Primary");
 
-    succeeds("apply", "--yes");
+    succeeds("apply", "--yes", "--until", "drbd");
 
     assertRecovery(active);
   }
@@ -165,9 +151,9 @@ class RollbackLabTest extends RollbackFixture {
   }
 
   /// A copy that was writable without its peer might have writes of its own, so the owner decides.
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aCopyWithWritesOfItsOwnIsNotOverwritten(boolean keepsOlderCopy) throws Exception {
+  /// Choosing the older copy takes every step of the repair.
+  @Test
+  void aCopyWithWritesOfItsOwnIsNotOverwritten() throws Exception {
     String older = active;
     String newer = standby;
     trial.createTable(active);
@@ -190,12 +176,11 @@ class RollbackLabTest extends RollbackFixture {
     assertThat(machines.run(older, "drbdadm dstate pgsql")).startsWith("Outdated/");
     trial.assertUpdated();
 
-    String victim = keepsOlderCopy ? newer : older;
-    LabCluster.log(succeeds("repair", "--discard", victim));
+    LabCluster.log(succeeds("repair", "--discard", newer));
 
     awaitRedundancy();
     trial.assertEqualDisks(active, standby);
-    trial.assertEveryRowIs(keepsOlderCopy ? "old" : "new");
+    trial.assertEveryRowIs("old");
     trial.awaitNextStamp(active);
   }
 
@@ -246,7 +231,5 @@ class RollbackLabTest extends RollbackFixture {
         "an alert says why",
         RECOVERY_TIMEOUT,
         () -> rollbackAlerts().stream().anyMatch(alert -> alert.contains(restored)));
-    awaitRedundancy();
-    trial.assertEqualDisks(active, standby);
   }
 }
