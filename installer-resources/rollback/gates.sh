@@ -25,7 +25,7 @@ can_attach_without_answer() {
 # and the peer compares the copies when it returns. Argument: the disk.
 before_attach() {
   local attaching_disk=$1 deadline
-  [ -z "${FUTAGO_COPY_IS_DECIDED:-}" ] && [[ $(describe_copy) != blank:* ]] || return 0
+  [ -z "${FUTAGO_COPY_IS_DECIDED:-}" ] && ! is_blank "$1" || return 0
   read_uptime
   deadline=$((uptime + GATE_SECONDS))
   while compare_copies; must_wait_to_attach && ! has_passed "$deadline"; do

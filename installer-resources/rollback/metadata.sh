@@ -41,6 +41,10 @@ read_metadata() {
   done
 }
 
+is_blank() {
+  read_metadata "$1" && [ "${uuids[0]}" = "$BLANK_UUID" ]
+}
+
 # Arguments: a detached disk, and CURRENT:BITMAP:EARLIER:EARLIER:CONSISTENT:UP_TO_DATE:PRIMARY.
 # An empty field keeps its value. The change is a single write, so a power cut cannot leave half of it.
 change_metadata() {

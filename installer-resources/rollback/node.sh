@@ -46,18 +46,20 @@ happened_within() {
   { read -r noted <"$RUN_DIRECTORY/$1"; } 2>/dev/null && ! has_passed $((noted + $2))
 }
 
-# DRBD 8.4 shows the usual state in a file, which saves a process every second. Fails in any other case.
-read_mirroring_state() {
-  local text pattern="[^0-9]$MINOR: cs:[A-Za-z]+ ro:([A-Za-z]+)/([A-Za-z]+) ds:UpToDate/UpToDate "
+# DRBD 8.4 shows its state in a file, which saves a process every second. Fails if the device is not listed.
+read_proc_drbd() {
+  local text pattern="[^0-9]$MINOR: cs:([A-Za-z]+) ro:([A-Za-z]+)/([A-Za-z]+) ds:([A-Za-z]+)/([A-Za-z]+) "
   { read -r -d '' text </proc/drbd; } 2>/dev/null
   [[ ${text:-} =~ $pattern ]] || return
-  role=${BASH_REMATCH[1]} disk=UpToDate connection=Connected peer_role=${BASH_REMATCH[2]} peer_disk=UpToDate
+  role=${BASH_REMATCH[2]} peer_role=${BASH_REMATCH[3]} disk=${BASH_REMATCH[4]} peer_disk=${BASH_REMATCH[5]}
+  connection=${BASH_REMATCH[1]/WFConnection/Connecting}
+  [ "$peer_role" = Unknown ] || connection=Connected
 }
 
 # Sets role, disk, connection, peer_role and peer_disk. Each is Unknown while DRBD is down.
 read_drbd_state() {
   local state=
-  ! read_mirroring_state || return 0
+  ! read_proc_drbd || return 0
   role=Unknown disk=Unknown connection=Unknown peer_role=Unknown peer_disk=Unknown
   # drbdsetup would load the kernel module.
   [ ! -e /proc/drbd ] || state=$(exec drbdsetup events2 --now "$RESOURCE" 2>/dev/null)

@@ -64,7 +64,9 @@ ask_peer() {
     pause 0.5
   done
   answer_wait=$SHORTEST_ANSWER_WAIT
-  judge_copies "$own_copy" "$peer_copy" "$(describe_copy)"
+  judge_copies "$own_copy" "$peer_copy" "$own_copy"
+  # The stamp might have advanced while the question was on its way.
+  [ "$verdict" = ok ] || judge_copies "$own_copy" "$peer_copy" "$(describe_copy)"
 }
 
 # Sets own_copy, and what judge_copies sets. Three more verdicts are possible:

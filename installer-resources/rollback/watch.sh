@@ -6,18 +6,19 @@
 readonly KEEP_APART=$RUN_DIRECTORY/keep-apart
 # Pacemaker logs each comparison, so one that has passed is seldom repeated.
 readonly COMPARE_SECONDS=5 SLOW_COMPARE_SECONDS=60
-# The peer might still have a question for this long after the copies have agreed.
+# The peer might still have a question for this long after DRBD's state has changed.
 readonly IDLE_AFTER_SECONDS=10
 # After the active node has vanished, this node is normally promoted within this time.
 readonly PROMOTION_SECONDS=5
 readonly UNMOUNT_SECONDS=10
 readonly REPORT_AFTER_SECONDS=60
 
-verdict=unmanaged older_node=- data_time=0
+verdict=unknown older_node=- data_time=0
 next_comparison=0
 last_state=
+agreed=false
 # These are uptimes, or empty.
-agreed_at=
+changed_at=
 primary_seen_at=
 database_seen_at=
 silent_since=
@@ -66,23 +67,25 @@ act_on_rollback() {
   fi
 }
 
-# A new connection is left to DRBD's handlers, and a lost one leaves the processor to the failover at first.
+# The gates check a disk that is being attached or resynchronized. After a lost connection, the failover goes first.
 note_state_change() {
   [ "$connection $disk $peer_disk" != "$last_state" ] || return 0
   if is_mirroring || [ "$older_node" != - ]; then
     next_comparison=0
-  elif [ "$connection" = Connected ]; then
+  elif [ "$connection" = Connected ] || ! is_attached; then
     next_comparison=$((uptime + SLOW_COMPARE_SECONDS))
   elif [[ $last_state == Connected* ]]; then
     verdict=postponed next_comparison=$((uptime + PROMOTION_SECONDS - 1))
+  elif ((next_comparison > uptime + COMPARE_SECONDS)); then
+    next_comparison=$((uptime + COMPARE_SECONDS))
   fi
-  last_state="$connection $disk $peer_disk" agreed_at=
+  last_state="$connection $disk $peer_disk" changed_at=$uptime agreed=false
 }
 
 # Whether no question is to be expected.
 is_idle() {
-  if [ -n "$agreed_at" ]; then
-    has_passed $((agreed_at + IDLE_AFTER_SECONDS))
+  if $agreed || [[ "$connection $disk $peer_disk" == Connected*Inconsistent* ]]; then
+    has_passed $((changed_at + IDLE_AFTER_SECONDS))
   else
     [[ $connection != Connected && $verdict =~ ^(postponed|absent|unmanaged)$ ]]
   fi
@@ -99,11 +102,15 @@ compare_and_act() {
     ok)
       if lift_ban; then
         next_comparison=$((uptime + SLOW_COMPARE_SECONDS))
-        ! is_mirroring || agreed_at=$uptime
+        ! is_mirroring || agreed=true
       fi
       allow_connection
       ;;
-    older) act_on_rollback ;;
+    older)
+      act_on_rollback
+      # A peer that has discarded its copy connects by itself.
+      [ "$older_node $connection" != "$PEER Connecting" ] || next_comparison=$((uptime + SLOW_COMPARE_SECONDS))
+      ;;
     conflict) act_on_rollback && lift_ban ;;
     absent) lift_ban ;;
   esac
@@ -164,7 +171,7 @@ watch() {
     read_drbd_state
     note_state_change
     guard_against_restored_primary
-    if [ -n "$agreed_at" ]; then
+    if $agreed; then
       start_stamp_writer
     elif has_passed "$next_comparison"; then
       compare_and_act

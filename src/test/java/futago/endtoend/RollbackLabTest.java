@@ -130,7 +130,7 @@ class RollbackLabTest extends RollbackFixture {
         "DRBD has failed to start",
         RECOVERY_TIMEOUT,
         () -> machines.outputOf(standby, "crm_mon -1").contains("failed to attach"));
-    assertThat(futago("status").output()).contains("futago-rollback", "futago apply");
+    await("the status names the silent node", RECOVERY_TIMEOUT, () -> futago("status").output().contains(active + " is not answering"));
     assertThat(machines.run(active, "dmesg")).doesNotContain("-> Primary");
 
     succeeds("apply", "--yes", "--until", "drbd");
