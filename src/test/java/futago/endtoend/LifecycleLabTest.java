@@ -196,7 +196,10 @@ class LifecycleLabTest {
         () -> machines.bootId(standby).filter(id -> !id.equals(boot)).isPresent());
     application.awaitRedundancy();
     trial.assertEqualDisks(active, standby);
-    await("the status is healthy", RECOVERY_TIMEOUT, () -> CLUSTER.futago("status").status() == 0);
+    await(
+        "the status is healthy",
+        RECOVERY_TIMEOUT,
+        () -> CLUSTER.status().at("/health/whole").asBoolean());
 
     CLUSTER.lab().powerOff(active);
 

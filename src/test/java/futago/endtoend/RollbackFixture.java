@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.json.JsonMapper;
 
 /// What the lab tests of rollback detection share. Each test starts with a healthy cluster, to
 /// which a client is writing.
@@ -95,6 +96,15 @@ abstract class RollbackFixture {
     LabCluster.Result result = futago(command, options);
     assertThat(result.status()).as(result.output()).isZero();
     return result.output();
+  }
+
+  /// The exit status of `status` is 0 for a degraded cluster too.
+  boolean statusIsHealthy() throws Exception {
+    String output = futago("status", "--json").output();
+    return JsonMapper.shared()
+        .readTree(output.substring(output.indexOf('{')))
+        .at("/health/whole")
+        .asBoolean();
   }
 
   List<String> rollbackAlerts() {

@@ -130,7 +130,10 @@ class RollbackLabTest extends RollbackFixture {
         "DRBD has failed to start",
         RECOVERY_TIMEOUT,
         () -> machines.outputOf(standby, "crm_mon -1").contains("failed to attach"));
-    await("the status names the silent node", RECOVERY_TIMEOUT, () -> futago("status").output().contains(active + " is not answering"));
+    await(
+        "the status names the silent node",
+        RECOVERY_TIMEOUT,
+        () -> futago("status").output().contains(active + " is not answering"));
     assertThat(machines.run(active, "dmesg")).doesNotContain("-> Primary");
 
     succeeds("apply", "--yes", "--until", "drbd");
@@ -171,7 +174,7 @@ class RollbackLabTest extends RollbackFixture {
         () -> rollbackAlerts().stream().anyMatch(alert -> alert.contains("futago repair")));
     LabCluster.Result status = futago("status");
     LabCluster.log(status.output());
-    assertThat(status.status()).isNotZero();
+    assertThat(statusIsHealthy()).isFalse();
     assertThat(status.output()).contains(ROLLBACK_WORDS, "futago repair");
     assertThat(machines.run(older, "drbdadm dstate pgsql")).startsWith("Outdated/");
     trial.assertUpdated();
@@ -219,7 +222,7 @@ class RollbackLabTest extends RollbackFixture {
   private void assertRecovery(String restored) throws Exception {
     awaitRedundancy();
     trial.assertEqualDisks(active, standby);
-    await("the status is healthy", RECOVERY_TIMEOUT, () -> futago("status").status() == 0);
+    await("the status is healthy", RECOVERY_TIMEOUT, this::statusIsHealthy);
     lab.powerOff(peerOf(restored));
 
     awaitDrbd(restored, "ro:Primary/Unknown");
