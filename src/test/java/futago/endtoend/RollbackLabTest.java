@@ -12,9 +12,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Restores a node from a snapshot, in each of the situations that DRBD tells apart.
 class RollbackLabTest extends RollbackFixture {
-  private static final String BAN =
-      "<rsc_location id=\"no-promotion\" rsc=\"ms_drbd\" role=\"Promoted\" node=\"%s\" score=\"-INFINITY\"/>";
-
   /// DRBD would copy only what has changed since the disconnection.
   @Test
   void theActiveNodeWhileItsPeerTakesOver() throws Exception {
@@ -200,10 +197,10 @@ class RollbackLabTest extends RollbackFixture {
   }
 
   private void changeBan(String option) throws Exception {
-    machines.run(
-        standby,
-        "cibadmin %s --scope constraints --xml-text '%s'"
-            .formatted(option, BAN.formatted(standby)));
+    String ban =
+        "<rsc_location id=\"no-promotion\" rsc=\"ms_drbd\" role=\"Promoted\" node=\"%s\" score=\"-INFINITY\"/>"
+            .formatted(standby);
+    machines.run(standby, "cibadmin %s --scope constraints --xml-text '%s'".formatted(option, ban));
   }
 
   private void disconnect() throws Exception {
