@@ -163,7 +163,8 @@ class RollbackProgramTest {
   @Test
   void aNewStampIsReadableBelowTheMountedFileSystem() throws Exception {
     String commands =
-        "make_copy $own $shared; mount -t ext4 $own $mount_point; call advance_stamp; call stamp_on_disk $own";
+        "make_copy $own $shared; mount -t ext4 $own $mount_point; call advance_stamp; call"
+            + " stamp_on_disk $own";
     assertThat(run(commands)).matches("0 \\d{10}");
   }
 

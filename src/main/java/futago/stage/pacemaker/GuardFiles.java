@@ -22,6 +22,12 @@ public record GuardFiles(ClusterSpec spec) {
 
   private static final String COROSYNC_RESTART = COROSYNC_SETTINGS + "/futago.conf";
 
+  /// The drop-in directory, for the setting that keeps Pacemaker running when a backend runs out of
+  /// memory. Enabling the guard reloads systemd, which applies it to the running unit.
+  static final String PACEMAKER_SETTINGS = "/etc/systemd/system/pacemaker.service.d";
+
+  private static final String OOM_POLICY = PACEMAKER_SETTINGS + "/futago.conf";
+
   /// With less than two WAL segments available, PostgreSQL might crash or fail to start.
   static final int FULL_DISK_KIB = 32 * 1024;
 
@@ -42,7 +48,8 @@ public record GuardFiles(ClusterSpec spec) {
 
   /// Returns the paths of all files on a node.
   static List<String> paths() {
-    return Stream.concat(SCRIPTS.stream().map(GuardFiles::path), Stream.of(UNIT, COROSYNC_RESTART))
+    return Stream.concat(
+            SCRIPTS.stream().map(GuardFiles::path), Stream.of(UNIT, COROSYNC_RESTART, OOM_POLICY))
         .toList();
   }
 
@@ -60,6 +67,7 @@ public record GuardFiles(ClusterSpec spec) {
             Template.render("guard/" + SERVICE + ".service", Map.of("program", path(SERVICE)))));
     files.add(
         WriteFile.text(COROSYNC_RESTART, Template.render("guard/corosync-restart.conf", Map.of())));
+    files.add(WriteFile.text(OOM_POLICY, Template.render("guard/pacemaker-oom.conf", Map.of())));
     return files;
   }
 

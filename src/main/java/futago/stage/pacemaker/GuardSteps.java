@@ -6,17 +6,14 @@ import futago.stage.NodeService;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import java.util.ArrayList;
+import java.util.List;
 
-/// Installs and removes `futago-guard` and the [OomPolicy].
+/// Installs and removes `futago-guard`.
 public record GuardSteps(PlanInput input) {
   StepBuilder program() {
-    var actions = new ArrayList<Action>(new GuardFiles(input.spec()).files());
-    actions.addAll(OomPolicy.install());
     return StepBuilder.of("pacemaker.guard")
         .plannedIf(guard().isPlanned())
-        .probing(OomPolicy.LOADED.probe())
-        .missingIf(context -> !OomPolicy.LOADED.isCurrent(context.facts()), "platform.oom-policy")
-        .runs(actions);
+        .runs(List.<Action>copyOf(new GuardFiles(input.spec()).files()));
   }
 
   StepBuilder service() {
@@ -28,12 +25,11 @@ public record GuardSteps(PlanInput input) {
   public StepBuilder removal() {
     var actions = new ArrayList<Action>();
     actions.add(guard().stop());
-    actions.addAll(OomPolicy.remove());
     actions.addAll(guard().removeFiles());
-    actions.add(
-        Run.script(
-            "[ ! -d \"$1\" ] || rmdir --ignore-fail-on-non-empty \"$1\"",
-            GuardFiles.COROSYNC_SETTINGS));
+    for (String directory : List.of(GuardFiles.COROSYNC_SETTINGS, GuardFiles.PACEMAKER_SETTINGS)) {
+      actions.add(
+          Run.script("[ ! -d \"$1\" ] || rmdir --ignore-fail-on-non-empty \"$1\"", directory));
+    }
     return guard().removal("remove.guard", actions);
   }
 
