@@ -39,7 +39,7 @@ class ApplyCommandTest {
     assertThat(result.err()).isEmpty();
     assertThat(result.out())
         .contains("alice and bob run Debian 12. Active node: alice")
-        .contains("[ ok ] 4.8 ")
+        .contains("[ ok ] 4.10 ")
         .contains("Done in ")
         .doesNotContain("canary");
     assertThat(cli.hosts.get("alice").commands())
@@ -110,7 +110,7 @@ class ApplyCommandTest {
     assertThat(result.status()).isEqualTo(ExitStatus.CANCELLED);
     assertThat(result.out())
         .contains("Press Ctrl-C again")
-        .contains("The next step is 4.5 ")
+        .contains("The next step is 4.7 ")
         .contains("Resume with: futago apply " + spec);
     assertThat(cli.hosts.get("alice").commands()).noneMatch(each -> each.contains("initdb"));
     assertThat(handler).hasNullValue();
