@@ -25,7 +25,7 @@ serves_alone() {
 serves_alone() { grep -q ro:Primary/Unknown /proc/drbd; }
 {{/nine}}
 # The time of day is often stepped just after a virtual machine resumes.
-uptime_seconds() { IFS=. read -r seconds _ </proc/uptime && echo "$seconds"; }
+uptime_seconds() { cut -d . -f 1 /proc/uptime; }
 # It may just have woken, and its network a moment later. One that is to take over has listened for 3 s already.
 serves_alone && hurry= || hurry="timeout 0.5"
 until=$(($(uptime_seconds) + 30))
@@ -41,7 +41,7 @@ other_answers() {
 }
 while [ "$(uptime_seconds)" -lt "$until" ] && other_answers && ! one_cluster; do sleep 1; done
 # A machine that was restored with its memory must not go on with its old data. After a reboot, it copies the peer's.
-if serves_alone && timeout -s KILL 5 /usr/local/sbin/futago-rollback is-older; then
+if [ -d /run/futago-rollback ] && serves_alone && timeout -s KILL 5 /usr/local/sbin/futago-rollback is-older; then
   echo b >/proc/sysrq-trigger
   exit 1
 fi

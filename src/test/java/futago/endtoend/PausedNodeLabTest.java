@@ -1,6 +1,5 @@
 package futago.endtoend;
 
-
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
