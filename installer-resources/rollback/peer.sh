@@ -92,7 +92,13 @@ judge_question() {
 
 answer_question() {
   judge_question
-  if [ "$verdict" = ok ]; then note_event agreed; else forget_event agreed; fi
+  read_drbd_state
+  # A connected active node keeps advancing the stamp after it has asked, as when the disk is enlarged.
+  if [ "$verdict" = ok ] || [ "$verdict $older_node $peer_role" = "older $PEER Primary" ]; then
+    note_event agreed
+  else
+    forget_event agreed
+  fi
   send "$ANSWER" "$received_id" "$own_copy"
 }
 
