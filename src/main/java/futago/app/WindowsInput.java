@@ -7,6 +7,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
+import java.util.List;
 import java.util.OptionalInt;
 
 /// Standard input on Windows, through the console API.
@@ -31,7 +32,7 @@ final class WindowsInput implements TerminalInput {
     int wanted = enabled ? mode | ENABLE_ECHO_INPUT : mode & ~ENABLE_ECHO_INPUT;
     var signature =
         FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT);
-    if ((int) call("SetConsoleMode", signature, handle(), wanted) == 0) {
+    if ((int) call("SetConsoleMode", signature, List.of(handle(), wanted)) == 0) {
       throw new IOException("SetConsoleMode failed");
     }
   }
@@ -47,7 +48,7 @@ final class WindowsInput implements TerminalInput {
         FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS);
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment mode = arena.allocate(ValueLayout.JAVA_INT);
-      return (int) call("GetConsoleMode", signature, handle(), mode) == 0
+      return (int) call("GetConsoleMode", signature, List.of(handle(), mode)) == 0
           ? OptionalInt.empty()
           : OptionalInt.of(mode.get(ValueLayout.JAVA_INT, 0));
     }
@@ -57,10 +58,10 @@ final class WindowsInput implements TerminalInput {
     return call(
         "GetStdHandle",
         FunctionDescriptor.of(ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
-        STD_INPUT_HANDLE);
+        List.of(STD_INPUT_HANDLE));
   }
 
-  private static Object call(String function, FunctionDescriptor signature, Object... arguments)
+  private static Object call(String function, FunctionDescriptor signature, List<?> arguments)
       throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment address = SymbolLookup.libraryLookup("kernel32", arena).findOrThrow(function);
