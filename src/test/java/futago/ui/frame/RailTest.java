@@ -26,7 +26,7 @@ class RailTest extends WindowFixture {
   private static final int HEIGHT = 700;
 
   /// A height at which any one stage fits, but not all of them together.
-  private static final int MIDDLE = 600;
+  private static final int MIDDLE = HEIGHT;
 
   private static final int LOW = 480;
 
