@@ -22,6 +22,7 @@ public final class Futago {
 
   /// Runs a command line and exits with its status.
   public static void main(String[] arguments) {
+    CarrierThreads.provideEnough();
     int status = run(arguments);
     // Exit explicitly, because some libraries leave non-daemon threads running.
     System.exit(status);
