@@ -129,6 +129,7 @@ futago_edit_setting() {
     *) sets="$1\\([[:blank:]]\\|\$\\)" comment='#' ;;
   esac
   futago_find "^[[:blank:]]*$sets"
+  [ "$found" != "$at:$1$2$3" ] || return 0
   place=$at
   for other in $more; do
     futago_split "$other" 1
@@ -141,8 +142,10 @@ futago_edit_setting() {
   if [ -n "$place" ]; then
     futago_split "$place" 1
     case $gone in "$1$2$3" | "$1$2$3$nl" | "$1$2$3$cr$nl") return ;; esac
+    text=$head$1$2$3$nl$rest
+  else
+    futago_put '' 0 "$1$2$3"
   fi
-  futago_put "$place" 1 "$1$2$3"
 }
 
 # The words go to the end of a setting KEY=WORD WORD of the section, or into a new one behind the

@@ -8,7 +8,9 @@ futago_write() (
   trap '[ ! -e "$temporary" ] || rm -f -- "$temporary"' EXIT
   trap 'exit 1' HUP INT TERM PIPE
   # What a run left that was killed, or a host that went down: nobody else is at work here.
-  rm -f -- "${target%/*}"/.futago.??????
+  for leftover in "${target%/*}"/.futago.??????; do
+    [ ! -e "$leftover" ] || rm -f -- "$leftover"
+  done
   temporary=$(mktemp -- "${target%/*}/.futago.XXXXXX") && cat >"$temporary" || exit
   # A connection that broke off ends the input early.
   if ! [ "$(wc -c <"$temporary")" -eq "$5" ]; then

@@ -21,15 +21,16 @@ check_wanted() {
 
 # Arguments: a file, the name of a block.
 print_block() {
-  number=0 inside=no
-  while read -r line || [ -n "$line" ]; do
+  read_from_first_mark "$1"
+  number=$((first_mark - 1)) inside=no
+  printf '%s\n' "$marked" | while read -r line; do
     number=$((number + 1))
     case $inside:$line in
       no:"# futago $2 begin"*) inside=yes ;;
       yes:"# futago $2 end"*) inside=no ;;
       yes:*) printf 'block|%s|%s|%s\n' "$2" "$number" "$line" ;;
     esac
-  done <"$1" || exit 2
+  done
 }
 
 print_configured() {

@@ -59,12 +59,27 @@ require_postgres() {
   [ "$(bare_postgres -C data_directory 2>/dev/null)" = / ] || exit 2
 }
 
+# Sets marked to the lines of a file from Futago's first mark on, and first_mark to the number of that line. The
+# shell's "read" would make a system call for each byte before it.
+read_from_first_mark() {
+  first_mark=$(grep -n '#[[:blank:]]*futago[[:blank:]]' "$1")
+  case $?:$first_mark in
+    0:[1-9]*:*)
+      first_mark=${first_mark%%:*}
+      marked=$(tail -n "+$first_mark" "$1") && [ "${marked#*futago}" != "$marked" ]
+      ;;
+    1:) first_mark=1 marked= ;;
+    *) false ;;
+  esac || exit 2
+}
+
 # Prints the names of the settings in Futago's blocks of the given files, each after a blank.
 names_in_blocks() {
   for file; do
     [ -e "$file" ] || continue
     inside=no
-    while read -r first second third fourth _; do
+    read_from_first_mark "$file"
+    printf '%s\n' "$marked" | while read -r first second third fourth _; do
       case "$first $second $third $fourth" in
         '# futago '*' begin'*) inside=yes ;;
         '# futago '*' end'*) inside=no ;;
@@ -73,7 +88,7 @@ names_in_blocks() {
         *:*[!a-z0-9_.]* | *:) ;;
         yes:*) printf ' %s' "$first" ;;
       esac
-    done <"$file" || exit 2
+    done
   done
 }
 

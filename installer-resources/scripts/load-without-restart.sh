@@ -20,12 +20,17 @@ endpoint() {
   crm_resource --resource {{postgresql}} --get-parameter pgport
   for name in {{addressParameters}}; do crm_resource --resource {{address}} --get-parameter $name 2>/dev/null; done
 }
-old_endpoint=$(endpoint)
+agents_and_parameters() {
+  cibadmin --query --scope resources | sed -n '/<group /,/<.group>/p' | grep -v meta_attributes
+}
+old_endpoint=$(endpoint) old_group=$(agents_and_parameters)
 load "$1" || exit
-crm_resource --wait --timeout=60s
-# A new port or address needs the restart that follows the maintenance. A refresh clears the history of
-# the whole group, so Pacemaker would never remove the old address.
-[ "$(endpoint)" != "$old_endpoint" ] || crm_resource --refresh --resource {{postgresql}} || exit
+if [ -z "$old_group" ] || [ "$(agents_and_parameters)" != "$old_group" ]; then
+  crm_resource --wait --timeout=60s
+  # A new port or address needs the restart that follows the maintenance. A refresh clears the history of
+  # the whole group, so Pacemaker would never remove the old address.
+  [ "$(endpoint)" != "$old_endpoint" ] || crm_resource --refresh --resource {{postgresql}} || exit
+fi
 crm_resource --wait --timeout=60s
 look_again
 crm_resource --wait --timeout=90s || :

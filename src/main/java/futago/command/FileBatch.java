@@ -37,7 +37,7 @@ public record FileBatch(List<WriteFile> files) {
             .map(FileBatch::line)
             .collect(Collectors.joining(" &&\n", "futago_write_batch() {\n", "\n}\n"));
     return Run.script(
-            ScriptParts.WRITE + "eval \"$(cat)\" && futago_write_batch \"$1\"\n",
+            ScriptParts.WRITE_TEXT + "eval \"$(cat)\" && futago_write_batch \"$1\"\n",
             FileScripts.SAVE_DIRECTORY)
         .withInput(new Content.Text(function));
   }
@@ -45,9 +45,8 @@ public record FileBatch(List<WriteFile> files) {
   private static String line(WriteFile file) {
     var content = (Content.Text) file.content();
     String size = Integer.toString(content.bytes().length);
-    return "printf %%s %s | futago_write \"$1\" %s"
-        .formatted(
-            Shell.quote(content.text()),
-            Shell.quote(List.of(file.path(), file.mode().owner(), file.mode().octal(), size)));
+    return "futago_write_text \"$1\" "
+        + Shell.quote(
+            List.of(file.path(), file.mode().owner(), file.mode().octal(), size, content.text()));
   }
 }

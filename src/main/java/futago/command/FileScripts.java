@@ -93,7 +93,7 @@ public final class FileScripts {
               local.isReadable() ? isDigest(local.bytes()) : "echo differs; exit";
           case Content.HostFile _ -> throw new IllegalArgumentException("only to be read");
         };
-    String mode = file.mode().owner() + " " + file.mode().octal().replaceFirst("^0{1,3}", "");
+
     return probe(
         file.path(),
         """
@@ -103,7 +103,12 @@ public final class FileScripts {
         %s
         case $(stat -L -c '%%U:%%G %%a' "$file") in '%s') echo same ;; *:*' '[0-7]*) echo mode ;; *) exit 2 ;; esac
         """
-            .formatted(path, content.replace("$file", "\"$file\""), mode));
+            .formatted(path, content.replace("$file", "\"$file\""), ownerAndMode(file)));
+  }
+
+  /// Returns what `stat -c '%U:%G %a'` prints for a file in its desired state.
+  static String ownerAndMode(WriteFile file) {
+    return file.mode().owner() + " " + file.mode().octal().replaceFirst("^0{1,3}", "");
   }
 
   private static String isDigest(byte[] content) {
@@ -198,7 +203,7 @@ public final class FileScripts {
     return sha256(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static String sha256(byte[] bytes) {
+  static String sha256(byte[] bytes) {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException e) {

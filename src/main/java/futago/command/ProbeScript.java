@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param probes the probes, with unique names
 /// @param boundary the random boundary token
 public record ProbeScript(List<Probe> probes, String boundary) {
-  /// The maximum size of one answer in bytes. Longer output is truncated.
+  /// The size in bytes to which [#truncating] cuts an answer.
   public static final int LONGEST_ANSWER = 256 * 1024;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -32,16 +32,22 @@ public record ProbeScript(List<Probe> probes, String boundary) {
     return new ProbeScript(probes, "futago-" + HexFormat.of().formatHex(random));
   }
 
-  /// Returns the command that runs all probes.
+  /// Returns the command that runs all probes. An oversized answer makes its output incomplete.
   public Run run() {
-    return Run.script("eval \"$(cat)\"")
-        .withInput(text("futago_longest=" + LONGEST_ANSWER + "\n" + ScriptParts.ASK))
-        .within(TIMEOUT);
+    return evaluating(ScriptParts.ASK);
   }
 
-  /// Returns a cheaper command for polling. It runs all probes in one shell, whereas {@link #run}
-  /// starts six extra processes per probe. The probes must not alter that shell (no `exit`, `cd` or
-  /// `exec`). Answers are not truncated, so an oversized one makes the entire output incomplete.
+  /// Returns a command that truncates oversized answers, at the cost of five processes per probe.
+  public Run truncating() {
+    return evaluating("futago_longest=" + LONGEST_ANSWER + "\n" + ScriptParts.ASK_TRUNCATING);
+  }
+
+  private Run evaluating(String ask) {
+    return Run.script("eval \"$(cat)\"").withInput(text(ask)).within(TIMEOUT);
+  }
+
+  /// Returns a cheaper command for polling, which runs all probes in one shell. The probes must not
+  /// alter that shell (no `exit`, `cd` or `exec`).
   public Run lean() {
     return Run.asRoot("sh", "-s").withInput(text(ScriptParts.ASK_LEAN)).within(TIMEOUT);
   }

@@ -21,8 +21,14 @@ final class ScriptParts {
   /// Defines `futago_restore` and `futago_unblock`.
   static final String RESTORE = EDIT + read("restore.sh");
 
-  /// Defines `futago_ask`, for {@link ProbeScript}.
-  static final String ASK = read("ask.sh");
+  /// Defines `futago_write_text`, for [FileBatch].
+  static final String WRITE_TEXT = WRITE + read("write-text.sh");
+
+  /// Defines the `futago_ask` of {@link ProbeScript#run}.
+  static final String ASK = read("ask-in-subshell.sh");
+
+  /// Defines the `futago_ask` of {@link ProbeScript#truncating}.
+  static final String ASK_TRUNCATING = read("ask.sh");
 
   /// Defines the `futago_ask` of {@link ProbeScript#lean}.
   static final String ASK_LEAN = read("ask-lean.sh");

@@ -50,8 +50,12 @@ public interface Step {
   /// Returns the actions for a node, in order. Has no side effects.
   List<Action> actions(NodeSpec node);
 
-  /// Returns the probes that {@link #check} needs. The files that the actions write or edit are
-  /// always probed as well.
+  /// Whether {@link #check} also needs the states of the files that the actions write or edit.
+  default boolean comparesFiles() {
+    return true;
+  }
+
+  /// Returns the other probes that {@link #check} needs.
   default List<Probe> probes(NodeSpec node) {
     return List.of();
   }

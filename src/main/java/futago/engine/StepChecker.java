@@ -5,6 +5,7 @@ import futago.command.UnansweredProbeException;
 import futago.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ final class StepChecker {
   private final RunContext context;
   private final FactReader reader;
 
-  private Map<String, Facts> facts = Map.of();
+  private final Map<String, Facts> facts = new HashMap<>();
 
   /// Creates an instance that has no results yet.
   StepChecker(Plan plan, Confirmations confirmations, RunContext context, RunCounter counter) {
@@ -29,15 +30,26 @@ final class StepChecker {
     this.reader = new FactReader(plan, context);
   }
 
-  /// Runs the probes of these steps on all of their hosts. The results replace the previous ones
-  /// only if every host answers.
+  /// Discards the results, because the nodes might have changed.
+  void forget() {
+    facts.clear();
+  }
+
+  /// Runs those probes of these steps that have no valid result, on all of their hosts. The results
+  /// are kept only if every host answers.
   FanOut.Gathered<Facts> probe(List<Step> steps) {
     FanOut.Gathered<Facts> gathered =
-        context.fanOut().onAll(plan.hostsOf(steps), node -> reader.read(steps, node));
+        context
+            .fanOut()
+            .onAll(plan.hostsOf(steps), node -> reader.read(steps, node, factsOf(node)));
     if (gathered.succeeded()) {
-      facts = gathered.results();
+      facts.putAll(gathered.results());
     }
     return gathered;
+  }
+
+  private Facts factsOf(NodeSpec node) {
+    return facts.getOrDefault(node.name(), new Facts(node.name(), Map.of()));
   }
 
   /// Returns the states of a step on each of its nodes. The step must be among those last probed.

@@ -107,8 +107,13 @@ final class StepLoop {
   /// conflict, for example if a file system is mounted between two commands of one probe.
   private Optional<OutcomeBuilder> reprobeIfConflict(int from, int until) {
     return answers.hasUnconfirmedConflict(steps.subList(from, until))
-        ? probe(from, until)
+        ? reprobe(from, until)
         : Optional.empty();
+  }
+
+  private Optional<OutcomeBuilder> reprobe(int from, int until) {
+    answers.forget();
+    return probe(from, until);
   }
 
   private Optional<OutcomeBuilder> probe(int from, int until) {
@@ -151,7 +156,7 @@ final class StepLoop {
     List<NodeSpec> todo = todo(step, states);
     if (needsLocks && !context.locks().areAcquired() && refusals.isEmpty() && !todo.isEmpty()) {
       // Probe again, because another run might have changed the nodes before they were locked.
-      return lock(step).or(() -> probe(index, index + 1)).or(() -> runStep(index));
+      return lock(step).or(() -> reprobe(index, index + 1)).or(() -> runStep(index));
     }
     Instant start = announce(step, states);
     reportReplacedLocks(step);
@@ -163,6 +168,7 @@ final class StepLoop {
       finished(step, StepOutcome.SATISFIED, start);
       return Optional.empty();
     }
+    answers.forget();
     probedUntil = index + 1;
     batchSize = 1;
     return apply(step, states, todo, start);

@@ -5,7 +5,7 @@ import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.spec.NodeSpec;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -30,15 +30,28 @@ public final class NodeSurvey {
   public static SequencedMap<NodeSpec, String> run(
       ClusterContext cluster, Function<NodeSpec, Run> script, String failure)
       throws RemoteException, InterruptedException {
-    List<NodeSpec> nodes = cluster.spec().nodes();
-    var tasks = new ArrayList<Callable<String>>();
-    for (NodeSpec node : nodes) {
-      RemoteNode remote = cluster.nodes().get(node.name());
-      tasks.add(() -> outputOf(remote, script.apply(node), failure));
+    var connections = new HashMap<NodeSpec, RemoteNode>();
+    for (NodeSpec node : cluster.spec().nodes()) {
+      connections.put(node, cluster.nodes().get(node.name()));
     }
+    return inParallel(
+        cluster.spec().nodes(),
+        node -> outputOf(connections.get(node), script.apply(node), failure));
+  }
+
+  /// Reads something from one node.
+  public interface Query<T> {
+    T on(NodeSpec node) throws RemoteException, InterruptedException;
+  }
+
+  /// Returns the result of each node, in the given order.
+  public static <T> SequencedMap<NodeSpec, T> inParallel(List<NodeSpec> nodes, Query<T> query)
+      throws RemoteException, InterruptedException {
+    List<Callable<T>> tasks =
+        nodes.stream().<Callable<T>>map(node -> () -> query.on(node)).toList();
     try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<String>> results = executor.invokeAll(tasks);
-      var outputs = new LinkedHashMap<NodeSpec, String>();
+      List<Future<T>> results = executor.invokeAll(tasks);
+      var outputs = new LinkedHashMap<NodeSpec, T>();
       for (int i = 0; i < nodes.size(); i++) {
         outputs.put(nodes.get(i), results.get(i).get());
       }
@@ -47,7 +60,12 @@ public final class NodeSurvey {
       if (e.getCause() instanceof RemoteException remote) {
         throw remote;
       }
-      throw new IllegalStateException(e);
+      if (e.getCause() instanceof InterruptedException interrupted) {
+        throw interrupted;
+      }
+      throw e.getCause() instanceof RuntimeException unexpected
+          ? unexpected
+          : new IllegalStateException(e);
     }
   }
 

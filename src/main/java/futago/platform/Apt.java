@@ -41,19 +41,35 @@ record Apt(String environment) implements PackageManager {
 
   @Override
   public List<Action> install(List<String> packages) {
+    return List.of(finishInterruptedInstallation(), installCommand("", packages));
+  }
+
+  /// Installed packages keep their versions, because nothing would restart their services.
+  @Override
+  public List<Action> installStopped(List<String> packages) {
+    var offline = new Apt(environment + " " + Systemd.OFFLINE);
     return List.of(
-        new OnlyIf(
-            Message.of("platform.apt.interrupted"),
-            Run.script("broken=$(dpkg --audit) || exit 2; [ -n \"$broken\" ]"),
-            List.of(apt("dpkg --configure -a --force-confdef --force-confold"))),
-        // Progress uses a separate file descriptor: apt closes it for maintainer scripts, and
-        // adduser fails if standard output is closed.
-        apt(
-            "apt-get -q -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0 -o APT::Status-Fd=3"
-                + " -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold"
-                + " -y --no-install-recommends install "
-                + String.join(" ", packages)
-                + " 3>&1"));
+        finishInterruptedInstallation(),
+        offline.installCommand(" -o APT::Get::Upgrade=false", packages));
+  }
+
+  private Action finishInterruptedInstallation() {
+    return new OnlyIf(
+        Message.of("platform.apt.interrupted"),
+        Run.script("broken=$(dpkg --audit) || exit 2; [ -n \"$broken\" ]"),
+        List.of(apt("dpkg --configure -a --force-confdef --force-confold")));
+  }
+
+  /// Progress uses a separate file descriptor: apt closes it for maintainer scripts, and adduser
+  /// fails if standard output is closed.
+  private Run installCommand(String options, List<String> packages) {
+    return apt(
+        "apt-get -q -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0 -o APT::Status-Fd=3"
+            + " -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold"
+            + options
+            + " -y --no-install-recommends install "
+            + String.join(" ", packages)
+            + " 3>&1");
   }
 
   @Override

@@ -55,7 +55,7 @@ final class DebianDisks implements Disks {
             "! systemctl cat futago-loop.service >/dev/null 2>&1 || systemctl disable --now"
                 + " futago-loop.service"),
         FileScripts.restore(UNIT),
-        Run.asRoot("systemctl", "daemon-reload"));
+        Services.RELOAD_UNITS);
   }
 
   @Override

@@ -16,6 +16,11 @@ public interface PackageManager {
   /// Installs packages without prompting, after waiting for any other package manager to finish.
   List<Action> install(List<String> packages);
 
+  /// Like [#install], but the packages do not start their services.
+  default List<Action> installStopped(List<String> packages) {
+    return install(packages);
+  }
+
   /// Returns the name of the package manager's executable.
   String program();
 

@@ -22,6 +22,9 @@ public interface Services {
   /// status 1 if it is neither. The fragment must come last in its script.
   String isActiveOrEnabled(String service);
 
+  /// Makes systemd read all unit files and drop-ins again.
+  Run RELOAD_UNITS = Run.asRoot("systemctl", "daemon-reload");
+
   /// Defines `runs SERVICE`, which exits the script with status 2 if systemctl(1) prints no known
   /// state. It checks the output because an exit status could have any cause.
   String RUNS =

@@ -78,12 +78,17 @@ public final class ProbeRunner {
 
   private void runScript(ProbeScript script)
       throws RemoteException, InterruptedException, NotAnsweredException {
+    runScript(script, false);
+  }
+
+  private void runScript(ProbeScript script, boolean truncates)
+      throws RemoteException, InterruptedException, NotAnsweredException {
     List<String> printed = Collections.synchronizedList(new ArrayList<>());
     CommandResult result;
     try {
       result =
           node.run(
-              script.run(),
+              truncates ? script.truncating() : script.run(),
               (stream, line) -> {
                 if (stream == OutputListener.Stream.OUT && script.isEnd(line)) {
                   printed.add(line);
@@ -99,10 +104,12 @@ public final class ProbeRunner {
     Optional<Map<String, Answer>> all = script.answers(result.output(), result.error());
     if (all.isPresent()) {
       answers.putAll(all.get());
+    } else if (result.succeeded() && !truncates) {
+      runScript(script, true);
     } else if (result.succeeded() && script.probes().size() > 1) {
       // The combined answers exceeded the output limit, so split the script.
       for (ProbeScript half : script.halves()) {
-        runScript(half);
+        runScript(half, true);
       }
     } else {
       throw new NotAnsweredException(node.name(), result);

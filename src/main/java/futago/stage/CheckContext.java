@@ -81,7 +81,7 @@ public record CheckContext(NodeSpec node, Facts facts, Map<String, Facts> all) {
   }
 
   /// Returns satisfied if every file that these actions write or edit is up to date, and otherwise
-  /// names the first that is not. The engine always probes these files.
+  /// names the first that is not. These files are probed unless the step has a final rule.
   public StepState files(List<Action> actions) {
     for (Action action : actions) {
       if (action instanceof WriteFile file && !isSame(FileScripts.stateOf(file))) {

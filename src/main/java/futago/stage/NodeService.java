@@ -20,14 +20,22 @@ public record NodeService(PlanInput input, String name, String directory, List<S
   /// Starts the service, or restarts it if its files have changed.
   public StepBuilder start(StepBuilder step, String probeName) {
     Probe runs = Probe.yesOrNo(probeName, Services.RUNS + "runs " + name);
+    var actions = new ArrayList<Action>();
+    if (hasDropIns()) {
+      actions.add(Services.RELOAD_UNITS);
+    }
+    actions.add(input.platform().services().enable(name));
+    actions.add(input.platform().services().restart(name));
+    actions.add(started().recordDigest());
     return step.plannedIf(isPlanned())
         .probing(runs, started().probe())
         .doneWhen(context -> context.yes(runs) && started().isCurrent(context.facts()))
         .orMissing("stage.missing.guard", name)
-        .runs(
-            input.platform().services().enable(name),
-            input.platform().services().restart(name),
-            started().recordDigest());
+        .runs(actions);
+  }
+
+  private boolean hasDropIns() {
+    return paths.stream().anyMatch(path -> path.contains(".service.d/"));
   }
 
   public Run stop() {
@@ -40,7 +48,7 @@ public record NodeService(PlanInput input, String name, String directory, List<S
     var actions = new ArrayList<Action>();
     actions.add(started().clear());
     paths.reversed().forEach(path -> actions.add(FileScripts.restore(path)));
-    actions.add(Run.asRoot("systemctl", "daemon-reload"));
+    actions.add(Services.RELOAD_UNITS);
     return actions;
   }
 

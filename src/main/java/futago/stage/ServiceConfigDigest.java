@@ -26,7 +26,7 @@ public record ServiceConfigDigest(String service, List<String> files, String rea
     this(
         service,
         files,
-        "for file in %s; do [ ! -e $file ] || cat $file || exit; done"
+        "{ found=; for file in %s; do [ ! -e $file ] || found=\"$found $file\"; done; cat $found </dev/null; }"
             .formatted(String.join(" ", files)));
   }
 

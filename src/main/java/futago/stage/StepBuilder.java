@@ -41,6 +41,7 @@ public final class StepBuilder implements Step {
   private boolean involvesWitness;
   private boolean verifiesOnly;
   private boolean skippable;
+  private boolean hasFinalRule;
   private Function<NodeSpec, List<Probe>> probes = _ -> List.of();
   private Function<NodeSpec, List<Action>> actions = _ -> List.of();
   private Function<NodeSpec, List<Action>> cleanup = _ -> List.of();
@@ -172,7 +173,13 @@ public final class StepBuilder implements Step {
 
   /// Adds the final rule: the step is satisfied.
   public StepBuilder orDone() {
-    return doneWhen(_ -> true);
+    return otherwise(_ -> StepState.satisfied());
+  }
+
+  /// Adds the final rule, which always decides. The step's files are then not compared.
+  public StepBuilder otherwise(Function<CheckContext, StepState> state) {
+    hasFinalRule = true;
+    return rule(state.andThen(Optional::of));
   }
 
   /// Adds a rule: the step must be applied if the predicate holds.
@@ -196,7 +203,7 @@ public final class StepBuilder implements Step {
 
   /// Adds the final rule: the step must be applied, for the given reason.
   public StepBuilder orMissing(String why, Object... arguments) {
-    return missingIf(_ -> true, why, arguments);
+    return otherwise(context -> StepState.missing(why, context.resolveArguments(arguments)));
   }
 
   /// Adds the final rule: the step is applied whenever the run reaches it.
@@ -206,7 +213,7 @@ public final class StepBuilder implements Step {
 
   /// Adds the final rule: the step is in conflict. See {@link CheckContext#refused}.
   public StepBuilder orRefused(String found, Object... arguments) {
-    return rule(context -> context.refused(found, arguments));
+    return otherwise(context -> context.refused(found, arguments).orElseThrow());
   }
 
   /// Adds a custom rule, which returns a state, or empty to defer to the next rule.
@@ -302,6 +309,11 @@ public final class StepBuilder implements Step {
   @Override
   public boolean skippable() {
     return skippable;
+  }
+
+  @Override
+  public boolean comparesFiles() {
+    return !hasFinalRule;
   }
 
   @Override

@@ -40,6 +40,33 @@ class FileScriptsTest {
     assertThat(leftovers()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash", LocalShell.SIMULATED})
+  void anInventoryAnswersAsEachFilesOwnProbeOrNotAtAll(String name) throws Exception {
+    Path path = directory.resolve("two  'blanks' $x");
+    shell(name).run(FileScripts.write(text(path, NASTY, "0640")));
+    List<WriteFile> files =
+        List.of(
+            text(path, NASTY, "0640"),
+            text(path, NASTY, "0600"),
+            text(path, "other", "0640"),
+            text(directory.resolve("missing"), "", "0640"),
+            text(directory, "", "0640"));
+    var inventory = new FileInventory(files);
+
+    String listing = shell(name).ask(inventory.probe());
+
+    var answers = inventory.answers(new Facts.Answer(0, listing));
+    assertThat(files.subList(0, 4))
+        .map(file -> answers.get(FileScripts.stateOf(file).name()).output())
+        .containsExactly("same", "mode", "differs", "absent");
+    assertThat(answers).as("a directory is left to its own probe").hasSize(4);
+    assertThat(inventory.answers(new Facts.Answer(1, listing))).isEmpty();
+    assertThat(inventory.answers(new Facts.Answer(0, listing.replaceAll("[0-9a-f]{64}.*", ""))))
+        .as("with a silent sha256sum")
+        .hasSize(1);
+  }
+
   /// A temporary file stays behind if, for example, the host crashes during a write.
   @ParameterizedTest
   @ValueSource(strings = {"dash", "bash", LocalShell.SIMULATED})

@@ -54,12 +54,16 @@ class ProbeScriptTest {
   @ParameterizedTest
   @ValueSource(strings = {"dash", "bash", LocalShell.SIMULATED})
   void cutsALongAnswerOffAndKeepsItsStatus(String shell) {
-    Map<String, Answer> answers =
-        ask(
-                shell,
+    var script =
+        ProbeScript.of(
+            List.of(
                 probe("long", "head -c 3000000 /dev/zero | tr '\\0' x; exit 7"),
-                probe("next", "echo here"))
-            .orElseThrow();
+                probe("next", "echo here")));
+
+    LocalShell.Result result =
+        new LocalShell(shell, directory.resolve("kept")).run(script.truncating());
+
+    Map<String, Answer> answers = script.answers(result.output()).orElseThrow();
     assertThat(answers.get("long").status()).isEqualTo(7);
     assertThat(answers.get("long").output()).hasSize(ProbeScript.LONGEST_ANSWER);
     assertThat(answers).containsEntry("next", new Answer(0, "here"));

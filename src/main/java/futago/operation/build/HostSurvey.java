@@ -4,6 +4,7 @@ import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Shell;
 import futago.command.UnansweredProbeException;
+import futago.operation.NodeSurvey;
 import futago.operation.PlanningException;
 import futago.platform.Detection;
 import futago.platform.DrbdSeries;
@@ -111,10 +112,14 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
   /// @throws UnsupportedHostException if a node gives no valid answer
   public static HostSurvey take(ClusterSpec spec, Map<String, RemoteNode> connections)
       throws RemoteException, InterruptedException, UnsupportedHostException {
+    Map<NodeSpec, Facts> probed =
+        NodeSurvey.inParallel(
+            spec.nodes(),
+            node -> ProbeRunner.runOrFail(probes(spec, node), connections.get(node.name())));
     var facts = new HashMap<String, Facts>();
     for (NodeSpec node : spec.nodes()) {
       List<Probe> probes = probes(spec, node);
-      Facts answers = ProbeRunner.runOrFail(probes, connections.get(node.name()));
+      Facts answers = probed.get(node);
       try {
         // Skip the database probe, because an unresponsive database must not prevent an uninstall.
         probes.stream().filter(probe -> !probe.equals(Access.probe(spec))).forEach(answers::text);

@@ -10,6 +10,7 @@ import futago.command.WriteFile;
 import futago.engine.Step;
 import futago.platform.Firewall.Port;
 import futago.platform.Firewall.RuleSet;
+import futago.platform.Services;
 import futago.platform.Superuser;
 import futago.platform.program.Exporter;
 import futago.stage.CommonProbes;
@@ -135,6 +136,7 @@ public record Exporters(PlanInput input) {
                     + " dbname=postgres port="
                     + port()
                     + "\" /usr/bin/prometheus-postgres-exporter $ARGS\n"),
+            Services.RELOAD_UNITS,
             input.platform().services().enable(SERVICES.toArray(String[]::new)),
             input.platform().services().restart(SERVICES.toArray(String[]::new)),
             STARTED.recordDigest());

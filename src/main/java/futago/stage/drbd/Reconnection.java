@@ -68,7 +68,7 @@ final class Reconnection {
                     .formatted(SERVICE)),
             FileScripts.restore(UNIT),
             FileScripts.restore(SCRIPT),
-            Run.asRoot("systemctl", "daemon-reload"))
+            Services.RELOAD_UNITS)
         : List.of();
   }
 }

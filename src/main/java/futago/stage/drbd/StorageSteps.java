@@ -6,6 +6,7 @@ import futago.command.FileScripts;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.WriteFile;
+import futago.platform.Services;
 import futago.platform.program.StorageProgram;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -33,6 +34,7 @@ record StorageSteps(PlanInput input) {
     var actions = new ArrayList<Action>();
     actions.add(Run.asRoot("mkdir", "-p", "-m", "0755", StorageProgram.PARTS_DIRECTORY));
     actions.addAll(files());
+    actions.add(Services.RELOAD_UNITS);
     actions.add(input.platform().services().enable(timers));
     // The service verifies the disks only if that is due, as it is after the wrapper was added.
     actions.add(Run.asRoot("systemctl", "start", "--no-block", "futago-verify.service"));
@@ -86,7 +88,7 @@ record StorageSteps(PlanInput input) {
         Run.script(
             "[ ! -d \"$1\" ] || { rm -f \"$1\"/.futago.?????? && rmdir \"$1\"; }",
             StorageProgram.PARTS_DIRECTORY));
-    actions.add(Run.asRoot("systemctl", "daemon-reload"));
+    actions.add(Services.RELOAD_UNITS);
     return actions;
   }
 }

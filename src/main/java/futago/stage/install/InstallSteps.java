@@ -59,9 +59,10 @@ public final class InstallSteps {
         software.locales(postgresql.content().locales()),
         software.extensions(postgresql.content().extensions()),
         samePostgresUser(input),
-        packages.install("install.pacemaker", packages.cluster()),
+        packages.installStopped("install.pacemaker", packages.cluster()),
         // The module ships with Debian's kernel, but comes from ELRepo on Enterprise Linux.
-        packages.install(isDebian ? "install.drbd" : "install.drbd-with-module", packages.drbd()),
+        packages.installStopped(
+            isDebian ? "install.drbd" : "install.drbd-with-module", packages.drbd()),
         drbdModule(),
         packages.install("install.system", input.platform().systemPackages()),
         fenceAgents(),
@@ -193,7 +194,7 @@ public final class InstallSteps {
         .runs(actions);
   }
 
-  /// Stops the services that the packages started. Corosync starts with a single-host
+  /// Stops the services that the packages started or enabled. Corosync has a single-host
   /// configuration, and PostgreSQL and DRBD must be started by Pacemaker (slide
   /// "DRBDはPacemakerによって起動されるので").
   ///

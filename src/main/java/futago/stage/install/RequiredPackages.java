@@ -78,4 +78,9 @@ record RequiredPackages(PlanInput input) {
   StepBuilder install(String id, List<String> wanted) {
     return step(id, wanted).runs(input.platform().packages().install(wanted));
   }
+
+  /// The same for packages whose services are of no use with their default configuration.
+  StepBuilder installStopped(String id, List<String> wanted) {
+    return step(id, wanted).runs(input.platform().packages().installStopped(wanted));
+  }
 }

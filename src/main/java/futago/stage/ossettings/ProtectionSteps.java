@@ -46,7 +46,7 @@ record ProtectionSteps(PlanInput input) {
                     metadata(node),
                     isLoaded(input.act()),
                     isLoaded(input.sby())))
-        .rule(context -> Optional.of(state(context)))
+        .otherwise(this::state)
         .runs(this::queryStatus);
   }
 

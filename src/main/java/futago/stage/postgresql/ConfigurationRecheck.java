@@ -35,6 +35,9 @@ final class ConfigurationRecheck {
   }
 
   private static Stream<Probe> probes(Step step, NodeSpec node) {
+    if (!step.comparesFiles()) {
+      return step.probes(node).stream();
+    }
     Stream<Probe> files =
         step.actions(node).stream()
             .filter(EditFile.class::isInstance)

@@ -73,7 +73,7 @@ public final class Parameters {
         .probing(CommonProbes.resources(), server.probe())
         .rule(this::refuseRejected)
         .rule(server::refuseErrors)
-        .rule(this::state)
+        .otherwise(this::state)
         .runs(server.change(List.of(Server.ALTER_SYSTEM_FILE, Server.SETTINGS_FILE), edits()));
   }
 
@@ -97,24 +97,22 @@ public final class Parameters {
     return Optional.empty();
   }
 
-  private Optional<StepState> state(CheckContext context) {
+  private StepState state(CheckContext context) {
     ServerReport report = server.report(context.facts());
     if (!report.hasData()) {
-      return Optional.of(
-          context.managed()
-              ? StepState.satisfied()
-              : StepState.missing("stage.missing.database", input.dataDirectory()));
+      return context.managed()
+          ? StepState.satisfied()
+          : StepState.missing("stage.missing.database", input.dataDirectory());
     }
     // Settings that are pending a restart are left to the restart step.
     List<Change> changes =
         changes(report, name -> !isWritten(report, name) || awaitsReload(report, name));
     if (!changes.isEmpty()) {
-      return Optional.of(StepState.missing("change.value", Change.list(changes)));
+      return StepState.missing("change.value", Change.list(changes));
     }
-    return Optional.of(
-        report.hasUnloadedSettings()
-            ? StepState.missing("stage.missing.unconfirmed")
-            : StepState.satisfied());
+    return report.hasUnloadedSettings()
+        ? StepState.missing("stage.missing.unconfirmed")
+        : StepState.satisfied();
   }
 
   /// Returns the settings that are not in effect on the active node, for the comparison that

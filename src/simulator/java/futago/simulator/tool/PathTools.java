@@ -61,7 +61,7 @@ final class PathTools {
     }
     var disk = new Disk(call);
     return disk.each(
-        options.words(1),
+        options.words(),
         "cannot statx '%s'",
         path -> {
           FileEntry entry =
@@ -88,6 +88,7 @@ final class PathTools {
         yield Long.toString(entry.size());
       }
       case 'a' -> Integer.toOctalString(entry.mode());
+      case 'n' -> path;
       case 'U' -> entry.owner();
       case 'G' -> entry.group();
       case 'Y' -> Long.toString(entry.modified().getEpochSecond());

@@ -15,7 +15,7 @@ record Systemctl(ServiceTable table, Request request) {
     Request.install(
         machine,
         "systemctl",
-        "qnb quiet=q now=n no-block=b",
+        "qnbp: quiet=q now=n no-block=b",
         request -> new Systemctl(table, request).run());
   }
 
@@ -38,6 +38,8 @@ record Systemctl(ServiceTable table, Request request) {
       case "enable", "disable" -> install(verb, names);
       case "is-active" -> active(names);
       case "is-enabled" -> enabled(names);
+      // Simulated units are always up to date.
+      case "show" -> request.say("LoadState=loaded\nNeedDaemonReload=no");
       case "cat" -> cat(names);
       default -> request.refuse();
     };
