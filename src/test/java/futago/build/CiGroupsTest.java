@@ -47,7 +47,7 @@ class CiGroupsTest {
     }
 
     boolean selects(TaggedTest test) {
-      return tag.equals(test.tag())
+      return List.of(tag.split("\\|", -1)).contains(test.tag())
           && patterns.stream()
               .anyMatch(pattern -> !pattern.startsWith("!") && test.matches(pattern))
           && patterns.stream()
@@ -110,9 +110,7 @@ class CiGroupsTest {
 
   private static List<TestRun> runsOf(String script) throws IOException, InterruptedException {
     String text = Files.readString(Path.of(script));
-    // The sources might not be a Git clone.
-    String program =
-        "git() { :; }\n" + text.substring(0, text.lastIndexOf("run_parts ")) + PRINT_RUNS;
+    String program = text.substring(0, text.lastIndexOf("run_parts ")) + PRINT_RUNS;
     Process bash =
         new ProcessBuilder("bash", "-c", program, script).redirectErrorStream(true).start();
     String output = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -11,9 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -21,19 +19,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Tests alert delivery from a real cluster to a real mail server and web server, and prints how
 /// long each alert took.
 ///
-/// `-Dfutago.lab.name=NAME` uses a running lab and leaves it up. `-Dfutago.lab.away=PT1H` keeps the
-/// mail server down for that long.
+/// `-Dfutago.lab.away=PT1H` keeps the mail server down for that long.
 @Tag("lab")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
 class AlertLabTest {
   private static final Duration LONG = Duration.ofMinutes(25);
-  private static final Optional<String> GIVEN =
-      Optional.ofNullable(System.getProperty("futago.lab.name"));
   private static final String ALERTS =
       """
       {"prometheus": "192.168.137.9", "alerts": [{"mail": "nosudo@post.test", "by": "smtp://192.168.137.9", "user": "futago"},
@@ -62,6 +58,8 @@ class AlertLabTest {
   private static final String OPEN_PROBLEMS =
       "awk -F'\\t' 'NR > 1 && $2 != \"closed\" && $1 !~ /^channel:/' problems";
 
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.BACKUPS);
+
   private static LabCluster cluster;
   private static LabInspector inspector;
   private static LabNas nas;
@@ -69,28 +67,16 @@ class AlertLabTest {
 
   @BeforeAll
   static void startLab() throws Exception {
-    cluster = new LabCluster(GIVEN.orElse("alerts"));
+    cluster = LAB.cluster();
     inspector = new LabInspector(cluster);
     nas = new LabNas(cluster);
     post = new LabAlertReceiver(cluster);
-    if (GIVEN.isEmpty()) {
-      cluster.lab().down(false);
-      cluster.lab().up();
-    }
-  }
-
-  @AfterAll
-  static void removeLab() throws Exception {
-    if (GIVEN.isEmpty()) {
-      cluster.lab().down(false);
-    }
   }
 
   @Test
   @Order(1)
   void applySetsUpAlerts() throws Exception {
-    nas.setUp();
-    nas.futago(0, "apply", "--until", "backup");
+
     post.setUp();
     assertThat(futago(Map.of(), 2, "apply")).contains("FUTAGO_ALERT_1", "FUTAGO_ALERT_3");
     var wrong = new HashMap<>(SECRETS);

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -20,20 +19,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Tests backups of a real cluster through the CLI while a client writes. Every test after the
-/// first starts and ends with a healthy cluster and valid backups.
-///
-/// `-Dfutago.lab.name=NAME` uses a running lab and leaves it up.
+/// Tests backups of a real cluster through the CLI while a client writes. Every test starts and
+/// ends with a healthy cluster and valid backups.
 @Tag("backups")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
 class BackupLabTest {
   private static final Duration LONG = Duration.ofMinutes(10);
-  private static final Optional<String> GIVEN =
-      Optional.ofNullable(System.getProperty("futago.lab.name"));
   private static final String ORDERS =
       "SELECT count(*), md5(string_agg(o::text, $$,$$ ORDER BY n)) FROM orders o";
+
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.BACKUPS);
 
   private static LabCluster cluster;
   private static LabInspector inspector;
@@ -42,13 +40,9 @@ class BackupLabTest {
 
   @BeforeAll
   static void startLab() throws Exception {
-    cluster = new LabCluster(GIVEN.orElse("backups"));
+    cluster = LAB.cluster();
     inspector = new LabInspector(cluster);
     nas = new LabNas(cluster);
-    if (GIVEN.isEmpty()) {
-      cluster.lab().down(false);
-      cluster.lab().up();
-    }
   }
 
   @AfterEach
@@ -57,27 +51,6 @@ class BackupLabTest {
       client.get().close();
       log("the client waited " + client.get().longestGapMillis() + " ms at most");
     }
-  }
-
-  @AfterAll
-  static void removeLab() throws Exception {
-    if (StopAtFirstFailure.hasFailed(BackupLabTest.class)) {
-      cluster.keepEvidence();
-    }
-    if (GIVEN.isEmpty()) {
-      cluster.lab().down(false);
-    }
-  }
-
-  @Test
-  @Order(1)
-  void applySetsUpBackups() throws Exception {
-    nas.setUp();
-    assertThat(nas.futago(LabNas.KEY, "/srv/nas/typo", 3, "apply", "--from", "backup"))
-        .contains("On alice, the repository directory or its files are missing", "On bob, ");
-    assertThat(nas.futago(0, "apply")).contains("Verified: ");
-    assertThat(nas.futago(0, "apply", "--from", "backup")).doesNotContain("[ ok ]");
-    assertThat(nas.futago(0, "status")).contains("last verified on");
   }
 
   @Test

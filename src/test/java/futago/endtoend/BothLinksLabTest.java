@@ -2,46 +2,29 @@ package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Tests the loss of either network, and the isolation of the active node. The database must never
 /// run on both nodes, and no row may be lost. [PartitionLabTest] cuts both networks.
 class BothLinksLabTest extends DoubleFailure {
   private static final Duration OBSERVATION_TIME = Duration.ofSeconds(90);
-  private static List<LabProtection> before;
 
-  @BeforeAll
-  static void protectCluster() throws Exception {
-    before = cluster.protection();
-    if (before.isEmpty()) {
-      cluster.protect(List.of(LabProtection.NETWORK, LabProtection.FENCING));
-      succeeds("apply");
-      inspector.awaitHealthy(LONG);
-    }
-  }
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.WITNESSED);
 
-  @AfterAll
-  static void removeProtection() throws Exception {
-    if (before.isEmpty() && !StopAtFirstFailure.hasFailed(BothLinksLabTest.class)) {
-      cluster.protect(before);
-      succeeds("apply");
-      inspector.awaitHealthy(LONG);
-    }
+  BothLinksLabTest() {
+    super(LAB);
   }
 
   @Test
   @Order(1)
   void eitherNetworkCanFail() throws Exception {
-    assumeTrue(cluster.protection().contains(LabProtection.NETWORK));
     for (boolean first : List.of(true, false)) {
       String active = inspector.active();
       List<String> booted = boots();
@@ -64,7 +47,6 @@ class BothLinksLabTest extends DoubleFailure {
   @Test
   @Order(2)
   void anIsolatedActiveNodeStopsServing() throws Exception {
-    assumeTrue(cluster.protection().contains(LabProtection.WITNESS));
     String active = inspector.active();
     List<String> booted = boots();
     try (ClientRun client = startWriting(5)) {
@@ -83,7 +65,7 @@ class BothLinksLabTest extends DoubleFailure {
   }
 
   /// Asserts that at most one node is primary and that the client can write.
-  private static void watch(ClientRun client, Instant since) throws Exception {
+  private void watch(ClientRun client, Instant since) throws Exception {
     Instant end = Instant.now().plus(OBSERVATION_TIME);
     while (Instant.now().isBefore(end)) {
       isActiveOnAtMostOneNode();
@@ -93,15 +75,15 @@ class BothLinksLabTest extends DoubleFailure {
   }
 
   /// Returns each node's kernel boot ID. A node that is powered off has none.
-  private static List<String> boots() throws Exception {
+  private List<String> boots() throws Exception {
     return List.of(boot("alice"), boot("bob"));
   }
 
-  private static String boot(String node) throws Exception {
+  private String boot(String node) throws Exception {
     return cluster.runIfUp(node, "cat /proc/sys/kernel/random/boot_id");
   }
 
-  private static boolean isActiveOnAtMostOneNode() throws Exception {
+  private boolean isActiveOnAtMostOneNode() throws Exception {
     String both = drbd("alice") + drbd("bob");
     assertThat(both.split("ro:Primary/", -1)).as(both).hasSizeLessThanOrEqualTo(2);
     return true;

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,21 +20,20 @@ class DataSafetyLabTest {
   /// Only the start needs this program. With a broken `postgres`, the move would be refused.
   private static final String PG_CTL = "/usr/lib/postgresql/*/bin/pg_ctl";
 
+  @RegisterExtension static final LabFixture FIXTURE = new LabFixture(ClusterKind.UNPROTECTED);
+
   private static UpkeepLab lab;
   private static LabCluster cluster;
 
   @BeforeAll
-  static void buildCluster() throws Exception {
-    lab = new UpkeepLab();
+  static void startClient() throws Exception {
+    lab = new UpkeepLab(FIXTURE);
     cluster = lab.cluster;
-    if (lab.startNodes()) {
-      cluster.succeeds("apply", "--yes");
-    }
     lab.startClient();
   }
 
   @AfterAll
-  static void removeLab() throws Exception {
+  static void stopClient() throws Exception {
     lab.close();
   }
 

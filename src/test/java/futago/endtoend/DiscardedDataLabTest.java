@@ -8,10 +8,17 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Tests split-brain recovery: the operator discards one node's writes, and all other writes
 /// survive.
 class DiscardedDataLabTest extends DoubleFailure {
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.UNPROTECTED);
+
+  DiscardedDataLabTest() {
+    super(LAB);
+  }
+
   @Test
   @Order(1)
   void theNodeWithTheLatestDataIsPermanentlyLost() throws Exception {
@@ -81,7 +88,7 @@ class DiscardedDataLabTest extends DoubleFailure {
   /// Partitions the nodes and writes on each.
   ///
   /// @return a client that stopped before the partition, so that all its rows must survive
-  private static ClientRun causeSplitBrain() throws Exception {
+  private ClientRun causeSplitBrain() throws Exception {
     ClientRun client = startWriting(5);
     client.close();
     cluster.lab().links().partition(true, true);
@@ -94,7 +101,7 @@ class DiscardedDataLabTest extends DoubleFailure {
     return client;
   }
 
-  private static void assertRepairKeeps(String node, ClientRun client) throws Exception {
+  private void assertRepairKeeps(String node, ClientRun client) throws Exception {
     discardChangesOf(peerOf(node), client, Instant.EPOCH);
     assertThat(inspector.sql("SELECT node FROM side")).isEqualTo(node);
     inspector.sql("DROP TABLE side");

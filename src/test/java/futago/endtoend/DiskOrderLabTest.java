@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -15,12 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// A real cluster whose data disks change their names, while `cluster.json` keeps the old one. That
-/// name then belongs to another cluster's disk on alice, and to a blank disk on bob. With
-/// `-Dfutago.lab.builtBy=COMMAND`, an older release builds the cluster.
+/// name then belongs to another cluster's disk on alice, and to a blank disk on bob.
 @Tag("faults")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
@@ -31,39 +28,24 @@ class DiskOrderLabTest {
   private static final String NEW_NAME = "/dev/mapper/moved";
   private static final String LAST_WRITE_TO_OTHER_DISK = "sync; stat -c %y /other.img";
 
+  @RegisterExtension static final FaultLab LAB = new FaultLab();
+
   private static LabCluster cluster;
   private static LabInspector inspector;
   private static Path spec;
   private static List<String> otherDisks;
 
   @BeforeAll
-  static void build() throws Exception {
-    cluster = new LabCluster("order");
-    cluster.protect(List.of(LabProtection.NETWORK));
+  static void useLab() throws Exception {
+    cluster = LAB.cluster();
     inspector = new LabInspector(cluster);
-    boolean isRestored = LabSnapshot.restoreOrStartBlank(cluster.lab());
-    var json = (ObjectNode) JsonMapper.shared().readTree(Files.readString(cluster.spec()));
-    json.withObject("/drbd/disk").put("device", OLD_NAME);
-    spec = Files.writeString(cluster.spec().resolveSibling("order.json"), json.toPrettyString());
-    if (!isRestored) {
-      cluster.runOnBothOrFail(script("prepare-node.sh", "192.168.137.1"));
-      Path builder =
-          Path.of(System.getProperty("futago.lab.builtBy", LabCluster.COMMAND.toString()));
-      LabCluster.Result built = cluster.release(builder, LabCluster.words("apply", spec));
-      assertThat(built.status()).as(built.output()).isZero();
-      LabSnapshot.saveIfRequested(cluster.lab());
-    }
-    inspector.awaitHealthy(LONG);
-  }
-
-  @AfterAll
-  static void removeLab() throws Exception {
-    cluster.lab().down(false);
+    spec = LAB.spec();
   }
 
   @Test
   @Order(1)
   void aRunningClusterGetsTheProtectionWithoutADetach() throws Exception {
+    cluster.runOnBothOrFail("rm /var/lib/futago/data-disk");
     applyWithoutInterruption();
     assertThat(onBoth("cat /var/lib/futago/data-disk"))
         .allMatch(line -> line.matches("\\p{XDigit}{16} dm " + OLD_NAME))

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -19,25 +18,24 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// on the other. Each test prints its timings, and starts and ends with a healthy cluster.
 @Tag("safety")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith({StopAtFirstFailure.class, SafetyLab.class})
+@ExtendWith(StopAtFirstFailure.class)
 abstract class DoubleFailure {
-  static LabCluster cluster;
-  static LabInspector inspector;
+  final LabCluster cluster;
+  final LabInspector inspector;
 
   /// How long to watch for an unwanted failover. A permitted failover was measured at 30 s.
   static final Duration FAILOVER_WATCH_TIME = Duration.ofSeconds(100);
 
   static final Duration LONG = Duration.ofMinutes(10);
 
-  @BeforeAll
-  static void useLab() {
-    cluster = SafetyLab.cluster();
+  DoubleFailure(LabFixture lab) {
+    cluster = lab.cluster();
     inspector = new LabInspector(cluster);
   }
 
   /// Resolves a split brain by discarding the given node's changes, and asserts that the peer's
   /// rows all survive.
-  static void discardChangesOf(String node, ClientRun client, Instant since) throws Exception {
+  void discardChangesOf(String node, ClientRun client, Instant since) throws Exception {
     await(
         "DRBD refuses to connect",
         LONG,
@@ -55,56 +53,56 @@ abstract class DoubleFailure {
     inspector.awaitHealthy(LONG);
   }
 
-  static void succeeds(String command, String... more) throws Exception {
+  void succeeds(String command, String... more) throws Exception {
     cluster.succeeds(command, more);
   }
 
-  static void serveOnTheSecondNode() throws Exception {
+  void serveOnTheSecondNode() throws Exception {
     if (!inspector.active().equals("bob")) {
       succeeds("switchover", "--to", "bob", "--wait", "5m");
     }
   }
 
   /// Starts a client and waits until it has written the given number of rows.
-  static ClientRun startWriting(int rows) throws Exception {
+  ClientRun startWriting(int rows) throws Exception {
     ClientRun client = cluster.startClient();
     await("the client writes", LONG, () -> client.acknowledged().size() >= rows);
     return client;
   }
 
   /// Blocks only DRBD's port and waits until the active node has that many unreplicated rows.
-  static void writeWithoutReplication(ClientRun client, int rows) throws Exception {
+  void writeWithoutReplication(ClientRun client, int rows) throws Exception {
     cutReplication();
-    await("DRBD's handler forbids the takeover", LONG, DoubleFailure::hasFenceConstraint);
+    await("DRBD's handler forbids the takeover", LONG, this::hasFenceConstraint);
     int before = client.acknowledged().size();
     await("rows on one node", LONG, () -> client.acknowledged().size() >= before + rows);
   }
 
-  static void cutReplication() throws Exception {
+  void cutReplication() throws Exception {
     cluster.runOnBothOrFail(
         PacketDrops.begin("ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788"));
   }
 
-  static void restoreReplication() throws Exception {
+  void restoreReplication() throws Exception {
     cluster.runOnBothOrFail(PacketDrops.END);
   }
 
-  static void restoreReplication(String node) throws Exception {
+  void restoreReplication(String node) throws Exception {
     cluster.runOrFail(node, PacketDrops.END);
   }
 
-  static boolean hasFenceConstraint() throws Exception {
+  boolean hasFenceConstraint() throws Exception {
     return cluster
         .on(inspector.active(), "cibadmin --query --scope constraints")
         .contains("drbd-fence-by-handler-pgsql-ms_drbd");
   }
 
-  static String drbd(String node) throws Exception {
+  String drbd(String node) throws Exception {
     return cluster.runIfUp(node, "cat /proc/drbd");
   }
 
   /// Asserts that no node becomes active for longer than a failover would take.
-  static void assertNoNodeIsActive(ClientRun client) throws Exception {
+  void assertNoNodeIsActive(ClientRun client) throws Exception {
     int before = client.acknowledged().size();
     Instant end = Instant.now().plus(FAILOVER_WATCH_TIME);
     while (Instant.now().isBefore(end)) {
@@ -117,13 +115,12 @@ abstract class DoubleFailure {
   /// Waits for writes to resume and for the cluster to become healthy, then checks every row.
   ///
   /// @param repaired when the operator finished the corrective action
-  static void awaitRecovery(String name, ClientRun client, Instant repaired) throws Exception {
+  void awaitRecovery(String name, ClientRun client, Instant repaired) throws Exception {
     assertHealthyWithAllRows(awaitWritesResumed(name, client, repaired), client, repaired);
   }
 
   /// Waits until the client can write again, and reports how long that took.
-  static String awaitWritesResumed(String name, ClientRun client, Instant repaired)
-      throws Exception {
+  String awaitWritesResumed(String name, ClientRun client, Instant repaired) throws Exception {
     await("the client writes again", LONG, () -> client.servedSince(repaired).isPresent());
     Duration served = Duration.between(repaired, client.servedSince(repaired).orElseThrow());
     String said = "%s: served %d s after".formatted(name, served.toSeconds());
@@ -131,8 +128,7 @@ abstract class DoubleFailure {
     return said;
   }
 
-  static void assertHealthyWithAllRows(String name, ClientRun client, Instant repaired)
-      throws Exception {
+  void assertHealthyWithAllRows(String name, ClientRun client, Instant repaired) throws Exception {
     inspector.awaitHealthy(LONG);
     String whole = since(repaired);
     client.close();

@@ -34,7 +34,7 @@ class FailoverTest {
   static void buildCluster() throws Exception {
     assertThat(
             List.of("/usr/sbin/pacemakerd", "/usr/sbin/crm", "/usr/lib/postgresql/15/bin/initdb"))
-        .as("as .ci/run installs it")
+        .as("as .ci/full installs it")
         .allMatch(program -> Files.isExecutable(Path.of(program)));
     hosts = new TwoHosts();
     futago = new Futago(hosts);

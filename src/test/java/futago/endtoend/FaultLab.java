@@ -2,45 +2,35 @@ package futago.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.command.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.extension.AfterAllCallback;
-import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A real cluster in which tests can inject faults. It has a replication network and alerts, and
-/// neither fence devices nor a witness. Options:
-/// - `-Dfutago.lab.snapshot=NAME` uses a [LabSnapshot];
-/// - `-Dfutago.lab.builtBy=COMMAND` builds the cluster with an older `futago` first;
-/// - `-Dfutago.lab.reuse=NAME` leaves that lab up, and builds the cluster only if it is down.
-final class FaultLab implements BeforeAllCallback, AfterAllCallback {
-  private static final String REUSED = System.getProperty("futago.lab.reuse", "");
+/// neither fence devices nor a witness.
+final class FaultLab extends LabFixture {
   private static final String GATEWAY = "192.168.137.1";
 
   private static final String WEBHOOK_PORT = "8099";
-  private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(10);
 
-  private LabCluster cluster;
   private JsonLines webhook;
   private Optional<JsonLines> status = Optional.empty();
 
-  LabCluster cluster() {
-    return cluster;
+  FaultLab() {
+    super(ClusterKind.FAULTS);
   }
 
   /// Starts watching the status, if that has not been done.
   LabReports reports() throws Exception {
     if (status.isEmpty()) {
       ProcessBuilder watch =
-          cluster.background(LabCluster.words("status", spec(), "--watch", "--json"));
+          cluster().background(LabCluster.words("status", spec(), "--watch", "--json"));
       status = Optional.of(new JsonLines(watch, json -> json.path("health")));
     }
     return new LabReports(webhook, status.get());
@@ -51,7 +41,7 @@ final class FaultLab implements BeforeAllCallback, AfterAllCallback {
     return webhook.since(moment).stream().map(line -> line.json().path("text").asString()).toList();
   }
 
-  private void startWebhook() throws IOException {
+  static JsonLines startWebhook(LabCluster cluster) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> command =
         List.of(
@@ -61,47 +51,35 @@ final class FaultLab implements BeforeAllCallback, AfterAllCallback {
             AlertSink.class.getName(),
             GATEWAY,
             WEBHOOK_PORT);
-    webhook = new JsonLines(new ProcessBuilder(cluster.lab().insideCommand(command)), json -> json);
+    return new JsonLines(new ProcessBuilder(cluster.lab().insideCommand(command)), json -> json);
   }
 
   @Override
   public void beforeAll(ExtensionContext context) throws Exception {
-    cluster = new LabCluster(REUSED.isEmpty() ? "faults" : REUSED);
-    cluster.protect(List.of(LabProtection.NETWORK));
-    if (!REUSED.isEmpty() && cluster.lab().status().ready()) {
-      startWebhook();
-      return;
-    }
-    boolean isRestored = LabSnapshot.restoreOrStartBlank(cluster.lab());
-    startWebhook();
-    if (!isRestored) {
-      build();
-    }
-    new LabInspector(cluster).awaitHealthy(BOOT_TIMEOUT);
-    if (isRestored) {
-      apply();
+    super.beforeAll(context);
+    webhook = startWebhook(cluster());
+    if (LabCluster.OLDER_RELEASE.isPresent()) {
+      LabCluster.Result result = cluster().futago(LabCluster.words("apply", spec(), "--yes"));
+      assertThat(result.status()).as(result.output()).isZero();
     }
   }
 
-  private void build() throws Exception {
-    String prepare = Files.readString(Path.of("src/test/resources/endtoend/prepare-node.sh"));
-    cluster.runOnBothOrFail(Shell.quote(List.of("sh", "-c", prepare, "prepare", GATEWAY)));
-    String older = System.getProperty("futago.lab.builtBy", "");
-    if (!older.isEmpty()) {
-      LabCluster.Result built = cluster.release(Path.of(older), LabCluster.words("apply", spec()));
-      assertThat(built.status()).as(built.output()).isZero();
+  static void build(LabCluster cluster) throws Exception {
+    var machines = new LabMachines(cluster.lab());
+    LabMachines.inParallel(
+        cluster.lab().settings().nodeNames(),
+        node -> machines.runScript(node, "prepare-node.sh", GATEWAY));
+    try (var _ = startWebhook(cluster)) {
+      cluster.build(spec(cluster), LabCluster.PASSWORDS);
     }
-    apply();
-    LabSnapshot.saveIfRequested(cluster.lab());
-  }
-
-  private void apply() throws Exception {
-    LabCluster.Result result = cluster.futago(LabCluster.words("apply", spec(), "--yes"));
-    assertThat(result.status()).as(result.output()).isZero();
   }
 
   /// Writes the cluster's `cluster.json`.
   Path spec() throws Exception {
+    return spec(cluster());
+  }
+
+  private static Path spec(LabCluster cluster) throws Exception {
     var spec = (ObjectNode) JsonMapper.shared().readTree(Files.readString(cluster.spec()));
     spec.withObject("/drbd/disk").put("device", "/dev/mapper/data");
     spec.putArray("alerts")
@@ -111,11 +89,9 @@ final class FaultLab implements BeforeAllCallback, AfterAllCallback {
   }
 
   @Override
-  public void afterAll(ExtensionContext context) throws Exception {
+  void stopClients() {
     status.ifPresent(JsonLines::close);
+    status = Optional.empty();
     Optional.ofNullable(webhook).ifPresent(JsonLines::close);
-    if (REUSED.isEmpty()) {
-      cluster.lab().down(false);
-    }
   }
 }

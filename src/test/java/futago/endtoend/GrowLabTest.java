@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,23 +26,24 @@ import tools.jackson.databind.node.ObjectNode;
 class GrowLabTest {
   private static final String MOUNT = "/mnt/pgsql-data";
 
+  @RegisterExtension static final LabFixture FIXTURE = new LabFixture(ClusterKind.BLANK);
+
   private static UpkeepLab lab;
   private static LabCluster cluster;
 
   @BeforeAll
   static void buildCluster() throws Exception {
-    lab = new UpkeepLab();
+    lab = new UpkeepLab(FIXTURE);
     cluster = lab.cluster;
     cluster.protect(List.of(LabProtection.NETWORK));
-    if (lab.startNodes()) {
-      lab.runScript("bob", "prepare-node.sh", "192.168.137.1");
-      lab.exitsWith(0, spec(1), "apply", "--yes");
-    }
+
+    lab.runScript("bob", "prepare-node.sh", "192.168.137.1");
+    lab.exitsWith(0, spec(1), "apply", "--yes");
     lab.startClient();
   }
 
   @AfterAll
-  static void removeLab() throws Exception {
+  static void stopClient() throws Exception {
     lab.close();
   }
 

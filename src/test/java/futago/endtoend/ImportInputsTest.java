@@ -1,35 +1,28 @@
 package futago.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Imports the shared inputs, which were written after known hazards, from real old servers.
+/// Imports our own inputs, which were written after known hazards, from real old servers.
 @Tag("import")
 class ImportInputsTest {
-  private static final Path INPUTS = Path.of("../shared/import");
+  private static final Path INPUTS = Path.of("src/test/resources/import/inputs");
   private static final Pattern VERSION = Pattern.compile("-- source: (\\S+)");
   private static final Pattern LOGIN = Pattern.compile("-- dump as: (\\w+):(\\S+)");
   private static final Pattern CHECK =
       Pattern.compile("-- check: (\\S+) (\\w+)(?::(\\S+))? \\| (.*)");
 
   @TempDir private Path home;
-
-  @BeforeEach
-  void needsTheInputs() {
-    assumeTrue(Files.isDirectory(INPUTS), "the inputs are not part of the repository");
-  }
 
   @ParameterizedTest
   @CsvSource(

@@ -11,8 +11,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -20,22 +18,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Imports in the lab: beside the old server on one of the nodes, and with Futago killed or the
-/// active node powered off at different moments. `-Dfutago.lab.reuse=NAME` keeps the lab between
-/// runs.
+/// active node powered off at different moments.
 @Tag("import")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
 class ImportLabTest {
-  private static final Optional<String> REUSED =
-      Optional.ofNullable(System.getProperty("futago.lab.reuse"));
   private static final String ON_ALICE = "postgresql://alice:5432";
   private static final String OLD_SERVER = "cd /; runuser -u postgres -- psql -XAtq -p 5432 ";
+
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.BLANK);
 
   private static LabCluster cluster;
   private static LabMachines machines;
@@ -51,12 +49,8 @@ class ImportLabTest {
 
   @BeforeAll
   static void startLab() throws Exception {
-    cluster = new LabCluster(REUSED.orElse("import"));
-    if (REUSED.isEmpty() || !cluster.lab().status().ready()) {
-      cluster.lab().down(false);
-      cluster.lab().up();
-      cluster.lab().addServices();
-    }
+    cluster = LAB.cluster();
+    cluster.lab().addServices();
     machines = new LabMachines(cluster.lab());
     var json =
         (ObjectNode)
@@ -70,17 +64,6 @@ class ImportLabTest {
     spec =
         Files.writeString(
             cluster.lab().files().directory().resolve("beside.json"), json.toPrettyString());
-  }
-
-  @AfterAll
-  static void stopLab() throws Exception {
-    if (StopAtFirstFailure.hasFailed(ImportLabTest.class)) {
-      cluster.keepEvidence();
-    }
-    if (REUSED.isEmpty()) {
-      machines.close();
-      cluster.lab().down(false);
-    }
   }
 
   private static String succeeds(String command, String... options) throws Exception {

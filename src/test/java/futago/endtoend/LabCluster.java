@@ -19,6 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 final class LabCluster {
   static final String PASSWORD = "lab canary Pa55 'word\" $HOME";
 
-  private static final Map<String, String> PASSWORDS =
+  static final Map<String, String> PASSWORDS =
       Map.of("FUTAGO_POSTGRES_PASSWORD", PASSWORD, "FUTAGO_FENCING_PASSWORD", "lab-switch");
 
   /// The exit status for a failure of ssh itself, as opposed to the remote command.
@@ -36,9 +37,13 @@ final class LabCluster {
   static final Path COMMAND = Path.of("target/futago/bin/futago").toAbsolutePath();
   static final Path KEPT = Path.of("target/lab").toAbsolutePath();
 
+  /// `-Dfutago.lab.builtBy=COMMAND` names the `futago` of an older release.
+  static final Optional<Path> OLDER_RELEASE =
+      Optional.ofNullable(System.getProperty("futago.lab.builtBy")).map(Path::of);
+
   private final Lab lab;
   private final Path state = KEPT.resolve("state");
-  private List<LabProtection> protection = LabProtection.requested();
+  private List<LabProtection> protection = List.of();
 
   /// @param name the lab name
   LabCluster(String name) throws Exception {
@@ -68,10 +73,6 @@ final class LabCluster {
     }
   }
 
-  List<LabProtection> protection() {
-    return protection;
-  }
-
   /// Sets the split-brain protections that `spec()` includes from now on.
   void protect(List<LabProtection> wanted) {
     protection = wanted;
@@ -90,9 +91,10 @@ final class LabCluster {
     return run(COMMAND, environment, arguments);
   }
 
-  /// Runs the `futago` command of another release.
-  Result release(Path program, String... arguments) throws IOException, InterruptedException {
-    return run(program, PASSWORDS, arguments);
+  /// Applies a spec with the older release if one is named, and otherwise with this one.
+  void build(Path spec, Map<String, String> environment) throws IOException, InterruptedException {
+    Result result = run(OLDER_RELEASE.orElse(COMMAND), environment, words("apply", spec, "--yes"));
+    assertThat(result.status()).as(result.output()).isZero();
   }
 
   Result run(Path program, Map<String, String> environment, String... arguments)
@@ -172,8 +174,8 @@ final class LabCluster {
     }
   }
 
-  /// Runs a shell command as root on a node and returns its trimmed output. It makes up to three
-  /// attempts, because a busy node can fail to accept SSH connections.
+  /// Runs a repeatable shell command as root on a node and returns its trimmed output. It makes up
+  /// to three attempts, because a busy node can fail to accept SSH connections.
   ///
   /// @throws UnreachableNodeError if SSH fails, so that no negative assertion passes on its message
   String on(String node, String command) throws Exception {
@@ -197,10 +199,11 @@ final class LabCluster {
     }
   }
 
-  /// Runs a shell command as root on a node, which must succeed.
-  void runOrFail(String node, String command) throws Exception {
+  /// Runs a shell command once as root on a node, and returns its trimmed output. It must succeed.
+  String runOrFail(String node, String command) throws Exception {
     Result result = local(Map.of(), lab.sshCommand(node, List.of(command)));
     assertThat(result.status()).as(node + ": " + command + "\n" + result.output()).isZero();
+    return result.output().strip();
   }
 
   /// Runs a shell command as root on both nodes and asserts that it succeeds.

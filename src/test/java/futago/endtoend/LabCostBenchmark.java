@@ -1,21 +1,29 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.log;
+import static futago.endtoend.RunningApplication.RECOVERY_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/// Measures `apply` on new lab nodes, with backups and alerts, and then the idle nodes' CPU time.
-/// `-Dfutago.lab.builtBy=COMMAND` measures that release first, for comparison.
+/// Measures `apply` in the lab: a new cluster with backups and alerts, a run with nothing to
+/// change, and one that adds fencing. `-Dfutago.lab.builtBy=COMMAND` also measures that release,
+/// `-Dfutago.idle=true` the CPU time of the idle nodes, and `-Dfutago.powerCuts=N` that many
+/// failovers.
 @Tag("benchmark")
 class LabCostBenchmark {
+  private static final int POWER_CUTS = Integer.getInteger("futago.powerCuts", 0);
+
   /// The alert service checks more often for two minutes after its start.
   private static final Duration SETTLING = Duration.ofSeconds(130);
 
@@ -33,11 +41,8 @@ class LabCostBenchmark {
 
   @Test
   void applyAndIdleNodes() throws Exception {
-    var programs = new ArrayList<Path>();
-    Optional.ofNullable(System.getProperty("futago.lab.builtBy"))
-        .map(Path::of)
-        .ifPresent(programs::add);
-    programs.add(LabCluster.COMMAND);
+    var programs = new ArrayList<>(List.of(LabCluster.COMMAND));
+    LabCluster.OLDER_RELEASE.ifPresent(programs::add);
     for (Path program : programs) {
       var cluster = new LabCluster("cost");
       try {
@@ -51,10 +56,54 @@ class LabCostBenchmark {
   }
 
   private static void measure(LabCluster cluster, Path program, Path spec) throws Exception {
-    LabCluster.Result built =
+    apply(cluster, program, spec, "a new cluster");
+    assertThat(apply(cluster, program, spec, "nothing to change")).contains("Nothing to do");
+    if (Boolean.getBoolean("futago.idle")) {
+      measureIdleNodes(cluster, program);
+    }
+    cluster.protect(List.of(LabProtection.FENCING));
+    var fenced = (ObjectNode) JsonMapper.shared().readTree(cluster.spec());
+    fenced.setAll(((ObjectNode) JsonMapper.shared().readTree(spec)).retain("backup", "alerts"));
+    apply(cluster, program, Files.writeString(spec, fenced.toPrettyString()), "adding fencing");
+    if (POWER_CUTS > 0) {
+      measureFailovers(cluster, program);
+    }
+  }
+
+  /// The fence device powers the node on again.
+  private static void measureFailovers(LabCluster cluster, Path program) throws Exception {
+    var inspector = new LabInspector(cluster);
+    var seconds = new Samples();
+    try (ClientRun client = cluster.startClient()) {
+      for (int count = 0; count < POWER_CUTS; count++) {
+        inspector.awaitHealthy(RECOVERY_TIMEOUT);
+        awaitWrites(client);
+        Instant cut = Instant.now();
+        cluster.lab().powerOff(inspector.active());
+        awaitWrites(client);
+        seconds.add(client.outageSince(cut).orElseThrow().toMillis() / 1000.0);
+      }
+      inspector.assertNothingIsLost(client);
+    }
+    log("measured: %s: a failover took %s s".formatted(program, seconds));
+  }
+
+  private static void awaitWrites(ClientRun client) throws Exception {
+    Instant now = Instant.now();
+    LabCluster.await(
+        "the client writes", RECOVERY_TIMEOUT, () -> client.acknowledgedSince(now).size() > 20);
+  }
+
+  private static String apply(LabCluster cluster, Path program, Path spec, String task)
+      throws Exception {
+    LabCluster.Result result =
         cluster.run(program, RecommendedCluster.SECRETS, LabCluster.words("apply", spec));
-    assertThat(built.status()).as(built.output()).isZero();
-    log("measured: %s: apply took %d s".formatted(program, built.duration().toSeconds()));
+    assertThat(result.status()).as(result.output()).isZero();
+    log("measured: %s: %s took %d s".formatted(program, task, result.duration().toSeconds()));
+    return result.output();
+  }
+
+  private static void measureIdleNodes(LabCluster cluster, Path program) throws Exception {
     String active = new LabInspector(cluster).active();
     TimeUnit.SECONDS.sleep(SETTLING.toSeconds());
     LabMachines.inParallel(

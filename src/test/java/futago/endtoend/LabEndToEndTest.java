@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Tests a cluster's life cycle on two real virtual machines through the CLI. It covers the build,
 /// an idempotent rerun, switchover, failover under a writing client, rejoin, a drill, removal and a
@@ -33,15 +33,15 @@ class LabEndToEndTest {
   private static final String SET_MAINTENANCE =
       "crm_attribute --type crm_config --name maintenance-mode --update %b";
 
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.BLANK);
+
   private static LabCluster cluster;
   private static LabInspector inspector;
 
   @BeforeAll
   static void startLab() throws Exception {
-    cluster = new LabCluster("ci");
+    cluster = LAB.cluster();
     inspector = new LabInspector(cluster);
-    cluster.lab().down(false);
-    cluster.lab().up();
   }
 
   /// Expected changes from new accounts, new libraries and chrony replacing timesyncd.
@@ -58,14 +58,6 @@ class LabEndToEndTest {
 
   /// Each node's inventory before the first change.
   private static final Map<String, Set<String>> found = new java.util.TreeMap<>();
-
-  @AfterAll
-  static void removeLab() throws Exception {
-    if (StopAtFirstFailure.hasFailed(LabEndToEndTest.class)) {
-      cluster.keepEvidence();
-    }
-    cluster.lab().down(false);
-  }
 
   @Test
   @Order(1)
@@ -302,12 +294,6 @@ class LabEndToEndTest {
 
     assertThat(cluster.succeeds("history").output())
         .contains("PostgreSQL failed on", "lost the client network");
-  }
-
-  @Test
-  @Order(12)
-  void aStandbyThatWasBehindCatchesUpAfterOfflineGrowth() throws Exception {
-    new OfflineGrowth(cluster).assertThatTheStandbyCatchesUp();
   }
 
   @Test

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -24,13 +23,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Builds a cluster on two real nodes while injecting faults and killing `futago` a dozen times.
 /// Each fault must be diagnosed, and the result must match an uninterrupted `apply`. That baseline
 /// comes from {@link LabEndToEndTest} or is built at the end.
 ///
-/// `-Dfutago.lab.name=NAME` uses a running lab with fresh nodes and leaves it up. `-Dfutago.seed=N`
-/// repeats the kill points of an earlier run.
+/// `-Dfutago.seed=N` repeats the kill points of an earlier run.
 @Tag("labguard")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
@@ -41,32 +40,20 @@ class LabGuardTest {
   /// A resumed step has less left to do, so the full delays would let many runs finish.
   private static final double KILL_PACE = 2;
 
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.BLANK);
+
   private static LabCluster cluster;
-  private static boolean own;
+
   private static List<KillSchedule.Kill> kills;
   private static int killed;
 
   @BeforeAll
   static void startLab() throws Exception {
-    own = System.getProperty("futago.lab.name") == null;
-    cluster = new LabCluster(System.getProperty("futago.lab.name", "guard"));
-    if (own) {
-      cluster.lab().down(false);
-      cluster.lab().up();
-    }
+
+    cluster = LAB.cluster();
     long seed = Long.getLong("futago.seed", new Random().nextLong());
     kills = KillSchedule.draw(new Random(seed), KILL_COUNT);
     log("-Dfutago.seed=" + seed + ": " + kills);
-  }
-
-  @AfterAll
-  static void removeLab() throws Exception {
-    if (StopAtFirstFailure.hasFailed(LabGuardTest.class)) {
-      cluster.keepEvidence();
-    }
-    if (own) {
-      cluster.lab().down(false);
-    }
   }
 
   private static List<String> apply(List<String> more) {
@@ -284,7 +271,7 @@ class LabGuardTest {
   @Order(11)
   void theNodesMatchTheBaseline() throws Exception {
     if (!Files.exists(cluster.baselineOf("bob"))) {
-      assertThat(own).as("what an undisturbed run makes is kept by LabEndToEndTest").isTrue();
+
       cluster.lab().down(false);
       cluster.lab().up();
       FutagoRun undisturbed = start(apply(List.of()));

@@ -5,6 +5,7 @@ import static futago.endtoend.LabCluster.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.stream.Collectors;
 
 /// Inspects the cluster's state directly on the lab's nodes.
 record LabInspector(LabCluster cluster) {
+  private static final String PSQL = "cd /; runuser -u postgres -- psql -XAt -v ON_ERROR_STOP=1 ";
+
   /// Returns the node that has the replicated file system mounted, or an empty string.
   String active() throws Exception {
     for (String node : List.of("alice", "bob")) {
@@ -26,7 +29,14 @@ record LabInspector(LabCluster cluster) {
 
   /// Waits until the cluster is healthy.
   void awaitHealthy(Duration deadline) throws Exception {
-    await("both nodes are healthy", deadline, this::isHealthy);
+    // The first part waits on the node, because frequent logins would slow its recovery.
+    String waitForDrbd =
+        "timeout 15 sh -c 'until grep -qs Primary.*UpToDate/UpToDate /proc/drbd; do sleep 1; done'"
+            + " && echo ready";
+    await(
+        "both nodes are healthy",
+        deadline,
+        () -> cluster.on("alice", waitForDrbd).equals("ready") && isHealthy());
   }
 
   /// Whether both nodes are online and in sync, and nothing blocks a failover.
@@ -48,10 +58,28 @@ record LabInspector(LabCluster cluster) {
         && !seen.contains("Failed Resource Actions");
   }
 
-  /// Runs SQL on the active node and returns the output.
+  /// Runs SQL once in the database `app`, and returns the output. It fails if `psql` does.
   String sql(String sql) throws Exception {
-    return cluster.on(
-        active(), "cd /; runuser -u postgres -- psql -XAt -d app -c " + Shell.quote(sql));
+    return sqlIn("app", sql);
+  }
+
+  String sqlIn(String database, String sql) throws Exception {
+    return cluster.runOrFail(
+        requireActive(), PSQL + Shell.quote(List.of("-d", database, "-c", sql)));
+  }
+
+  /// Runs the statements of these files, which must all succeed.
+  void load(String database, List<Path> files) throws Exception {
+    var machines = new LabMachines(cluster.lab());
+    for (Path file : files) {
+      machines.run(requireActive(), PSQL + "-q -d " + Shell.quote(database), file);
+    }
+  }
+
+  private String requireActive() throws Exception {
+    String active = active();
+    assertThat(active).as("the active node").isNotEmpty();
+    return active;
   }
 
   /// Asserts that every acknowledged row exists.

@@ -16,6 +16,7 @@ record LabNas(LabCluster cluster) {
   static final String KEY = "7Q2M-K9XD-4TRB-W6HC-0NZF-1VGJ-8PYS";
   static final String DIRECTORY = "/srv/nas/pg";
   static final ZoneId ZONE = ZoneId.of("Asia/Tokyo");
+  static final boolean IS_HOST = "host".equals(System.getProperty("futago.lab.repository"));
   private static final String ADDRESS = "192.168.137.9";
   private static final String INSTALL =
       "dpkg -s %1$s >/dev/null || apt-get -qy --no-install-recommends install %1$s";
@@ -25,7 +26,7 @@ record LabNas(LabCluster cluster) {
   }
 
   boolean runsPgbackrest() {
-    return "host".equals(System.getProperty("futago.lab.repository"));
+    return IS_HOST;
   }
 
   boolean isShare() {
@@ -34,9 +35,9 @@ record LabNas(LabCluster cluster) {
 
   void setUp() throws Exception {
     cluster.lab().addWitness();
-    run(
-        "mountpoint -q /srv/nas || { mkfs.ext4 -q -m 0 /dev/vdb && mount -m /dev/vdb /srv/nas && install -d -m 777 -o nosudo %s; }"
-            .formatted(DIRECTORY));
+    run("mkfs.ext4 -q -m 0 -L nas /dev/vdb && mount -m /dev/vdb /srv/nas");
+    run("echo 'LABEL=nas /srv/nas ext4 defaults 0 0' >>/etc/fstab");
+    run("install -d -m 777 -o nosudo " + DIRECTORY);
     if (runsPgbackrest()) {
       run(INSTALL.formatted("pgbackrest"));
     }

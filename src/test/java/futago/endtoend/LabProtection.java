@@ -4,13 +4,11 @@ import futago.practice.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The split-brain protections that a test can combine, as in
-/// `-Dfutago.lab.protection=NETWORK,FENCING,WITNESS`.
+/// The split-brain protections that a test can combine.
 enum LabProtection {
   /// A dedicated replication network.
   NETWORK,
@@ -18,15 +16,6 @@ enum LabProtection {
   FENCING,
   /// A quorum device on the third machine.
   WITNESS;
-
-  /// Returns the protections named in the system property, if any.
-  static List<LabProtection> requested() {
-    String names = System.getProperty("futago.lab.protection", "");
-    return Arrays.stream(names.split(","))
-        .filter(name -> !name.isEmpty())
-        .map(LabProtection::valueOf)
-        .toList();
-  }
 
   /// Writes a `cluster.json` with exactly the given protections.
   static Path spec(Lab lab, List<LabProtection> wanted, Path directory) throws IOException {

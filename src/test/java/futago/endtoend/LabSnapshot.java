@@ -1,34 +1,78 @@
 package futago.endtoend;
 
-import futago.practice.lab.Lab;
-import futago.practice.lab.LabException;
-import java.util.Optional;
+import futago.practice.lab.LabHome;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
-/// The snapshot of a built cluster that `-Dfutago.lab.snapshot=NAME` names. The first test saves
-/// it, and later tests start from it instead of building the same cluster again.
+/// Names the snapshots of built clusters, so that a test never starts from what other sources have
+/// built. `-Dfutago.lab.snapshot=NAME` keeps the snapshots of that name across changes instead.
 final class LabSnapshot {
-  private static final Optional<String> NAME =
-      Optional.ofNullable(System.getProperty("futago.lab.snapshot"));
+  private static final String PREFIX = "test-";
 
   private LabSnapshot() {}
 
-  /// Removes the lab and starts it again, from the snapshot if that exists.
-  ///
-  /// @return false if the nodes are blank
-  static boolean restoreOrStartBlank(Lab lab) throws LabException, InterruptedException {
-    lab.down(false);
-    if (NAME.isPresent() && lab.hasSnapshot(NAME.get())) {
-      lab.upFrom(NAME.get());
-      return true;
+  static String nameOf(ClusterKind kind) throws Exception {
+    String chosen = System.getProperty("futago.lab.snapshot");
+    var name = new StringBuilder(chosen == null ? currentPrefix() : chosen);
+    name.append('-').append(kind.name().toLowerCase(Locale.ROOT));
+    if (kind == ClusterKind.BACKUPS && LabNas.IS_HOST) {
+      name.append("-host");
     }
-    lab.up();
-    return false;
+    if (LabCluster.OLDER_RELEASE.isPresent()) {
+      name.append('-').append(digest(List.of(librariesOf(LabCluster.OLDER_RELEASE.get()))));
+    }
+    return name.toString();
   }
 
-  /// Saves the snapshot if one is named, which reboots the machines.
-  static void saveIfRequested(Lab lab) throws LabException, InterruptedException {
-    if (NAME.isPresent()) {
-      lab.saveSnapshot(NAME.get());
+  /// Each snapshot takes several gigabytes.
+  static void deleteOutdated() throws Exception {
+    Path snapshots = LabHome.ofUser(System.getenv()).cache().resolve("snapshots");
+    String outdated = "[^/]+/(?!%s)%s[0-9-]{10}-.*".formatted(currentPrefix(), PREFIX);
+    for (Path path : walk(snapshots).reversed()) {
+      if (snapshots.relativize(path).toString().matches(outdated)) {
+        Files.delete(path);
+      }
+    }
+  }
+
+  /// Includes the date, because a cluster from an older snapshot would report its backups as
+  /// overdue.
+  private static String currentPrefix() throws Exception {
+    List<Path> inputs =
+        List.of(librariesOf(LabCluster.COMMAND), Path.of("src/test"), FilmDatabase.PAGILA);
+    return PREFIX + LocalDate.now(ZoneOffset.UTC) + "-" + digest(inputs);
+  }
+
+  private static Path librariesOf(Path command) {
+    return command.getParent().resolveSibling("lib");
+  }
+
+  private static String digest(List<Path> directories) throws Exception {
+    var digest = MessageDigest.getInstance("SHA-256");
+    for (Path directory : directories) {
+      for (Path file : walk(directory).stream().filter(Files::isRegularFile).toList()) {
+        digest.update(directory.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
+        digest.update(Files.readAllBytes(file));
+      }
+    }
+    return HexFormat.of().formatHex(digest.digest(), 0, 6);
+  }
+
+  private static List<Path> walk(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> paths = Files.walk(directory)) {
+      return paths.sorted().toList();
     }
   }
 }

@@ -3,7 +3,6 @@ package futago.endtoend;
 import static futago.endtoend.LabCluster.await;
 import static futago.endtoend.RunningApplication.RECOVERY_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import futago.practice.lab.SpareMachines;
 import java.time.Duration;
@@ -21,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Takes the recommended cluster through its life, while an application writes. After each step an
 /// independent client checks all rows, and `status` must agree with it. Each step needs only a
-/// healthy cluster, so it can run alone; see [RecommendedCluster] for snapshots.
+/// healthy cluster, so it can run alone.
 @Tag("lifecycle")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
@@ -54,35 +53,6 @@ class LifecycleLabTest {
     standby = CLUSTER.peerOf(active);
     serverStart = client.serverStartTime();
     start = Instant.now();
-  }
-
-  /// The client has the password of the old server, and the cluster was built with another.
-  @Test
-  @Order(0)
-  void importedDatabase() throws Exception {
-    assumeTrue(CLUSTER.imported().isPresent(), "the import is part of the build");
-    RecommendedCluster.Imported imported = CLUSTER.imported().get();
-    assertThat(imported.arrived()).containsAll(imported.acknowledged()).isNotEmpty();
-    assertThat(imported.output())
-        .contains(
-            "app equals its source",
-            "crm equals its source",
-            "A client has logged in",
-            "[backup.now]");
-
-    CLUSTER.lab().powerOff(active);
-
-    application.longestPauseSince(start);
-    assertThat(client.servingHost()).isEqualTo(standby);
-    assertThat(client.rowHashes()).isEqualTo(imported.sourceHashes());
-    application.assertHealthyAndComplete();
-    // This is the last alert about the outage. The next step expects no urgent ones.
-    await(
-        "an alert reports the move",
-        RECOVERY_TIMEOUT,
-        () ->
-            CLUSTER.alerts().stream()
-                .anyMatch(alert -> alert.contains("has moved from " + active)));
   }
 
   /// The login shell, the host names and the revoked catalog stay as they are for all later steps.

@@ -113,7 +113,7 @@ class PlannedStopLabTest {
     NodeSpec standby =
         lost.act().name().equals(CLUSTER.client().servingHost()) ? lost.sby() : lost.act();
     Path file = directory.resolve("cluster.json");
-    var laptop = new LabCluster(CLUSTER.lab().settings().name());
+    LabCluster laptop = CLUSTER.cluster();
 
     LabCluster.Result recovered =
         laptop.futagoWith(

@@ -24,19 +24,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Moves a cluster with every option to two new machines while a client writes. The first old node
 /// is destroyed, and the second is still running. Each test builds on the one before it.
-///
-/// `-Dfutago.lab.name=NAME` uses a running lab and leaves it up.
 @Tag("faults")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
 class ReplaceNodeLabTest {
-  private static final Optional<String> GIVEN =
-      Optional.ofNullable(System.getProperty("futago.lab.name"));
   private static final Duration DEADLINE = Duration.ofMinutes(15);
 
   /// Less than any restart or failover takes, but enough for a busy lab.
@@ -45,6 +42,8 @@ class ReplaceNodeLabTest {
   private static final String GATEWAY = "192.168.137.1";
   private static final String WEBHOOK_PORT = "8099";
   private static final String SERVER_START = "SELECT pg_postmaster_start_time()";
+
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.BACKUPS);
 
   private static LabCluster cluster;
   private static LabNas nas;
@@ -55,23 +54,10 @@ class ReplaceNodeLabTest {
 
   @BeforeAll
   static void buildTheCluster() throws Exception {
-    cluster = new LabCluster(GIVEN.orElse("replace"));
-    if (GIVEN.isEmpty()) {
-      cluster.lab().down(false);
-      cluster.lab().up();
-    }
+    cluster = LAB.cluster();
     machines = new LabMachines(cluster.lab());
     nas = new LabNas(cluster);
-    nas.setUp();
-    List<String> sink =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-cp",
-            System.getProperty("java.class.path"),
-            AlertSink.class.getName(),
-            GATEWAY,
-            WEBHOOK_PORT);
-    webhook = new JsonLines(new ProcessBuilder(cluster.lab().insideCommand(sink)), json -> json);
+    webhook = FaultLab.startWebhook(cluster);
 
     cluster.protect(List.of(LabProtection.values()));
     spec = (ObjectNode) JsonMapper.shared().readTree(Files.readString(nas.spec(LabNas.DIRECTORY)));
@@ -94,9 +80,8 @@ class ReplaceNodeLabTest {
     if (StopAtFirstFailure.hasFailed(ReplaceNodeLabTest.class)) {
       machines.keepEvidence();
     }
-    if (GIVEN.isEmpty()) {
+    if (machines != null) {
       machines.close();
-      cluster.lab().down(false);
     }
   }
 

@@ -2,16 +2,8 @@ package futago.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.command.Shell;
 import futago.text.TimestampParser;
-import java.io.ByteArrayOutputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.Optional;
-import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -19,20 +11,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Regression tests for restores that damaged the live database or gave a wrong result. They use
 /// the CLI in the Tokyo time zone.
 ///
-/// `-Dfutago.lab.name=NAME` uses a running lab and leaves it up. `-Dfutago.lab.builtBy=PATH` builds
-/// the cluster and takes the first backup with that `futago` release, and then upgrades it with
-/// `apply`.
+/// `-Dfutago.lab.builtBy=PATH` builds the cluster and takes the first backup with that `futago`
+/// release, and then upgrades it with `apply`.
 @Tag("backups")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
 class RestoreLabTest {
-  private static final Optional<String> GIVEN =
-      Optional.ofNullable(System.getProperty("futago.lab.name"));
-  private static final int PIECE_LENGTH = 30_000;
+
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.BACKUPS);
 
   private static LabCluster cluster;
   private static LabInspector inspector;
@@ -40,42 +31,12 @@ class RestoreLabTest {
 
   @BeforeAll
   static void startLab() throws Exception {
-    cluster = new LabCluster(GIVEN.orElse("backups"));
+    cluster = LAB.cluster();
     inspector = new LabInspector(cluster);
     nas = new LabNas(cluster);
-    if (GIVEN.isEmpty()) {
-      cluster.lab().down(false);
-      cluster.lab().up();
-    }
-    nas.setUp();
-  }
-
-  @AfterAll
-  static void removeLab() throws Exception {
-    if (GIVEN.isEmpty()) {
-      cluster.lab().down(false);
-    }
-  }
-
-  @Test
-  @Order(1)
-  void aFailingRepositoryDoesNotBlockTheCluster() throws Exception {
-    String older = System.getProperty("futago.lab.builtBy");
-    if (older != null) {
-      LabCluster.Result built =
-          cluster.run(
-              Path.of(older),
-              LabNas.environment(LabNas.KEY),
-              LabCluster.words("apply", nas.spec(LabNas.DIRECTORY)));
-      assertThat(built.status()).as(built.output()).isZero();
+    if (LabCluster.OLDER_RELEASE.isPresent()) {
       nas.futago(0, "apply");
-      return;
     }
-    assertThat(nas.futago(LabNas.KEY, "/srv/nas/typo", 3, "check"))
-        .contains("directory or its files are missing");
-    assertThat(nas.futago(LabNas.KEY, "/srv/nas/typo", 3, "apply")).contains("are NOT set up");
-    assertThat(inspector.sql("SELECT 1")).isEqualTo("1");
-    nas.futago(0, "apply");
   }
 
   @Test
@@ -130,7 +91,7 @@ class RestoreLabTest {
   void aDroppedDatabaseIsRestoredOnlyIfItFits() throws Exception {
     String active = inspector.active();
     inspector.sql("CREATE DATABASE shop");
-    sqlIn(
+    inspector.sqlIn(
         "shop", "CREATE TABLE orders AS SELECT n, md5(n::text) FROM generate_series(1, 300000) n");
     String moment = localTime();
     inspector.sql("DROP DATABASE shop");
@@ -144,7 +105,7 @@ class RestoreLabTest {
 
     cluster.runOrFail(active, "rm /mnt/pgsql-data/filler");
     assertThat(restore(0, "--to", moment, "--database", "shop")).contains("300000 restored");
-    assertThat(sqlIn("shop", "SELECT count(*) FROM orders")).isEqualTo("300000");
+    assertThat(inspector.sqlIn("shop", "SELECT count(*) FROM orders")).isEqualTo("300000");
   }
 
   @Test
@@ -169,9 +130,8 @@ class RestoreLabTest {
   void pagilaWithAnExpressionIndexAndAnAbsoluteIncludeIsRestoredInEveryWay() throws Exception {
     String active = inspector.active();
     inspector.sql("CREATE DATABASE pagila");
-    load("pagila", Path.of("../shared/samples/pagila/pagila-schema.sql"));
-    load("pagila", Path.of("../shared/samples/pagila/pagila-data.sql"));
-    sqlIn(
+    inspector.load("pagila", FilmDatabase.files());
+    inspector.sqlIn(
         "pagila",
         """
         CREATE EXTENSION unaccent;
@@ -188,15 +148,16 @@ class RestoreLabTest {
         .contains("Verified: ", "Not checked: pagila.public.c_f_unaccent_idx");
     String moment = localTime();
 
-    sqlIn("pagila", "DROP TABLE c");
+    inspector.sqlIn("pagila", "DROP TABLE c");
     assertThat(restore(0, "--to", moment, "--database", "pagila", "--table", "c"))
         .contains("Rows in public.c: 1 in the backup, 1 restored.");
     inspector.sql("DROP DATABASE pagila");
     assertThat(restore(0, "--to", moment, "--database", "pagila"))
         .contains("Rows in public.film: 1000 in the backup, 1000 restored.");
-    sqlIn("pagila", "DELETE FROM c");
+    inspector.sqlIn("pagila", "DELETE FROM c");
     restore(0, "--to", moment, "--everything", "--confirm", "pgha");
-    assertThat(sqlIn("pagila", "SELECT n FROM c WHERE f_unaccent(n) = 'a'")).isEqualTo("a");
+    assertThat(inspector.sqlIn("pagila", "SELECT n FROM c WHERE f_unaccent(n) = 'a'"))
+        .isEqualTo("a");
     restore(0, "--erase-replaced", "--confirm", "pgha");
   }
 
@@ -231,32 +192,6 @@ class RestoreLabTest {
   private static String repository() throws Exception {
     return cluster.on(
         "witness", "find " + LabNas.DIRECTORY + " -printf '%p %s %T@\\n' | sort | md5sum");
-  }
-
-  private static String sqlIn(String database, String sql) throws Exception {
-    return cluster.on(
-        inspector.active(),
-        "cd /; runuser -u postgres -- psql -XAt " + database + " -c " + Shell.quote(sql));
-  }
-
-  /// Sends the file in pieces, because the length of a command is limited.
-  private static void load(String database, Path file) throws Exception {
-    String active = inspector.active();
-    var compressed = new ByteArrayOutputStream();
-    try (var gzip = new GZIPOutputStream(compressed)) {
-      Files.copy(file, gzip);
-    }
-    String encoded = Base64.getEncoder().encodeToString(compressed.toByteArray());
-    for (int start = 0; start < encoded.length(); start += PIECE_LENGTH) {
-      String piece = encoded.substring(start, Math.min(start + PIECE_LENGTH, encoded.length()));
-      cluster.runOrFail(active, "printf %s " + piece + " >>/root/sample");
-    }
-    cluster.runOrFail(
-        active,
-        "cd /; base64 -d /root/sample | gunzip | runuser -u postgres -- psql -Xq -v ON_ERROR_STOP=1"
-            + " "
-            + database
-            + " && rm /root/sample");
   }
 
   /// Returns the current time as a user in Tokyo would type it.

@@ -55,9 +55,6 @@ abstract class RollbackFixture {
     if (writer != null) {
       writer.close();
     }
-    if (StopAtFirstFailure.hasFailed(getClass())) {
-      machines.keepEvidence();
-    }
   }
 
   /// Also notes the nodes' roles.

@@ -16,10 +16,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Mounts shares of a real NFS server and a real Samba server on a host that has neither client.
@@ -29,14 +29,16 @@ class ShareMountLabTest {
   private static final String PASSWORD = "a,b c$d";
   private static final Secret LOGIN = ShareMount.credentials("nosudo", PASSWORD);
 
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.BLANK);
+
   private static LabCluster cluster;
 
   @TempDir Path home;
 
   @BeforeAll
   static void startServers() throws Exception {
-    cluster = new LabCluster("share");
-    cluster.lab().up();
+    cluster = LAB.cluster();
+
     // The lab turns off dpkg's flushing, so a power cut would empty the newly installed programs.
     cluster.runOrFail("alice", "rm /etc/dpkg/dpkg.cfg.d/90futago-lab");
     cluster.runOrFail(
@@ -53,11 +55,6 @@ class ShareMountLabTest {
         systemctl restart smbd
         """
             .formatted(PASSWORD));
-  }
-
-  @AfterAll
-  static void stopLab() throws Exception {
-    cluster.lab().down(false);
   }
 
   @Test

@@ -10,16 +10,23 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Verifies that a node with stale data never becomes active and never overwrites the latest data.
 class StaleDataLabTest extends DoubleFailure {
+  @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.UNPROTECTED);
+
+  StaleDataLabTest() {
+    super(LAB);
+  }
+
   @Test
   @Order(1)
   void aShortCutWithoutAWrite() throws Exception {
     ClientRun client = startWriting(5);
     client.close();
     cutReplication();
-    await("DRBD's handler forbids the takeover", LONG, StaleDataLabTest::hasFenceConstraint);
+    await("DRBD's handler forbids the takeover", LONG, this::hasFenceConstraint);
     TimeUnit.SECONDS.sleep(5);
     Instant repaired = Instant.now();
     restoreReplication();

@@ -2,6 +2,7 @@ package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,9 @@ class StorageLabTest {
     inspector.sql("CREATE TABLE ballast AS SELECT generate_series(1, 100000) AS n");
     fillDisk();
     // This needs more WAL than there is space for, so PostgreSQL crashes.
-    inspector.sql("INSERT INTO ballast SELECT generate_series(1, 5000000)");
+    assertThatThrownBy(
+            () -> inspector.sql("INSERT INTO ballast SELECT generate_series(1, 5000000)"))
+        .isInstanceOf(AssertionError.class);
     await("status names the command", LONG, () -> status().contains("futago make-room"));
 
     assertThat(succeeds("make-room", "--yes"))

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Rolling updates of real machines with fence devices, while a client writes through the virtual
 /// IP.
@@ -37,6 +38,8 @@ class UpdateLabTest {
   /// How much two switchovers can differ on a machine that runs nothing else.
   private static final Duration NOISE = Duration.ofSeconds(3);
 
+  @RegisterExtension static final LabFixture FIXTURE = new LabFixture(ClusterKind.FENCED);
+
   private static UpkeepLab lab;
   private static LabCluster cluster;
   private static long round;
@@ -46,23 +49,17 @@ class UpdateLabTest {
   private Instant start;
 
   @BeforeAll
-  static void buildCluster() throws Exception {
+  static void startClient() throws Exception {
     // A reused lab needs higher versions than its last run installed.
     round = Instant.now().getEpochSecond();
-    lab = new UpkeepLab();
+    lab = new UpkeepLab(FIXTURE);
     cluster = lab.cluster;
-    cluster.protect(List.of(LabProtection.NETWORK, LabProtection.FENCING));
-    if (lab.startNodes()) {
-      cluster.succeeds("apply");
-    }
     lab.startClient();
   }
 
   @AfterAll
-  static void removeLab() throws Exception {
-    if (StopAtFirstFailure.hasFailed(UpdateLabTest.class)) {
-      cluster.keepEvidence();
-    }
+  static void stopClient() throws Exception {
+
     lab.close();
   }
 

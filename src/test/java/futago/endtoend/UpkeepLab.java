@@ -12,31 +12,20 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A real cluster under a writing client, for the tests of `update` and `grow`. With
-/// `-Dfutago.lab.reuse=NAME`, the tests use that lab as it is and leave it up.
+/// A real cluster under a writing client, for the tests of `update` and `grow`.
 final class UpkeepLab {
   static final Duration LONG = Duration.ofMinutes(15);
-  private static final String REUSED = System.getProperty("futago.lab.reuse", "");
 
   /// A longer pause between two commits counts as an outage.
   private static final Duration OUTAGE = Duration.ofSeconds(2);
 
-  final LabCluster cluster = new LabCluster(REUSED.isEmpty() ? "upkeep" : REUSED);
-  final LabInspector inspector = new LabInspector(cluster);
+  final LabCluster cluster;
+  final LabInspector inspector;
   private Optional<ClientRun> client = Optional.empty();
 
-  UpkeepLab() throws Exception {}
-
-  /// Starts two blank nodes.
-  ///
-  /// @return false if a running lab is reused
-  boolean startNodes() throws Exception {
-    if (!REUSED.isEmpty() && cluster.lab().status().ready()) {
-      return false;
-    }
-    cluster.lab().down(false);
-    cluster.lab().up();
-    return true;
+  UpkeepLab(LabFixture fixture) {
+    cluster = fixture.cluster();
+    inspector = new LabInspector(cluster);
   }
 
   /// Runs one of the scripts in the test resources on a node.
@@ -91,9 +80,6 @@ final class UpkeepLab {
   void close() throws Exception {
     if (client.isPresent()) {
       client.get().close();
-    }
-    if (REUSED.isEmpty()) {
-      cluster.lab().down(false);
     }
   }
 }

@@ -156,7 +156,7 @@ public final class Lab {
     withLock(
         () -> {
           LabRecord record = requireRecord();
-          ParallelMachines.each(machines(), power::shutDown);
+          shutDown();
           progress.accept(Message.of("lab.snapshot.saving", tag));
           disks.snapshots().save(files, record, disks.image(record), tag);
           return bringUp(Optional.empty());
@@ -172,7 +172,7 @@ public final class Lab {
     withLock(
         () -> {
           if (keepDisks && Files.exists(files.record())) {
-            ParallelMachines.each(machines(), power::shutDown);
+            shutDown();
           }
           fenceDevices.stopAll();
           power.powerOffAll();
@@ -277,6 +277,12 @@ public final class Lab {
     ParallelMachines.each(machines(), node -> power.powerOn(node, image, machine));
     fenceDevices.startAll();
     return files.clusterJson();
+  }
+
+  /// The nodes need the third machine's vote and file share until they are off.
+  private void shutDown() throws LabException, IOException, InterruptedException {
+    ParallelMachines.each(LabNode.of(settings), power::shutDown);
+    ParallelMachines.each(disks.witness().stream().toList(), power::shutDown);
   }
 
   private LabRecord requireRecord() throws LabException {

@@ -57,6 +57,9 @@ final class LabDisks {
     var specs = new ClusterJson(settings, files, SshPorts.of(files));
     Resources.write(files.clusterJson(), specs.plain(), "rw-r--r--");
     Resources.write(files.protectedJson(), specs.withFenceDevices(), "rw-r--r--");
+    if (witness().isPresent()) {
+      Resources.write(files.witnessJson(), specs.withWitness(), "rw-r--r--");
+    }
     var record = new LabRecord(settings, image.id(), machine);
     record.write(files);
     return record;

@@ -59,6 +59,9 @@ record SshAccess(LabNamespace namespace, LabFiles files) {
         files.identity().toString(),
         "-o",
         "IdentitiesOnly=yes",
+        // The default, post-quantum key exchange makes each login several times as expensive.
+        "-o",
+        "KexAlgorithms=curve25519-sha256",
         // A node that loses power does not close its connections.
         "-o",
         "ServerAliveInterval=15",

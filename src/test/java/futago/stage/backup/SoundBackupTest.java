@@ -1,12 +1,12 @@
 package futago.stage.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import futago.command.Shell;
+import futago.endtoend.FilmDatabase;
 import futago.platform.program.CorruptCopy;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,14 +35,14 @@ class SoundBackupTest {
 
   @Test
   void pagilaPassesTheDrillAndEveryKindOfRestore() throws Exception {
-    Path pagila = Path.of("../shared/samples/pagila");
-    assumeTrue(Files.isDirectory(pagila), "the sample databases are not next to this checkout");
+    List<String> files =
+        FilmDatabase.files().stream().map(file -> file.toAbsolutePath().toString()).toList();
     here.must(
         """
-        createdb pagila; cat %s/pagila-schema.sql %<s/pagila-data.sql | psql -Xq -v ON_ERROR_STOP=1 pagila
+        createdb pagila; cat %s | psql -Xq -v ON_ERROR_STOP=1 pagila
         install -d -o postgres $PGDATA/conf.d; echo "include_dir '$PGDATA/conf.d'" >>$PGDATA/postgresql.conf
         """
-            .formatted(Shell.quote(pagila.toRealPath().toString())));
+            .formatted(Shell.quote(files)));
     here.sql(
         "pagila",
         """
