@@ -1,14 +1,23 @@
 # shellcheck shell=bash
 # Runs the parts of .ci/run and .ci/full. A part is a line `part NAME DESCRIPTION` and a function part_NAME.
-source .ci/lib/history.sh
-source .ci/lib/inputs.sh
+source .ci/lib/records.sh
 
 part_names=()
-declare -A part_descriptions
+suite_names=()
+declare -A part_descriptions digests
+# Of the parts that this run has started.
+declare -A results=() durations=()
 
 part() {
+  suite_names+=("$1")
   part_names+=("$1")
   part_descriptions[$1]=$2
+}
+
+# The same for a part that runs only when it is named.
+extra_part() {
+  part_names+=("$1")
+  part_descriptions[$1]="(extra) $2"
 }
 
 list_parts() {
@@ -18,65 +27,104 @@ list_parts() {
   done
 }
 
-# run_parts stop|continue [--all | NAME...]: runs parts and prints a summary. The first argument says what happens
-# after a part fails. Without another argument, a part is left out if it has passed with the same inputs.
-run_parts() {
-  local after_failure=$1 part unknown=() summary=() failed=0 began status result digest commit chosen=true
-  shift
-  [ $# != 0 ] || chosen=false
-  [ "$*" != --all ] || shift
-  for part; do
-    case $part in
-      --list | --help | -h)
-        echo "Usage: $0 [--all | NAME...]    Without an argument, these run unless their inputs are unchanged:"
-        list_parts
-        return 0
-        ;;
-    esac
-    [[ -n $part && -v part_descriptions[$part] ]] || unknown+=("'$part'")
+require_known_parts() {
+  local name unknown=()
+  for name; do
+    [[ -n $name && -v part_descriptions[$name] ]] || unknown+=("'$name'")
   done
-  if [ ${#unknown[@]} != 0 ]; then
-    { echo "$0: unknown name: ${unknown[*]}. Choose from:" && list_parts; } >&2
-    return 2
+  [ ${#unknown[@]} != 0 ] || return 0
+  { echo "$0: unknown name: ${unknown[*]}. Choose from:" && list_parts; } >&2
+  exit 2
+}
+
+# Do not call this inside `if` or `||`: there Bash would ignore the part's `set -e`.
+run_part() {
+  local part=$1 began=$SECONDS status
+  printf '\n=== %s: %s (%s)\n' "$part" "${part_descriptions[$part]}" "$(date +%T)"
+  forget_pass "$part" "${digests[$part]}"
+  set +e
+  (
+    set -e
+    "part_$part"
+  )
+  status=$?
+  set -e
+  durations[$part]=$((SECONDS - began))
+  if [ "$status" != 0 ]; then
+    results[$part]=FAILED
+  elif [ "$(sources_digest "$part")" != "${digests[$part]}" ]; then
+    echo "The sources have changed since this run began, so the pass does not count." >&2
+    results[$part]=OUTDATED
+  else
+    results[$part]=passed
+    record_pass "$part" "${digests[$part]}" "${durations[$part]}"
   fi
-  [ $# != 0 ] || set -- "${part_names[@]}"
+}
+
+has_failed() {
+  [[ ${results[*]} =~ FAILED|OUTDATED ]]
+}
+
+# Lists the whole suite, and the extra parts that have a result.
+print_table() {
+  local name result seconds total=0 passes=0
+  for name in "${part_names[@]}"; do
+    if [[ -v results[$name] ]]; then
+      result=${results[$name]} seconds=${durations[$name]}
+    elif seconds=$(recorded_seconds "$name" "${digests[$name]}"); then
+      result='passed earlier'
+    else
+      result='not run' seconds=0
+    fi
+    if [[ " ${suite_names[*]} " == *" $name "* ]]; then
+      [[ $result != passed* ]] || passes=$((passes + 1)) total=$((total + seconds))
+    elif [ "$result" = 'not run' ]; then
+      continue
+    fi
+    printf '%-14s %5d s  %s\n' "$result" "$seconds" "$name"
+  done
+  echo "$passes of ${#suite_names[@]} parts have passed with these sources, in $(((total + 30) / 60)) min."
+}
+
+print_test_totals() {
+  awk -F '[:,]' '{ run += $2; failed += $4 + $6; skipped += $8 }
+    END { if (NR) printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped }' "$FUTAGO_CI_TOTALS"
+}
+
+# run_parts stop|continue [--all | --list | --status | NAME...]: runs parts and prints a table. The first argument says
+# what happens after a part fails. Without another argument, a part is left out if it has passed with the same sources.
+run_parts() {
+  local after_failure=$1 name resumes=false
+  shift
+  case $#:$* in
+    0:) resumes=true && set -- "${suite_names[@]}" ;;
+    1:--all) set -- "${suite_names[@]}" ;;
+    1:--status) set -- ;;
+    1:--list | 1:--help | 1:-h)
+      echo "Usage: $0 [--all | --status | NAME...]"
+      list_parts
+      return 0
+      ;;
+    *) require_known_parts "$@" ;;
+  esac
 
   # Tests that need a display start their own.
   unset DISPLAY
-  commit=$(tested_commit)
   logs=$(mktemp -d)
   export FUTAGO_CI_TOTALS=$logs/totals
   : >"$FUTAGO_CI_TOTALS"
-  for part; do
-    began=$SECONDS result="not run"
-    digest=$(inputs_digest "$part")
-    if ! $chosen && has_passed "$part" "$digest"; then
-      result=unchanged
-    elif [ "$failed" = 0 ] || [ "$after_failure" = continue ]; then
-      printf '\n=== %s: %s (%s)\n' "$part" "${part_descriptions[$part]}" "$(date +%T)"
-      # Not inside `if` or `||`: there Bash would ignore the part's `set -e`.
-      set +e
-      (
-        set -e
-        "part_$part"
-      )
-      status=$?
-      set -e
-      result=passed
-      [ "$status" = 0 ] || result=FAILED failed=1
-      if $chosen && [ "$status" = 0 ]; then
-        record_pass "$part" "$digest"
-      fi
-      if [ "$status" = 0 ]; then
-        record_history "$part" "$commit" $((SECONDS - began))
-      fi
-    fi
-    summary+=("$(printf '%-9s %5d s  %s' "$result" $((SECONDS - began)) "$part")")
+  for name in "${part_names[@]}"; do
+    digests[$name]=$(sources_digest "$name")
+  done
+  for name; do
+    ! $resumes || ! recorded_seconds "$name" "${digests[$name]}" >/dev/null || continue
+    run_part "$name"
+    [ "$after_failure" = continue ] || ! has_failed || break
   done
 
-  printf '\n=== Summary after %d min; logs are in %s\n' $(((SECONDS + 30) / 60)) "$logs"
-  printf '%s\n' "${summary[@]}"
-  awk -F '[:,]' '{ run += $2; failed += $4 + $6; skipped += $8 }
-    END { if (NR) printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped }' "$FUTAGO_CI_TOTALS"
-  return "$failed"
+  printf '\n=== Summary of %s after %d min; logs are in %s\n' \
+    "$(git describe --always --dirty)" $(((SECONDS + 30) / 60)) "$logs"
+  print_table
+  print_test_totals
+  ! has_failed
 }

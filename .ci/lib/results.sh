@@ -1,26 +1,18 @@
 # shellcheck shell=bash
 # Checks Surefire's results.
 
-# check_test_results LOG REPORTS: fails if no test ran, or if one was skipped that $may_skip does not name as
-# Class#method. Adds Surefire's totals to the file $FUTAGO_CI_TOTALS.
+# check_test_results LOG REPORTS: fails if no test ran, or if one was skipped.
+# Adds Surefire's totals to the file $FUTAGO_CI_TOTALS.
 check_test_results() {
-  local totals test skipped expected=0
+  local totals
   totals=$(grep -aoE 'Tests run: [0-9]+, .*Skipped: [0-9]+$' "$1" | tail -n 1) || true
   if [[ $totals != "Tests run: "[1-9]* ]]; then
     echo "No test ran. Check the group and the test names." >&2
     return 1
   fi
   echo "$totals" >>"${FUTAGO_CI_TOTALS:-/dev/null}"
-  skipped=${totals##* }
-  while read -r test; do
-    if [[ " ${may_skip:-} " == *" $test "* ]]; then
-      expected=$((expected + 1))
-    else
-      echo "Skipped: $test" >&2
-    fi
-  done < <(skipped_tests "$2")
-  if [ "$skipped" -gt "$expected" ]; then
-    echo "Unexpected skips: $((skipped - expected)). Install what these tests need, or name them in may_skip." >&2
+  if [ "${totals##* }" != 0 ]; then
+    { echo "These tests were skipped. Install what they need:" && skipped_tests "$2"; } >&2
     return 1
   fi
 }

@@ -32,7 +32,7 @@ build_with() {
 
 # Builds unless this CI run already has.
 build() {
-  [ -e "$logs/built" ] || build_with package
+  [ -e "$logs/built" ] || build_with clean package
 }
 
 # run_tests GROUP [OPTIONS...]: runs the tests with that JUnit tag, without compiling again.
@@ -60,22 +60,15 @@ display_tests() {
   run_tests "$1" -Dtest='futago.ui.**.*Test' -DreuseForks=false -Dfutago.jvm=-XX:TieredStopAtLevel=1
 }
 
-# lab_tests GROUP LAB [OPTIONS...]: runs tests in the practice lab, on the Debian release $FUTAGO_LAB_SUITE.
-# LAB is the name that the tests give their lab. It is shut down when the part ends, even if it is interrupted.
+# The name that the tests give their lab. It is shut down when the part ends, even if it is interrupted.
+lab_name="test"
+
+# lab_tests GROUP [OPTIONS...]: runs tests in the practice lab, on the Debian release $FUTAGO_LAB_SUITE.
 lab_tests() {
   install_lab_packages
   install_old_postgresql 14
-  remove_old_snapshots
-  lab_name=$2
   trap 'target/futago/bin/futago lab down --name "$lab_name" >/dev/null 2>&1 || true' EXIT
-  run_tests "$1" -Dfutago.lab.suite="${FUTAGO_LAB_SUITE:-bookworm}" "${@:3}"
-}
-
-# Removes the snapshots of earlier CI runs, unless FUTAGO_KEEP_SNAPSHOTS is set.
-remove_old_snapshots() {
-  [ -z "${FUTAGO_KEEP_SNAPSHOTS:-}" ] && [ ! -e "$logs/snapshots-removed" ] || return 0
-  rm -rf "${XDG_CACHE_HOME:-$HOME/.cache}"/futago/lab/snapshots/*/ci-*
-  touch "$logs/snapshots-removed"
+  run_tests "$@" -Dfutago.lab.suite="${FUTAGO_LAB_SUITE:-bookworm}" -Dfutago.jvm=-XX:TieredStopAtLevel=1
 }
 
 # build_release COMMIT: builds that release, and sets $release to its futago command.
