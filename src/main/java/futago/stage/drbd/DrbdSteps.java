@@ -115,7 +115,17 @@ public final class DrbdSteps {
             case $?:$change in 0:) ;; 0:*drbd* | [1-9]:* | [1-9][0-9]:*) exit 1 ;; *) exit 2 ;; esac
             """
                 .formatted(Shell.quote(resource)));
-    Run adjust = Run.asRoot("drbdadm", "adjust", resource);
+    // Pacemaker or futago-rollback might be attaching or detaching the disk at the same moment.
+    Run adjust =
+        Run.script(
+                """
+                drbdadm adjust %1$s && exit 0
+                sleep 15
+                (%2$s) || drbdadm adjust %1$s
+                """
+                    .formatted(Shell.quote(resource), isAsDescribed.script()))
+            .within(Duration.ofMinutes(10))
+            .withBrief(Message.of("stage.brief.adjust"), "drbdadm adjust " + resource);
     return StepBuilder.of("drbd.adjust")
         .probing(isAsDescribed)
         .doneWhen(context -> context.yes(isAsDescribed))
