@@ -36,6 +36,6 @@ class CarrierThreadsTest {
 
   private static final class Waiting {
     static final int STATUS =
-        CompletableFuture.supplyAsync(() -> 0, Thread::startVirtualThread).join();
+        CompletableFuture.supplyAsync(""::length, Thread::startVirtualThread).join();
   }
 }

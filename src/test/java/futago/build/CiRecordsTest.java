@@ -2,6 +2,7 @@ package futago.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.command.Shell;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class CiRecordsTest {
   @BeforeEach
   void passOnce() throws Exception {
     Files.writeString(project.resolve("suite"), SCRIPT);
-    Files.createSymbolicLink(project.resolve(".ci"), Path.of(".ci").toAbsolutePath());
+    shell(0, "cp -R " + Shell.quote(Path.of(".ci").toAbsolutePath().toString()) + " .");
     shell(
         0,
         "touch code manual && git init && git add . && git -c user.name=CI -c user.email= commit -m"

@@ -33,6 +33,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -190,6 +191,7 @@ class SupplyChainTest {
               + "]* (-k|--insecure)|sslverify *= *(0|false)|apt-key|(curl|wget)[^\\n"
               + "]*\\| *(ba)?sh|force-yes|force-bad");
 
+  @Tag("medium")
   @ParameterizedTest
   @ValueSource(strings = {"9.3", "13", "14", "15", "16", "17", "18"})
   void packagesComeSigned(String version) throws Exception {

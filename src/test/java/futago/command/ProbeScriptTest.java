@@ -51,6 +51,7 @@ class ProbeScriptTest {
     assertThat(answers.get("broken").status()).isNotZero();
   }
 
+  @Tag("medium")
   @ParameterizedTest
   @ValueSource(strings = {"dash", "bash", LocalShell.SIMULATED})
   void cutsALongAnswerOffAndKeepsItsStatus(String shell) {

@@ -78,6 +78,7 @@ class EveryQuestionTest {
 
   private final List<String> wrong = new ArrayList<>();
 
+  @Tag("medium")
   @ParameterizedTest
   @EnumSource(names = "DEBIAN_COROSYNC")
   void isAnsweredRightlyOrNotAtAll(PlatformName platform) throws Exception {

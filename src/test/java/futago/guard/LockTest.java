@@ -82,6 +82,7 @@ class LockTest {
     return Texts.in(Locale.ENGLISH).format(refusals.getFirst().conflict().found());
   }
 
+  @Tag("medium")
   @ParameterizedTest
   @EachStack
   void oneOfTwoAtOnce(PlatformName platform) throws Exception {
@@ -106,6 +107,7 @@ class LockTest {
     assertThat(simulation.unknownCommands()).isEmpty();
   }
 
+  @Tag("medium")
   @Test
   void whoIsAtWorkIsNotDisturbed() throws Exception {
     // A timestamp in the future keeps the lock fresh however long the test takes.
@@ -121,6 +123,7 @@ class LockTest {
     assertThat(SimulatedLock.isOn(simulation, "bob")).isFalse();
   }
 
+  @Tag("medium")
   @Test
   void oneThatFellSilentIsTakenOverWhereThatIsAllowed() throws Exception {
     SimulatedLock.takenByCarol(simulation, Duration.ofMinutes(30));
@@ -140,6 +143,7 @@ class LockTest {
   }
 
   /// Covers the stale lock that `kill -9` leaves when the next run starts on the same machine.
+  @Tag("medium")
   @Test
   void oneWhoseProcessIsGoneIsTakenWithoutAsking() throws Exception {
     LockHolder here = leaveLockOfDeadProcess();
@@ -170,6 +174,7 @@ class LockTest {
     return here;
   }
 
+  @Tag("medium")
   @Test
   void aRunThatIsCancelledOrFailsGivesItBack() throws Exception {
     simulation.faults("bob").add(line -> line.contains("futago_write"), new Faults.Fail(1, ""));
@@ -180,6 +185,7 @@ class LockTest {
     assertThat(SimulatedLock.isOn(simulation, "bob")).isFalse();
   }
 
+  @Tag("medium")
   @Test
   void itsHolderLosesItOnlyOnce() throws Exception {
     try (RemoteNode alice = cluster.connect(simulation.spec().act())) {

@@ -40,6 +40,7 @@ class RemovalTest {
     nothingStaysThatIsNotNamed(platform);
   }
 
+  @Tag("medium")
   @ParameterizedTest
   @EnumSource(names = "DEBIAN_COROSYNC")
   void nothingStaysThatIsNotNamed(PlatformName platform) throws Exception {

@@ -31,6 +31,7 @@ class ClusterLivesTest {
     return Cases.in(TABLES);
   }
 
+  @Tag("medium")
   @ParameterizedTest
   @MethodSource("quick")
   void comeToWhatTheTablesSay(String lines) throws Exception {

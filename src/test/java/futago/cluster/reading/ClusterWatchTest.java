@@ -20,10 +20,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@Tag("medium")
 class ClusterWatchTest {
   private final CapturedNode alice = new CapturedNode("alice", Captures.DEBIAN_12, "healthy");
   private final CapturedNode bob = new CapturedNode("bob", Captures.DEBIAN_12, "healthy");

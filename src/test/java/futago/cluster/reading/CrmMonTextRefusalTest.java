@@ -10,12 +10,14 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks that truncated, colored, altered or unrecognized `crm_mon` output is rejected, because a
 /// partial state is worse than none.
+@Tag("medium")
 class CrmMonTextRefusalTest {
   private static final String HEALTHY = Captures10.text("s1-both-online");
   private static final String HEAD = HEALTHY.substring(0, HEALTHY.indexOf("Online:"));

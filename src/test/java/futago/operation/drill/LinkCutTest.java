@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Runs the scripts that cut and restore a link in a real shell, with stub packet filters that log
 /// their arguments.
 @Timeout(60)
+@Tag("medium")
 class LinkCutTest {
   @TempDir private Path directory;
 

@@ -114,6 +114,7 @@ class HostileServerTest {
     "cat /dev/urandom",
     "trap '' TERM HUP INT; while :; do echo no; sleep 0.05; done"
   })
+  @Tag("medium")
   void theDeadlineIsKept(String script) throws Exception {
     try (TestServer server = server();
         RemoteNode node = connect(server)) {

@@ -15,6 +15,7 @@ import java.security.KeyPair;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 /// Tests privilege escalation with a fake `sudo` that behaves like sudo 1.9 but does not switch
 /// users. Its messages were captured from sudo 1.9.13 with `LC_ALL=C`.
 @Timeout(60)
+@Tag("medium")
 class SudoTest {
   private static final KeyPair HOST_KEY = TestKeys.ed25519();
   private static final KeyPair USER_KEY = TestKeys.ed25519();

@@ -14,10 +14,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The main paths of `futago-alert`, quick enough for every build. [NotificationTest] has the rest.
+@Tag("medium")
 class AlertProgramTest {
   @TempDir private Path directory;
 

@@ -13,12 +13,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /// When `futago-guard` moves the database, and above all when it does not. The real scripts run
 /// against stubs; `FaultMatrixLabTest` covers real nodes.
+@Tag("medium")
 class GuardPlacementTest {
   @TempDir private Path directory;
 

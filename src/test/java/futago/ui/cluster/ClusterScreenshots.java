@@ -191,6 +191,18 @@ class ClusterScreenshots {
         });
     view("disk-full-done", ClusterScreenshots::roomMade);
     view("standby-unready", ClusterScreenshots::standbyLacksAnExtension);
+    view(
+        "rollback-conflict",
+        scene ->
+            report(
+                scene,
+                "replication-cut",
+                "warning\trollback-conflict\tnow\tbob\t2027-01-15 07:00 JST"));
+    view(
+        "rollback-resync",
+        scene ->
+            report(
+                scene, "drbd-syncing", "event\trolled-back\t1800000000\tbob\t1799996400\tpending"));
     view("crashed", scene -> scene.then("healthy", "failed-monitor"));
     view("measuring", ClusterScreenshots::measuring);
     view("loading", _ -> {});
@@ -225,13 +237,19 @@ class ClusterScreenshots {
   }
 
   private static void standbyLacksAnExtension(Scene scene) {
-    String report = "%s: health = uptime 9\\tstate ok %s ok\\tchecked 9\\nnow 9";
-    String warning =
-        "\\nwarning\\tunmet-extension\\ttoday\\tbob"
-            + "\\t/usr/share/postgresql/15/extension/postgis.control\\tapp: postgis";
+    report(
+        scene,
+        "healthy",
+        "warning\tunmet-extension\ttoday\tbob"
+            + "\t/usr/share/postgresql/15/extension/postgis.control\tapp: postgis");
+  }
+
+  /// Shows a captured state in which the standby's health service reports this line.
+  private static void report(Scene scene, String state, String line) {
+    String report = "%s: health = uptime 9\tstate ok %s ok\tchecked 9\nnow 9";
     List<String> changes =
-        List.of(report.formatted("alice", true), report.formatted("bob", false) + warning);
-    scene.model.update(new Situation("pacemaker-2.1.5", "healthy", changes).status());
+        List.of(report.formatted("alice", true), report.formatted("bob", false) + "\n" + line);
+    scene.model.update(new Situation("pacemaker-2.1.5", state, changes).status());
   }
 
   private static void diskFull(Scene scene) {

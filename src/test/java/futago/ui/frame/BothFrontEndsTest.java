@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Runs each operation through the CLI and through the main window, on equal hosts.
 @ExtendWith(UtcTimeZone.class)
 @Timeout(120)
+@Tag("medium")
 class BothFrontEndsTest {
   @TempDir private Path home;
 

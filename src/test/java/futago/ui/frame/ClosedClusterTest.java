@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks for memory leaks: a closed cluster or form must be garbage collected.
+@Tag("medium")
 class ClosedClusterTest extends WindowFixture {
   private static boolean isHeld(WeakReference<?> reference) {
     return reference.get() != null;

@@ -58,6 +58,7 @@ class ConnectWindowTest extends WindowFixture {
     assertThat(window.text("#connect-advice")).contains("powered off");
   }
 
+  @Tag("medium")
   @Test
   void whatASavedFileTakesThePlaceOfStaysBesideIt() throws Exception {
     Path file = Files.writeString(home.resolve("cluster.json"), "{} // my own words");
@@ -68,6 +69,7 @@ class ConnectWindowTest extends WindowFixture {
     assertThat(home.resolve("cluster.json.old")).hasContent("{} // my own words");
   }
 
+  @Tag("medium")
   @Test
   void whatIsSavedIsOpenedAgainAndStandsAmongTheRecent() throws Exception {
     Path file = home.resolve("cluster.json");
@@ -92,6 +94,7 @@ class ConnectWindowTest extends WindowFixture {
     window.press(KeyCode.ESCAPE);
   }
 
+  @Tag("medium")
   @Test
   void aFileOfThePersonsOwnIsChangedInACopyThatTakesItsPlace() throws Exception {
     Path own = file();
@@ -107,6 +110,7 @@ class ConnectWindowTest extends WindowFixture {
     assertThat(window.frame().settings().files()).hasSize(1).isEqualTo(shelf().files());
   }
 
+  @Tag("medium")
   @Test
   void aFormThatIsGivenOtherHostsLeavesTheFirstClusterAlone() throws Exception {
     fillIn();
@@ -119,6 +123,7 @@ class ConnectWindowTest extends WindowFixture {
         .isEqualTo("192.168.137.101");
   }
 
+  @Tag("medium")
   @Test
   void aPasswordAmongTheOptionsOfASwitchIsNotWrittenDown() throws Exception {
     window.click("#enter-hosts");
@@ -129,6 +134,7 @@ class ConnectWindowTest extends WindowFixture {
         .doesNotContain("Kanari");
   }
 
+  @Tag("medium")
   @Test
   void whereNothingCanBeKeptThatIsSaid() throws Exception {
     Files.writeString(shelf().folder(), "in the way");

@@ -21,9 +21,11 @@ import javafx.scene.input.Dragboard;
 import javafx.scene.input.PickResult;
 import javafx.scene.input.TransferMode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests opening files by drag and drop and by desktop events. The hosts are simulated.
+@Tag("medium")
 class FileOpeningTest extends WindowFixture {
   private SimulatedCluster simulated;
   private Path file;

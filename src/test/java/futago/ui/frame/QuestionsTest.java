@@ -27,9 +27,11 @@ import javafx.scene.control.PasswordField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the password and host key dialogs, and the stage explanations.
+@Tag("medium")
 class QuestionsTest extends WindowFixture {
   private static final SecretRequest PASSWORD =
       new SecretRequest(SecretRequest.Kind.SSH_PASSWORD, "alice", "admin@192.168.137.101", "");
