@@ -9,15 +9,6 @@ import java.util.stream.Collectors;
 /// Compares many text files with two processes, whereas [FileScripts#stateOf(WriteFile)] needs
 /// three for each file.
 public record FileInventory(List<WriteFile> files) {
-  private static final String SCRIPT =
-      """
-      set --
-      for file in %s; do
-        if [ -f "$file" ]; then set -- "$@" "$file"; elif [ ! -e "$file" ]; then echo "absent  $file"; fi
-      done
-      [ $# = 0 ] || { sha256sum -- "$@" && stat -L -c '%%U:%%G %%a  %%n' -- "$@"; }
-      """;
-
   private static final String SEPARATOR = "  ";
 
   /// Leaves out secrets, whose digests must stay on the node, and uploads.
@@ -27,7 +18,16 @@ public record FileInventory(List<WriteFile> files) {
 
   public Probe probe() {
     List<String> paths = files.stream().map(WriteFile::path).distinct().toList();
-    return Probe.unchecked("file-inventory", SCRIPT.formatted(Shell.quote(paths)));
+    return Probe.unchecked(
+        "file-inventory",
+        """
+        set --
+        for file in %s; do
+          if [ -f "$file" ]; then set -- "$@" "$file"; elif [ ! -e "$file" ]; then echo "absent  $file"; fi
+        done
+        [ $# = 0 ] || { sha256sum -- "$@" && stat -L -c '%%U:%%G %%a  %%n' -- "$@"; }
+        """
+            .formatted(Shell.quote(paths)));
   }
 
   /// Returns what the files' own probes would have answered, by probe name. A file about which the

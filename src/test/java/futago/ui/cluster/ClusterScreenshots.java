@@ -202,7 +202,9 @@ class ClusterScreenshots {
         "rollback-resync",
         scene ->
             report(
-                scene, "drbd-syncing", "event\trolled-back\t1800000000\tbob\t1799996400\tpending"));
+                scene,
+                "drbd-syncing",
+                "event\trolled-back\t1800000000\talice\t1799996400\tpending"));
     view("crashed", scene -> scene.then("healthy", "failed-monitor"));
     view("measuring", ClusterScreenshots::measuring);
     view("loading", _ -> {});
@@ -244,7 +246,7 @@ class ClusterScreenshots {
             + "\t/usr/share/postgresql/15/extension/postgis.control\tapp: postgis");
   }
 
-  /// Shows a captured state in which the standby's health service reports this line.
+  /// Shows a captured state in which bob's health service reports this line.
   private static void report(Scene scene, String state, String line) {
     String report = "%s: health = uptime 9\tstate ok %s ok\tchecked 9\nnow 9";
     List<String> changes =
