@@ -19,7 +19,6 @@ import org.apache.sshd.common.config.keys.PublicKeyEntryResolver;
 import org.apache.sshd.common.digest.BuiltinDigests;
 import org.apache.sshd.common.io.nio2.Nio2ServiceFactoryFactory;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
-import org.apache.sshd.common.util.OsUtils;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.forward.RejectAllForwardingFilter;
@@ -96,9 +95,7 @@ public final class SimulatedSshServer implements AutoCloseable {
 
   private synchronized void listen() {
     server = SshServer.setUpDefaultServer();
-    if (OsUtils.isWin32()) {
-      server.setIoServiceFactoryFactory(new Nio2ServiceFactoryFactory(ServerThreads::new));
-    }
+    server.setIoServiceFactoryFactory(new Nio2ServiceFactoryFactory(ServerThreads::new));
     server.setHost(HOST);
     server.setPort(port);
     server.setKeyPairProvider(KeyPairProvider.wrap(hostKey));

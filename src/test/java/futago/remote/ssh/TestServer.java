@@ -1,5 +1,6 @@
 package futago.remote.ssh;
 
+import futago.simulator.ssh.ServerThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.KeyPair;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.apache.sshd.common.config.keys.KeyUtils;
+import org.apache.sshd.common.io.nio2.Nio2ServiceFactoryFactory;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
@@ -98,6 +100,7 @@ final class TestServer implements AutoCloseable {
   TestServer start(int port) {
     server.setPort(port);
     try {
+      server.setIoServiceFactoryFactory(new Nio2ServiceFactoryFactory(ServerThreads::new));
       server.start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
