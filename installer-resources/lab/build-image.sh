@@ -20,7 +20,7 @@ mkdir -p "$work"
 words() { grep -v '^#' "$1" | tr '\n' "$2" | sed "s/$2\$//"; }
 
 export recipe
-downloads=$(words "$recipe/downloads.txt" ' ' | sed "s/@postgresql@/$(cat "$recipe/postgresql-version")/g")
+downloads=$(words "$recipe/downloads.txt" ' ')
 export downloads
 # The package lists and the downloaded packages stay in the image (cleanup/apt).
 mmdebstrap --mode=root --variant=minbase --skip=cleanup/apt \

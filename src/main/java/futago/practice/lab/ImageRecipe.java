@@ -19,7 +19,6 @@ record ImageRecipe(Suite suite, Map<String, String> files) {
       List.of(
           BUILD_SCRIPT,
           "packages.txt",
-          "downloads.txt",
           "image-setup.sh",
           "image-customize.sh",
           "uml-kernel.sh",
@@ -34,7 +33,11 @@ record ImageRecipe(Suite suite, Map<String, String> files) {
     var files = new TreeMap<String, String>();
     RESOURCES.forEach(name -> files.put(name, Resources.read(name)));
     files.put("sources.list", String.join("\n", archive.sources(suite)) + "\n");
-    files.put("postgresql-version", suite.postgresqlVersion());
+    files.put(
+        "downloads.txt",
+        Resources.fill(
+            Resources.read("downloads.txt"),
+            Map.of("postgresql", suite.postgresqlVersion(), "fenceAgents", suite.fenceAgents())));
     return new ImageRecipe(suite, files);
   }
 

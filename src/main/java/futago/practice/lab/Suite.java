@@ -7,14 +7,16 @@ import java.util.Optional;
 /// The Debian releases that a lab can run.
 public enum Suite {
   /// Debian 12.
-  BOOKWORM("15"),
+  BOOKWORM("15", "fence-agents"),
   /// Debian 13.
-  TRIXIE("17");
+  TRIXIE("17", "fence-agents-ipmilan");
 
   private final String postgresqlVersion;
+  private final String fenceAgents;
 
-  Suite(String postgresqlVersion) {
+  Suite(String postgresqlVersion, String fenceAgents) {
     this.postgresqlVersion = postgresqlVersion;
+    this.fenceAgents = fenceAgents;
   }
 
   /// Returns the release's code name, as spelled in the package repository.
@@ -25,6 +27,11 @@ public enum Suite {
   /// Returns the major version of PostgreSQL in this release.
   public String postgresqlVersion() {
     return postgresqlVersion;
+  }
+
+  /// Returns the package with the agent for the lab's fence devices.
+  String fenceAgents() {
+    return fenceAgents;
   }
 
   /// Returns the release with this code name, if a lab can run it.

@@ -200,7 +200,9 @@ class ImageSourcesTest {
   @Test
   void namesTheReleasesPostgresql() {
     assertThat(ImageRecipe.of(Suite.TRIXIE, ARCHIVE).files())
-        .containsEntry("postgresql-version", "17")
+        .hasEntrySatisfying(
+            "downloads.txt",
+            text -> assertThat(text.lines()).contains("postgresql-17", "fence-agents-ipmilan"))
         .containsEntry(
             "sources.list",
             """
