@@ -206,6 +206,8 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
     return BackupOutput.step("backup.timer")
         .probing(runs)
         .missingIf(context -> !context.yes(runs), "backups.missing.not-yet")
-        .runs(Run.asRoot("systemctl", "enable", "--now", BackupFiles.TIMER));
+        .runs(
+            input.platform().services().enable(BackupFiles.TIMER),
+            input.platform().services().restart(BackupFiles.TIMER));
   }
 }

@@ -55,7 +55,7 @@ public final class InstallSteps {
     PostgresqlSpec postgresql = input.spec().postgresql();
     var software = new DatabaseSoftware(input.platform(), postgresql.version());
     return StepBuilder.inOrder(
-        packages.install("install.postgresql", packages.postgresql()),
+        packages.installStopped("install.postgresql", packages.postgresql()),
         software.locales(postgresql.content().locales()),
         software.extensions(postgresql.content().extensions()),
         samePostgresUser(input),
