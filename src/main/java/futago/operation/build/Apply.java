@@ -12,6 +12,7 @@ import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.stage.Change;
 import futago.stage.backup.RepositoryCheck;
+import futago.stage.postgresql.Parameters;
 import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
@@ -45,23 +46,24 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
     boolean setsUpBackups =
         spec.backup().isPresent()
             && selection.selects(plan, step -> step.id().stage().equals(BACKUP_STAGE));
+    List<Change> changes = site.changes();
     RepositoryCheck repository = secrets.backups().repositoryCheck();
     if (!(repository instanceof RepositoryCheck.Failed failed)) {
-      return setsUpBackups && BackupAccess.needsRestart(site)
-          ? ready(plan, site).warning(Message.of("backups.restart"))
-          : ready(plan, site);
+      Proposal.Ready ready = ready(plan, changes);
+      return setsUpBackups && changes.stream().anyMatch(Parameters::enablesArchiving)
+          ? ready.warning(Message.of("backups.restart"))
+          : ready;
     }
     boolean runsAllSteps = selection.from().isEmpty() && selection.until().isEmpty();
     return setsUpBackups && runsAllSteps
-        ? withoutBackups(plan, site, postponement(spec, failed))
-        : ready(plan, site);
+        ? withoutBackups(plan, changes, postponement(spec, failed))
+        : ready(plan, changes);
   }
 
   /// A repository that fails must not keep the cluster from being built. The operation still ends
   /// with a refusal, because the cluster is not what `cluster.json` asks for.
-  private Proposal.Ready withoutBackups(Plan plan, Site site, Finding why)
-      throws RemoteException, InterruptedException {
-    return ready(plan.without(BACKUP_STAGE), site)
+  private Proposal.Ready withoutBackups(Plan plan, List<Change> changes, Finding why) {
+    return ready(plan.without(BACKUP_STAGE), changes)
         .warning(Change.joined(List.of(why.what(), why.remedy())).orElseThrow())
         .followedBy(() -> Optional.of(new Decided(NAME, new Proposal.Refused(why, false))));
   }
@@ -72,9 +74,8 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
     return Finding.of("backups.postponed", spec.backup().orElseThrow().to(), reason);
   }
 
-  private Proposal.Ready ready(Plan plan, Site site) throws RemoteException, InterruptedException {
+  private Proposal.Ready ready(Plan plan, List<Change> changes) {
     Secret postgres = secrets.postgres();
-    List<Change> changes = site.changes();
     return Proposal.ready(plan, ChangeList.describe(changes))
         .assuming(changes)
         .withOptions(postgres.isEmpty() ? selection : selection.masking(Set.of(postgres)));

@@ -1,11 +1,8 @@
 package futago.operation.build;
 
-import futago.command.Facts;
-import futago.command.Probe;
 import futago.command.Secret;
 import futago.operation.SecretResolver;
 import futago.platform.program.BackupProgram;
-import futago.remote.ProbeRunner;
 import futago.remote.RemoteException;
 import futago.spec.BackupRepository;
 import futago.spec.BackupSpec;
@@ -13,7 +10,6 @@ import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupKey;
-import futago.stage.backup.BackupProbes;
 import futago.stage.backup.BackupSecrets;
 import futago.stage.backup.RepositoryCheck;
 import futago.stage.backup.RestorePoint;
@@ -161,19 +157,6 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
             resolved.recoverTo())
         : new BackupInput(
             BackupSecrets.NONE, Map.of(), new RepositoryCheck.KeyNotSaved(), resolved.recoverTo());
-  }
-
-  /// Whether PostgreSQL must be restarted to enable WAL archiving. Returns false if a node gives no
-  /// valid answer, because the run then stops anyway.
-  static boolean needsRestart(Site site) throws RemoteException, InterruptedException {
-    ClusterSpec spec = site.survey().spec();
-    Probe question = BackupProbes.database(spec);
-    var all = new HashMap<String, Facts>();
-    for (NodeSpec node : spec.nodes()) {
-      all.put(node.name(), ProbeRunner.runOrFail(List.of(question), site.nodes().get(node.name())));
-    }
-    return all.values().stream().allMatch(facts -> facts.isAnswered(question))
-        && BackupProbes.database(spec, all).filter(each -> !each.archives()).isPresent();
   }
 
   private Optional<Secret> login(

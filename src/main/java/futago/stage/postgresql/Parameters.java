@@ -137,6 +137,11 @@ public final class Parameters {
     return Stream.concat(settings.stream(), archiving(report).stream()).toList();
   }
 
+  /// Whether this is the change for which the backup stage restarts PostgreSQL.
+  public static boolean enablesArchiving(Change change) {
+    return change.field().equals(ARCHIVE_MODE) && change.impact() == Impact.RESTART;
+  }
+
   /// Returns the `archive_mode` change that the backup stage makes. Clusters built before Futago
   /// supported backups need it.
   private Optional<Change> archiving(ServerReport report) {
