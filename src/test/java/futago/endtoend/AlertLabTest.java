@@ -299,8 +299,7 @@ class AlertLabTest {
   private static String futago(
       Map<String, String> secrets, int status, String command, String... more) throws Exception {
     Path spec = Path.of("target/lab/alerts.json");
-    Files.writeString(
-        spec, ALERTS + Files.readString(Path.of("target/lab/backup.json")).substring(1));
+    Files.writeString(spec, ALERTS + Files.readString(nas.spec(LabNas.DIRECTORY)).substring(1));
     var result = cluster.futagoWith(secrets, LabCluster.words(command, spec, more));
     assertThat(result.status()).as(result.output()).isEqualTo(status);
     assertThat(result.output()).doesNotContain("canary");

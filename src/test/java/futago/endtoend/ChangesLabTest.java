@@ -288,7 +288,7 @@ class ChangesLabTest {
     String psql =
         "cd /; runuser -u postgres -- psql -XAt -d app -p $(sed -n 4p %s/postmaster.pid) -c "
             .formatted(DATA);
-    return cluster.on(active(), psql + Shell.quote(statement));
+    return cluster.runOrFail(active(), psql + Shell.quote(statement));
   }
 
   private static ObjectNode postgresql() {

@@ -57,7 +57,6 @@ final class FaultLab extends LabFixture {
   @Override
   public void beforeAll(ExtensionContext context) throws Exception {
     super.beforeAll(context);
-    webhook = startWebhook(cluster());
     if (LabCluster.OLDER_RELEASE.isPresent()) {
       LabCluster.Result result = cluster().futago(LabCluster.words("apply", spec(), "--yes"));
       assertThat(result.status()).as(result.output()).isZero();
@@ -82,10 +81,17 @@ final class FaultLab extends LabFixture {
   private static Path spec(LabCluster cluster) throws Exception {
     var spec = (ObjectNode) JsonMapper.shared().readTree(Files.readString(cluster.spec()));
     spec.withObject("/drbd/disk").put("device", "/dev/mapper/data");
+    // Leaves time for a second fault during a full resynchronization.
+    spec.withObject("/drbd").put("resyncRate", "40M");
     spec.putArray("alerts")
         .addObject()
         .put("webhook", "http://" + GATEWAY + ":" + WEBHOOK_PORT + "/alerts");
     return Files.writeString(cluster.spec().resolveSibling("faults.json"), spec.toPrettyString());
+  }
+
+  @Override
+  void startClients() throws IOException {
+    webhook = startWebhook(cluster());
   }
 
   @Override

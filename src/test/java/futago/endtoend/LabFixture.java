@@ -34,11 +34,16 @@ class LabFixture implements BeforeAllCallback, AfterAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) throws Exception {
     cluster = new LabCluster(REUSED.orElse("test"));
-    if (REUSED.isEmpty() || !lab().status().ready()) {
+    boolean startsLab = REUSED.isEmpty() || !lab().status().ready();
+    if (startsLab) {
       lab().down(false);
       start(kind);
     }
     cluster.protect(kind.protection());
+    startClients();
+    if (startsLab) {
+      awaitHealthy(kind);
+    }
   }
 
   private void start(ClusterKind wanted) throws Exception {
@@ -52,17 +57,26 @@ class LabFixture implements BeforeAllCallback, AfterAllCallback {
     } else {
       LabSnapshot.deleteOutdated();
       start(wanted.base());
+      awaitHealthy(wanted.base());
       cluster.protect(wanted.protection());
       wanted.build(cluster);
       lab().saveSnapshot(snapshot);
     }
-    new LabInspector(cluster).awaitHealthy(BOOT_TIMEOUT);
+  }
+
+  private void awaitHealthy(ClusterKind started) throws Exception {
+    if (started != ClusterKind.BLANK) {
+      new LabInspector(cluster).awaitHealthy(BOOT_TIMEOUT);
+    }
   }
 
   /// Saves the nodes' logs after a failure.
   void keepEvidence() throws Exception {
     cluster.keepEvidence();
   }
+
+  /// Starts what the cluster must be able to reach while it comes up.
+  void startClients() throws Exception {}
 
   /// Stops what a subclass has started in the lab.
   void stopClients() throws Exception {}

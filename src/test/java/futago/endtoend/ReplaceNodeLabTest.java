@@ -251,11 +251,11 @@ class ReplaceNodeLabTest {
   }
 
   private static boolean isActive(String node) throws Exception {
-    return sql(node, "SELECT 'active'").equals("active");
+    return machines.tryRun(node, "pg_isready -q").isPresent();
   }
 
   private static String sql(String node, String statement) throws Exception {
-    return machines.outputOf(
+    return machines.run(
         node, "cd /; runuser -u postgres -- psql -XAt -d app -c " + Shell.quote(statement));
   }
 

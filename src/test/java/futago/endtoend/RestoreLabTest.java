@@ -168,6 +168,10 @@ class RestoreLabTest {
         .contains("two spare hosts");
     cluster.runOrFail(inspector.active(), "futago-backup flush");
     nas.recreateMachinesKeepingRepository();
+    if (nas.isShare()) {
+      // On the new hosts, an account of the NFS client has the UID that postgres had.
+      nas.run("chown -R 926:926 " + LabNas.DIRECTORY);
+    }
     String before = repository();
 
     assertThat(restore(0, "--everything", "--rehearse", "--confirm", "pgha"))
