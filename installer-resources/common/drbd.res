@@ -37,8 +37,8 @@ resource {{resource}} {
     timeout 25;
     # For "drbdadm verify", which futago-storage runs every month.
     verify-alg sha256;
-    # The default of 2048 limits a resynchronization to 40 MiB a second, whatever its rate is set to.
-    max-buffers 8000;
+    # With the default of 2048, DRBD 8.4 resynchronizes at most 40 MiB a second.
+    max-buffers {{maxBuffers}};
 {{/waits}}
     # Whoever calls has to prove that it knows the secret. Its line, from {{key}}, follows this one.
     cram-hmac-alg sha256;

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// Brings up the DRBD resource on both nodes and runs the initial sync.
 final class Replication {
   /// The slides' rate for the initial sync, which nearly saturates a gigabit link.
-  private static final String RAISED_RATE = "110M";
+  private static final long INITIAL_MIB_PER_SECOND = 110;
 
   private final PlanInput input;
   private final String resource;
@@ -188,7 +188,7 @@ final class Replication {
             Run.asRoot(
                 "drbdadm",
                 nine ? "peer-device-options" : "disk-options",
-                "--resync-rate=" + RAISED_RATE,
+                "--resync-rate=" + initialRate(),
                 resource),
             new OnlyIf(
                 Message.of("stage.condition.inconsistent"),
@@ -204,6 +204,11 @@ final class Replication {
                 List.of(forcePrimary())),
             Waits.upToDateOnBoth(input, Duration.ofHours(12)),
             Run.asRoot("drbdadm", "adjust", resource));
+  }
+
+  private String initialRate() {
+    long configured = input.spec().drbd().resyncBytesPerSecond() >> 20;
+    return Math.max(INITIAL_MIB_PER_SECOND, configured) + "M";
   }
 
   private Optional<StepState> isSynchronous(CheckContext context) {

@@ -28,6 +28,12 @@ final class ResourceFile {
   /// drbdadm takes a section whose first name is this one for the local node's.
   private static final String OWN_SECTION = "\"_this_host\" ";
 
+  private static final int RECOMMENDED_BUFFERS = 8000;
+  private static final int MOST_BUFFERS = 131072;
+
+  /// DRBD 8.4 requests at most half of its buffers of 4 KiB, ten times per second.
+  private static final int BYTES_PER_SECOND_AND_BUFFER = 4096 / 2 * 10;
+
   private ResourceFile() {}
 
   /// Returns the path of the resource file.
@@ -139,15 +145,34 @@ final class ResourceFile {
     return input.sharedConfiguration(
         "drbd.res",
         Map.of(
-            "resource", input.spec().drbd().resource(),
-            "key", keyOf(input.spec()),
-            "resyncRate", input.spec().drbd().resyncRate().orElse("40M"),
-            "unfencePeer", tools.unfencePeer(),
-            "callsUnfence", tools.callsUnfence(),
-            "nodes", input.spec().nodes().stream().map(node -> values(input, node)).toList(),
-            "nine", tools.series() == DrbdSeries.NINE,
-            "waits", corosync,
-            "fencePeer", corosync ? DrbdTools.FUTAGO_FENCE_PEER : tools.fencePeer()));
+            "resource",
+            input.spec().drbd().resource(),
+            "key",
+            keyOf(input.spec()),
+            "resyncRate",
+            input.spec().drbd().resyncRate().orElse("40M"),
+            "maxBuffers",
+            maxBuffers(input.spec().drbd().resyncBytesPerSecond()),
+            "unfencePeer",
+            tools.unfencePeer(),
+            "callsUnfence",
+            tools.callsUnfence(),
+            "nodes",
+            input.spec().nodes().stream().map(node -> values(input, node)).toList(),
+            "nine",
+            tools.series() == DrbdSeries.NINE,
+            "waits",
+            corosync,
+            "fencePeer",
+            corosync ? DrbdTools.FUTAGO_FENCE_PEER : tools.fencePeer()));
+  }
+
+  /// Returns a `max-buffers` that allows this resynchronization rate.
+  static int maxBuffers(long bytesPerSecond) {
+    return Math.clamp(
+        Math.ceilDiv(bytesPerSecond, BYTES_PER_SECOND_AND_BUFFER),
+        RECOMMENDED_BUFFERS,
+        MOST_BUFFERS);
   }
 
   private static Map<String, Object> values(PlanInput input, NodeSpec node) {
