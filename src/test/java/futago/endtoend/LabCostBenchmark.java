@@ -16,12 +16,13 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Measures `apply` in the lab: a new cluster with backups and alerts, a run with nothing to
+/// Measures `apply` in the lab: a new cluster with backups and alerts, three runs with nothing to
 /// change, and one that adds fencing. `-Dfutago.lab.builtBy=COMMAND` also measures that release,
 /// `-Dfutago.idle=true` the CPU time of the idle nodes, and `-Dfutago.powerCuts=N` that many
 /// failovers.
 @Tag("benchmark")
 class LabCostBenchmark {
+  private static final int UNCHANGED_RUNS = 3;
   private static final int POWER_CUTS = Integer.getInteger("futago.powerCuts", 0);
 
   /// The alert service checks more often for two minutes after its start.
@@ -57,7 +58,9 @@ class LabCostBenchmark {
 
   private static void measure(LabCluster cluster, Path program, Path spec) throws Exception {
     apply(cluster, program, spec, "a new cluster");
-    assertThat(apply(cluster, program, spec, "nothing to change")).contains("Nothing to do");
+    for (int run = 0; run < UNCHANGED_RUNS; run++) {
+      assertThat(apply(cluster, program, spec, "nothing to change")).contains("Nothing to do");
+    }
     if (Boolean.getBoolean("futago.idle")) {
       measureIdleNodes(cluster, program);
     }
