@@ -10,10 +10,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Ordinary faults under load must not be taken for a rollback.
+/// Ordinary faults under load must not be taken for a rollback. A round has each fault of a machine
+/// once, each followed by a link cut. `-Dfutago.rounds=N` repeats it.
 class NoRollbackLabTest extends RollbackFixture {
-  private static final int FAULTS = 20;
   private static final int MACHINE_FAULTS = Fault.values().length - 1;
+  private static final int FAULTS = 2 * MACHINE_FAULTS * Integer.getInteger("futago.rounds", 1);
   private static final Pattern RESYNC = Pattern.compile("will sync (\\d+) KB");
 
   /// Rewrites a table for as long as the server answers.
@@ -35,7 +36,7 @@ class NoRollbackLabTest extends RollbackFixture {
   }
 
   @Test
-  void twentyOrdinaryFaultsCauseNoFullResyncAndNoAlert() throws Exception {
+  void ordinaryFaultsCauseNoFullResyncAndNoAlert() throws Exception {
     trial
         .client()
         .query("app", "CREATE TABLE IF NOT EXISTS load AS SELECT generate_series(1, 100) AS n");
