@@ -136,7 +136,8 @@ public final class DrbdSteps {
 
   /// Runs the fence-peer handler if the primary is writing without its peer. DRBD calls the handler
   /// only when the connection drops. If that happened before a handler was configured, the peer is
-  /// already stale and Pacemaker must not promote it.
+  /// already stale and Pacemaker must not promote it. Pacemaker might have taken the resource down
+  /// meanwhile, for which drbdadm exits with 10.
   ///
   /// Exit statuses 3 to 7 describe the peer's state (drbd.conf(5), `fence-peer`). Any other status
   /// is accepted if the nodes have reconnected in the meantime, as after an address change.
@@ -145,7 +146,8 @@ public final class DrbdSteps {
         Message.of("stage.condition.writes-alone"),
         Run.script(
             """
-            role=$(drbdadm role "$1") && state=$(drbdadm cstate "$1") || exit 2
+            role=$(drbdadm role "$1") && state=$(drbdadm cstate "$1")
+            case $? in 0) ;; 10) exit 1 ;; *) exit 2 ;; esac
             case $role in Primary*) ;; *) exit 1 ;; esac
             case $state in WFConnection* | Connecting* | StandAlone*) ;; *) exit 1 ;; esac
             seen=$(cibadmin --query -o resources 2>&1)
