@@ -51,10 +51,12 @@ check_witness() {
   # The exit status also says whether there is a quorum.
   votes=$(timeout "$QUERY_SECONDS" corosync-quorumtool -s 2>/dev/null)
   [[ $votes =~ Expected\ votes:\ +3 ]] || return 0
-  if [[ $votes =~ \ 0\ +1\ +Qdevice ]]; then
-    report_ok witness:vote
-  else
+  if [[ ! $votes =~ \ 0\ +1\ +Qdevice ]]; then
     report witness:vote "$TODAY" "cluster.finding.witness-missed" "$WITNESS" "$NODE"
+  elif [ "$connection" = Connected ] && grep -qsx 'witness unconfirmed' "$GUARD_STATUS"; then
+    report witness:vote "$TODAY" "cluster.finding.witness-unconfirmed" "$NODE"
+  else
+    report_ok witness:vote
   fi
 }
 

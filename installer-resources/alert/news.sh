@@ -12,6 +12,11 @@ add_news() {
   is_muted "$NEWS_PROBLEM" || printf '%s\t%s\n' "$now" "${1//[[:cntrl:]]/ }" >>news
 }
 
+# A wait for the watchdog is not reported as a fencing. futago-health tells the two apart. Argument: the time.
+device_has_confirmed() {
+  [ ! -e /var/lib/futago/watchdog-timeout ] || grep -qsxF "$1 cause fenced $PEER" "$HEALTH_DIRECTORY/history"
+}
+
 # Prints when this node last fenced its peer; Pacemaker lists the latest event first. After a reboot, the node gets
 # older events back from its peer, and they are no news.
 last_fencing() {
@@ -19,7 +24,8 @@ last_fencing() {
   for tag in "${fence_events[@]}"; do
     if has "$tag" target "$PEER" && has "$tag" status success && ! has "$tag" action on; then
       read_attribute "$tag" completed
-      completed=$(date -d "$value" +%s 2>/dev/null) && ((completed > now - uptime)) && echo "$completed"
+      completed=$(date -d "$value" +%s 2>/dev/null) && ((completed > now - uptime)) &&
+        device_has_confirmed "$completed" && echo "$completed"
       return
     fi
   done

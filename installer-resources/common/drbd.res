@@ -32,9 +32,14 @@ resource {{resource}} {
   net {
 {{/nine}}
 {{#waits}}
-    # A silent node is missed after 3.5 s, not 10.5 s; "timeout" has to be the shorter one of the two.
-    ping-int 3;
-    timeout 25;
+    # A silent node is given up after about {{pause}} s, as in Corosync.
+    ping-int {{pingInterval}};
+    timeout {{timeout}};
+{{#longPause}}
+    ping-timeout {{pingTimeout}};
+    ko-count {{koCount}};
+    socket-check-timeout 5;
+{{/longPause}}
     # For "drbdadm verify", which futago-storage runs every month.
     verify-alg sha256;
     # With the default of 2048, DRBD 8.4 resynchronizes at most 40 MiB a second.

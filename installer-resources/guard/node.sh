@@ -29,9 +29,11 @@ drain() {
 # committed transaction.
 reboot_for_failover() {
   log "Rebooting so that $PEER can take over: $1"
-  # Once opened, the watchdog resets the machine even if the kernel fails to reboot. It might be in use already.
-  [ -c /dev/watchdog ] || timeout 2 modprobe -q softdog
-  [ ! -c /dev/watchdog ] || { echo >/dev/watchdog; } 2>/dev/null
+  # Once opened, the watchdog resets the machine even if the kernel fails to reboot. SBD holds one open already.
+  if [ ! -e /run/sbd.pid ]; then
+    [ -c /dev/watchdog ] || timeout 2 modprobe -q softdog
+    [ ! -c /dev/watchdog ] || { echo >/dev/watchdog; } 2>/dev/null
+  fi
   # Gives the message a chance to reach the disk.
   { sleep 0.3 && sync -f /var/log; } &
   pause 1

@@ -26,11 +26,22 @@ property_is_off() {
   [[ $(pacemaker crm_mon --output-as=xml --include=none,options 2>/dev/null) =~ $off ]]
 }
 
+# Sets dc to the designated controller, and dc_state to its answer.
+ask_dc() {
+  [[ $(pacemaker crmadmin --dc_lookup 2>/dev/null) =~ 'Designated Controller is: '\ *([^ ]+) ]] || return 1
+  dc=${BASH_REMATCH[1]}
+  dc_state=$(pacemaker crmadmin --status "$dc" 2>&1)
+}
+
 cluster_is_idle() {
-  local controller
-  controller=$(pacemaker crmadmin --dc_lookup 2>/dev/null) || return 1
-  [[ $controller =~ 'Designated Controller is: '\ *([^ ]+) ]] || return 1
-  [[ $(pacemaker crmadmin --status "${BASH_REMATCH[1]}" 2>&1) == *S_IDLE* ]]
+  ask_dc && [[ $dc_state == *S_IDLE* ]]
+}
+
+# Succeeds if both controllers answer, and one has joined the other.
+shares_cib_with_peer() {
+  local states
+  states=$(timeout -s KILL 5 crmadmin --status "$PEER" 2>&1 && pacemaker crmadmin --status "$NODE" 2>&1) || return
+  [[ $states == *S_NOT_DC* && $states =~ S_(IDLE|POLICY_ENGINE|TRANSITION_ENGINE) ]]
 }
 
 peer_is_member() {

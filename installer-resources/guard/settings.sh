@@ -4,7 +4,7 @@ readonly FIRST_NODE='{{firstNode}}' SECOND_NODE='{{secondNode}}'
 readonly DRBD_RESOURCE='{{resource}}' DRBD_DEVICE='{{device}}' MOUNT='{{mount}}'
 # Empty if DRBD is on a device.
 readonly DISK_IMAGE='{{image}}'
-readonly FULL_DISK_KIB='{{fullDiskKiB}}'
+readonly FULL_DISK_KIB='{{fullDiskKiB}}' TOLERATED_PAUSE_SECONDS='{{pause}}'
 readonly VIRTUAL_IP='{{virtualIp}}' PREFIX='{{prefix}}' PORT='{{port}}'
 # With a single network, a node that loses it leaves the cluster, and Pacemaker handles that.
 readonly WATCH_NETWORK='{{watchNetwork}}'

@@ -26,6 +26,13 @@ pacemaker_causes() {
   done < <(ask_cluster crm_mon --inactive --output-as=xml)
 }
 
+# Pacemaker records a wait for the watchdog as a success too, although nobody has seen a reset. Only its log tells
+# the two apart. Arguments: the fenced node, the time.
+device_has_confirmed() {
+  [ -e /var/lib/futago/watchdog-timeout ] || return 0
+  [[ $(ask_cluster journalctl --identifier pacemaker-fenced --since "@$(($2 - 10))" --until "@$(($2 + 10))") == *"using fence_$1 returned 0"* ]]
+}
+
 # Fencing can pass without an outage, and Pacemaker forgets it when both nodes restart. Only the survivor records it.
 # Without --verbose, stonith_admin prints a single event.
 record_fencing() {
@@ -36,7 +43,7 @@ record_fencing() {
     [[ $target != "$NODE" && $line =~ \ completed=\"([^\"]+)\" ]] || continue
     completed=$(date -d "${BASH_REMATCH[1]}" +%s 2>/dev/null) || continue
     entry="$completed cause fenced $target"
-    grep -qsxF "$entry" "$HISTORY" || echo "$entry" >>"$HISTORY"
+    grep -qsxF "$entry" "$HISTORY" || ! device_has_confirmed "$target" "$completed" || echo "$entry" >>"$HISTORY"
   done < <(ask_cluster stonith_admin --history '*' --verbose --output-as=xml)
 }
 

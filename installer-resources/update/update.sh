@@ -24,7 +24,7 @@ UNIT=futago-update.service
 REBOOT_PACKAGES='^(linux-image-|kernel(-core|-uek)?$|linux-firmware$|libc6$|glibc$|systemd$|dbus(-broker)?$|libssl[0-9]'
 REBOOT_PACKAGES+='|openssl-libs$|.*microcode|kmod-drbd|drbd-dkms$)'
 # Both nodes must end with the same versions of these, under the names that they have on either platform.
-CLUSTER_PACKAGES=(pacemaker corosync drbd-utils drbd84-utils drbd9x-utils
+CLUSTER_PACKAGES=(pacemaker corosync sbd drbd-utils drbd84-utils drbd9x-utils
   "postgresql-{{version}}" "postgresql{{version}}-server" postgresql-server)
 
 fail() {
@@ -148,7 +148,7 @@ do_begin() {
 # crash of it gets the node fenced. These drop-in files make systemd skip such a start while the flag exists.
 block_cluster_start() {
   local service directory
-  for service in corosync corosync-qdevice pacemaker; do
+  for service in corosync corosync-qdevice pacemaker sbd; do
     directory=$1/systemd/system/$service.service.d
     mkdir -p "$directory" && printf '[Unit]\nConditionPathExists=!%s\n' "$2" >"$directory/futago-update.conf" || return
   done

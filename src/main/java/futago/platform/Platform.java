@@ -78,6 +78,12 @@ public record Platform(
     return scripts;
   }
 
+  /// Whether a watchdog can be the second fencing level. Pacemaker before 2.1.6 leaves the wait for
+  /// it out of the fencing timeout.
+  public boolean supportsWatchdog() {
+    return name.hasCorosync() && !List.of("bookworm", "jammy").contains(codename);
+  }
+
   /// Returns a copy with different DRBD tools.
   public Platform with(DrbdTools other) {
     return with(other, systemAutomation);

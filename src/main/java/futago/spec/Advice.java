@@ -4,23 +4,24 @@ import futago.text.Message;
 import java.util.Optional;
 import java.util.Set;
 
-/// Describes which failures a cluster survives as configured, and the cheapest next improvement.
+/// Describes which failures a cluster survives as configured, and the most useful next improvement.
 /// The preflight check, the form, the cluster diagram and the report all use it, so they agree.
 ///
 /// @param isSafe whether split brain is prevented, whichever link fails
 /// @param survives the failures that the cluster survives, in one sentence
 /// @param next the recommended addition
 public record Advice(boolean isSafe, Message survives, Message next) {
+  /// Returns the advice for a cluster whose hosts have been inspected.
+  public static Advice of(ClusterSpec spec, PlatformName platform, WatchdogUse watchdog) {
+    return new Advice(
+        spec.hasFenceDevices() || spec.witness().isPresent(),
+        Message.of(survives(spec, watchdog), spec.act().name(), spec.sby().name()),
+        Message.of(platform.hasCorosync() ? next(spec, watchdog) : "spec.advice.no-more"));
+  }
+
   /// Returns the advice for a cluster whose platform is known.
   public static Advice of(ClusterSpec spec, PlatformName platform) {
-    boolean twoLinks = spec.nodes().stream().allMatch(node -> node.replication().isPresent());
-    boolean fencing = spec.hasFenceDevices();
-    boolean witness = spec.witness().isPresent();
-    return new Advice(
-        fencing || witness,
-        Message.of(survives(fencing, witness, twoLinks), spec.act().name(), spec.sby().name()),
-        Message.of(
-            platform.hasCorosync() ? next(fencing, witness, twoLinks) : "spec.advice.no-more"));
+    return of(spec, platform, WatchdogUse.of(spec));
   }
 
   /// Returns the advice for the spec's platform, assuming Debian if the spec names none.
@@ -39,26 +40,41 @@ public record Advice(boolean isSafe, Message survives, Message next) {
 
   /// Whether [#next] names something that can be added.
   public boolean addsSomething() {
-    return !Set.of("spec.advice.enough", "spec.advice.no-more").contains(next.key());
+    return !Set.of("spec.advice.enough", "spec.advice.no-more", "spec.advice.check-watchdog").contains(next.key());
   }
 
-  private static String survives(boolean fencing, boolean witness, boolean twoLinks) {
-    if (fencing) {
+  private static String survives(ClusterSpec spec, WatchdogUse watchdog) {
+    if (spec.hasWitnessAndFenceDevices()) {
+      return switch (watchdog) {
+        case ON -> "spec.advice.watchdog";
+        case UNKNOWN -> "spec.advice.watchdog-unknown";
+        case OFF, UNSUPPORTED -> "spec.advice.switch";
+      };
+    }
+    if (spec.hasFenceDevices()) {
       return "spec.advice.switch";
     }
-    if (witness) {
+    if (spec.witness().isPresent()) {
       return "spec.advice.witness";
     }
-    return twoLinks ? "spec.advice.two-links" : "spec.advice.one-link";
+    return spec.hasReplicationNetwork() ? "spec.advice.two-links" : "spec.advice.one-link";
   }
 
-  private static String next(boolean fencing, boolean witness, boolean twoLinks) {
-    if (!twoLinks) {
-      return "spec.advice.add-link";
+  /// Following the advice must never take away an automatic failover, so it adds no fence device.
+  private static String next(ClusterSpec spec, WatchdogUse watchdog) {
+    if (spec.witness().isEmpty()) {
+      return "spec.advice.add-witness";
     }
-    if (fencing) {
-      return "spec.advice.enough";
+    String afterWitness =
+        spec.hasReplicationNetwork() ? "spec.advice.enough" : "spec.advice.add-link";
+    if (!spec.hasFenceDevices()) {
+      return afterWitness;
     }
-    return witness ? "spec.advice.add-switch" : "spec.advice.add-switch-or-witness";
+    return switch (watchdog) {
+      case ON -> afterWitness;
+      case OFF -> "spec.advice.add-watchdog";
+      case UNSUPPORTED -> "spec.advice.witness-alone";
+      case UNKNOWN -> "spec.advice.check-watchdog";
+    };
   }
 }

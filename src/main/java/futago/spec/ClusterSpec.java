@@ -194,4 +194,9 @@ public record ClusterSpec(
   public DiskSpec diskOf(NodeSpec node) {
     return node.disk().orElseGet(drbd::disk);
   }
+
+  /// Whether the cluster has what a watchdog needs.
+  public boolean hasWitnessAndFenceDevices() {
+    return witness.isPresent() && hasFenceDevices();
+  }
 }

@@ -2,6 +2,7 @@ package futago.spec;
 
 import futago.text.Message;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,12 +17,17 @@ final class FailoverMapper {
 
   private static final IntRange HEARTBEAT_SECONDS = new IntRange(2, 8, "spec.failover.heartbeat");
 
+  /// DRBD's `ping-timeout` ends at 30 s.
+  private static final IntRange PAUSE_SECONDS = new IntRange(3, 30, "spec.failover.pause");
+
   private FailoverMapper() {}
 
   static FailoverSpec read(FieldReader spec) {
     FieldReader fields =
         spec.optionalSection(
-            "failover", "pingTargets recoverySeconds fencingDelaySeconds witnessHeartbeatSeconds");
+            "failover",
+            "pingTargets recoverySeconds fencingDelaySeconds witnessHeartbeatSeconds"
+                + " toleratedPauseSeconds watchdog");
     List<String> targets =
         fields.has("pingTargets")
             ? fields.textList("pingTargets", NetworkRules.ADDRESS).stream()
@@ -37,12 +43,21 @@ final class FailoverMapper {
         targets,
         fields.number("recoverySeconds", RECOVERY_SECONDS),
         fields.number("fencingDelaySeconds", FENCING_DELAY_SECONDS),
-        fields.number("witnessHeartbeatSeconds", HEARTBEAT_SECONDS));
+        fields.number("witnessHeartbeatSeconds", HEARTBEAT_SECONDS),
+        fields.number("toleratedPauseSeconds", PAUSE_SECONDS),
+        fields.has("watchdog") ? Optional.of(fields.flag("watchdog")) : Optional.empty());
+  }
+
+  static void check(ClusterSpec spec, Problems problems) {
+    checkPingTargets(spec, problems);
+    if (spec.failover().watchdog().orElse(false) && !spec.hasWitnessAndFenceDevices()) {
+      problems.add("failover.watchdog", Message.of("spec.failover.watchdog"));
+    }
   }
 
   /// Rejects the cluster's own addresses as ping targets. A node always reaches itself, so they
   /// prove nothing about the network.
-  static void check(ClusterSpec spec, Problems problems) {
+  private static void checkPingTargets(ClusterSpec spec, Problems problems) {
     List<String> own =
         Stream.concat(
                 Stream.of(spec.virtualIp().address()),
@@ -67,5 +82,9 @@ final class FailoverMapper {
     failover
         .witnessHeartbeatSeconds()
         .ifPresent(seconds -> json.put("witnessHeartbeatSeconds", seconds));
+    failover
+        .toleratedPauseSeconds()
+        .ifPresent(seconds -> json.put("toleratedPauseSeconds", seconds));
+    failover.watchdog().ifPresent(wanted -> json.put("watchdog", wanted));
   }
 }

@@ -11,20 +11,27 @@ import java.util.Optional;
 /// @param fencingDelaySeconds how long the standby waits before it fences the active node, if the
 ///   user has set it
 /// @param witnessHeartbeatSeconds how often the nodes contact the witness, if the user has set it
+/// @param toleratedPauseSeconds how long a node can be silent, if the user has set it
+/// @param watchdog whether a watchdog backs up the fence devices, if the user has decided that
 public record FailoverSpec(
     List<String> pingTargets,
     Optional<Integer> recoverySeconds,
     Optional<Integer> fencingDelaySeconds,
-    Optional<Integer> witnessHeartbeatSeconds) {
+    Optional<Integer> witnessHeartbeatSeconds,
+    Optional<Integer> toleratedPauseSeconds,
+    Optional<Boolean> watchdog) {
   /// What applies if `cluster.json` has no `failover` section.
   public static final FailoverSpec DEFAULT =
-      new FailoverSpec(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+      new FailoverSpec(
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   /// The active node's head start in a fence race. 5 s was not enough on busy lab machines.
   private static final int DEFAULT_FENCING_DELAY_SECONDS = 15;
-
-  /// The witness then gives up a dead node 1.5 to 4.5 s after its failure. Corosync takes 3 s.
-  private static final int DEFAULT_WITNESS_HEARTBEAT_SECONDS = 3;
 
   public FailoverSpec {
     pingTargets = List.copyOf(pingTargets);
@@ -38,6 +45,10 @@ public record FailoverSpec(
 
   /// Returns the interval of the nodes' heartbeats to the witness, in seconds.
   public int effectiveWitnessHeartbeat() {
-    return witnessHeartbeatSeconds.orElse(DEFAULT_WITNESS_HEARTBEAT_SECONDS);
+    return witnessHeartbeatSeconds.orElse(timeouts().witnessHeartbeatSeconds());
+  }
+
+  public FailureTimeouts timeouts() {
+    return toleratedPauseSeconds.map(FailureTimeouts::new).orElse(FailureTimeouts.DEFAULT);
   }
 }

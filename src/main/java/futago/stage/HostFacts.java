@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /// @param drbdNodeIds the DRBD 9 node IDs that are in use, by node name
 /// @param acceptsMd5 whether the client rules accept MD5 passwords, as they do after an import of
 ///   roles that have them
+/// @param watchdogSeconds the timeout of the watchdog, if Futago has set one up
 public record HostFacts(
     Map<String, String> fullNames,
     Optional<Long> memoryMiB,
@@ -29,7 +30,8 @@ public record HostFacts(
     AppliedSpec applied,
     Optional<Replacement> replacement,
     Map<String, Integer> drbdNodeIds,
-    boolean acceptsMd5) {
+    boolean acceptsMd5,
+    Optional<Integer> watchdogSeconds) {
   public static final HostFacts UNKNOWN =
       new HostFacts(Map.of(), Optional.empty(), false, AppliedSpec.NONE);
 
@@ -49,7 +51,14 @@ public record HostFacts(
           "timeout 5 hostname -f 2>/dev/null; sed 's/#.*//' /etc/hosts 2>/dev/null | grep -F"
               + " \"$(uname -n).\"; exit 0");
 
-  public static final List<Probe> PROBES = List.of(MEMORY, NAMES, AppliedSpec.PROBE);
+  private static final Probe WATCHDOG =
+      Probe.yesOrNo(
+          "watchdog-timeout",
+          "\\d{1,3}",
+          "",
+          "[ -e %1$s ] || exit 1; cat %1$s || exit 2".formatted(NodePaths.WATCHDOG_TIMEOUT));
+
+  public static final List<Probe> PROBES = List.of(MEMORY, NAMES, WATCHDOG, AppliedSpec.PROBE);
 
   public HostFacts {
     fullNames = Map.copyOf(fullNames);
@@ -62,7 +71,15 @@ public record HostFacts(
       Optional<Long> memoryMiB,
       boolean hasDatabase,
       AppliedSpec applied) {
-    this(fullNames, memoryMiB, hasDatabase, applied, Optional.empty(), Map.of(), false);
+    this(
+        fullNames,
+        memoryMiB,
+        hasDatabase,
+        applied,
+        Optional.empty(),
+        Map.of(),
+        false,
+        Optional.empty());
   }
 
   /// Reads the answers to [#PROBES].
@@ -89,7 +106,11 @@ public record HostFacts(
         Replacement.find(spec, facts),
         drbdNodeIds(facts, active),
         facts.values().stream()
-            .anyMatch(answers -> AppliedSpec.acceptsMd5(answers.text(AppliedSpec.PROBE))));
+            .anyMatch(answers -> AppliedSpec.acceptsMd5(answers.text(AppliedSpec.PROBE))),
+        facts.values().stream()
+            .filter(answers -> answers.yes(WATCHDOG))
+            .map(answers -> Integer.valueOf(answers.text(WATCHDOG)))
+            .findFirst());
   }
 
   private static Map<String, Integer> drbdNodeIds(Map<String, Facts> facts, String active) {

@@ -10,6 +10,9 @@ public final class NodePaths {
   /// A shell glob that matches the Pacemaker configuration file for any cluster shell.
   public static final String ANY_RESOURCES = "/etc/futago/pgsql.*";
 
+  /// The timeout with which Futago has set up SBD.
+  public static final String WATCHDOG_TIMEOUT = STATE + "/watchdog-timeout";
+
   private NodePaths() {}
 
   /// Returns the path of the Pacemaker configuration file for the platform's cluster shell.

@@ -5,6 +5,7 @@ import futago.command.Template;
 import futago.platform.Platform;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
+import futago.spec.WatchdogUse;
 import futago.spec.WitnessSpec;
 import java.util.Map;
 import java.util.Optional;
@@ -116,6 +117,23 @@ public record PlanInput(
   public Optional<String> virtualIpInterface() {
     return Optional.of(act.interfaceName())
         .filter(name -> spec.clientsShareNetwork() && name.equals(sby().interfaceName()));
+  }
+
+  /// Whether the cluster has a watchdog after this plan. Unless the spec decides, a new cluster
+  /// gets one, and an existing cluster stays as it is.
+  public WatchdogUse watchdog() {
+    if (!platform.supportsWatchdog()) {
+      return WatchdogUse.UNSUPPORTED;
+    }
+    if (WatchdogUse.of(spec) != WatchdogUse.UNKNOWN) {
+      return WatchdogUse.of(spec);
+    }
+    return isNewCluster() || hosts.watchdogSeconds().isPresent() ? WatchdogUse.ON : WatchdogUse.OFF;
+  }
+
+  /// Whether the hosts have no cluster yet, running or stopped.
+  public boolean isNewCluster() {
+    return !hosts.hasDatabase() && !fenced && hosts.applied().fields().isEmpty();
   }
 
   /// Whether Futago also sets up the witness host.

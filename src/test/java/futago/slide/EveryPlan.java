@@ -14,6 +14,7 @@ import futago.stage.AppliedSpec;
 import futago.stage.HostFacts;
 import futago.stage.PlanInput;
 import futago.stage.TalkFixture;
+import futago.stage.WatchdogPlanTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,8 @@ public final class EveryPlan {
   }
 
   /// Returns four plans per platform: the example, a cluster with every option, a cluster whose
-  /// protection is being removed, and a running cluster whose `cluster.json` has changed.
+  /// protection is being removed, and a running cluster whose `cluster.json` has changed. One more
+  /// changes a watchdog.
   public static List<Plan> all() throws IOException, InvalidSpecException {
     var plans = new ArrayList<Plan>();
     for (PlatformName platform : PlatformName.values()) {
@@ -57,6 +59,7 @@ public final class EveryPlan {
         plans.add(Plans.installation(input));
       }
     }
+    plans.add(Plans.installation(WatchdogPlanTest.input(17, "", true, Optional.of(30))));
     return plans;
   }
 

@@ -13,12 +13,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AdviceTest {
   @ParameterizedTest
   @CsvSource({
-    "false, false, false, false, one-link, add-link",
-    "true, false, false, false, two-links, add-switch-or-witness",
-    "false, true, false, true, switch, add-link",
-    "true, true, false, true, switch, enough",
+    "false, false, false, false, one-link, add-witness",
+    "true, false, false, false, two-links, add-witness",
+    "true, true, false, true, switch, add-witness",
     "false, false, true, true, witness, add-link",
-    "true, false, true, true, witness, add-switch",
+    "true, false, true, true, witness, enough",
+    "true, true, true, true, watchdog-unknown, check-watchdog",
   })
   void oneThingIsAddedAfterTheOther(
       boolean link, boolean power, boolean witness, boolean safe, String survives, String next)
@@ -26,6 +26,21 @@ class AdviceTest {
     Advice advice = Advice.of(SpecReader.parse(file(link, power, witness)));
 
     assertThat(advice.isSafe()).isEqualTo(safe);
+    assertThat(advice.survives().key()).isEqualTo("spec.advice." + survives);
+    assertThat(advice.next().key()).isEqualTo("spec.advice." + next);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ON, watchdog, enough",
+    "OFF, switch, add-watchdog",
+    "UNSUPPORTED, switch, witness-alone"
+  })
+  void fenceDevicesAreEnoughOnlyWithAWatchdog(WatchdogUse watchdog, String survives, String next)
+      throws Exception {
+    Advice advice =
+        Advice.of(SpecReader.parse(file(true, true, true)), PlatformName.DEBIAN_COROSYNC, watchdog);
+
     assertThat(advice.survives().key()).isEqualTo("spec.advice." + survives);
     assertThat(advice.next().key()).isEqualTo("spec.advice." + next);
   }

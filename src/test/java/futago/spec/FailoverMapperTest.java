@@ -17,14 +17,16 @@ class FailoverMapperTest {
           List.of("192.168.137.1", "192.168.137.5"),
           Optional.of(5),
           Optional.of(8),
-          Optional.of(6));
+          Optional.of(6),
+          Optional.of(10),
+          Optional.of(false));
 
   private static ClusterSpec withTargets(String targets) throws Exception {
     return AlertExample.spec(
         "\"failover\": {\"pingTargets\": "
             + targets
             + ", \"recoverySeconds\": 5, \"fencingDelaySeconds\": 8, \"witnessHeartbeatSeconds\":"
-            + " 6}");
+            + " 6, \"toleratedPauseSeconds\": 10, \"watchdog\": false}");
   }
 
   @ParameterizedTest

@@ -18,7 +18,8 @@ class HostFactsTest {
         Map.of(
             "memory-total", new Answer(0, memoryKiB),
             "full-names", new Answer(0, names),
-            "applied-spec", new Answer(0, "end")));
+            "watchdog-timeout", new Answer(1, ""),
+"applied-spec", new Answer(0, "end")));
   }
 
   private static HostFacts of(Facts alice, Facts bob) {

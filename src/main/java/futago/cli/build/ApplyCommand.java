@@ -65,6 +65,9 @@ public final class ApplyCommand implements Callable<Integer> {
       Site site = Site.of(cluster);
       if (!options.json()) {
         HostNotices.describe(cli, site);
+        if (!site.survey().hasDatabase()) {
+          site.pauseProposal().map(cli.texts()::format).ifPresent(cli::out);
+        }
       }
       return apply(runner, site);
     }

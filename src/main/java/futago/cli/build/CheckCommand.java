@@ -75,10 +75,11 @@ public final class CheckCommand implements Callable<Integer> {
         changes.forEach(line -> cli.out(cli.texts().format(line)));
       }
       attention(cluster.status());
-      Advice advice = Advice.of(spec, site.platform().name());
+      Advice advice = site.advice();
       cli.out("");
       cli.out(cli.texts().format(advice.survives()));
       cli.out(cli.texts().format(advice.next()));
+      site.pauseProposal().map(cli.texts()::format).ifPresent(cli::out);
       for (NodeSpec node : spec.nodes()) {
         new PingTargets(spec)
             .check(site.nodes().get(node.name()))

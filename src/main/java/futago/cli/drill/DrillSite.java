@@ -11,6 +11,7 @@ import futago.operation.build.PostgresPassword;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillEnvironment;
 import futago.operation.drill.DrillLog;
+import futago.operation.drill.PlugControl;
 import futago.operation.drill.PowerControl;
 import futago.operation.drill.PowerException;
 import futago.practice.lab.Lab;
@@ -54,7 +55,7 @@ record DrillSite(Cli cli, DrillSettings settings, Optional<String> lab, boolean 
         });
   }
 
-  private record LabPowerControl(Lab lab) implements PowerControl {
+  private record LabPowerControl(Lab lab) implements PlugControl {
     @Override
     public Message description() {
       return Message.of("drill.power.lab", lab.settings().name());
@@ -76,6 +77,16 @@ record DrillSite(Cli cli, DrillSettings settings, Optional<String> lab, boolean 
       } catch (LabException e) {
         throw failed(e);
       }
+    }
+
+    @Override
+    public void pullPlug(String node) throws PowerException, InterruptedException {
+      try {
+        lab.stopFenceDevice(node);
+      } catch (LabException e) {
+        throw failed(e);
+      }
+      off(node);
     }
 
     private static PowerException failed(LabException e) {

@@ -2,7 +2,9 @@ package futago.cluster.health;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DataDisk;
+import futago.cluster.model.GuardReport;
 import futago.cluster.model.PacemakerView;
+import futago.spec.FailureTimeouts;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.Optional;
@@ -10,10 +12,11 @@ import java.util.Optional;
 /// How long a failover would take now: a fixed time, fencing, and crash recovery.
 ///
 /// @param walBytes WAL since the last checkpoint's redo point, which crash recovery replays
+/// @param detection the tolerated pause
 /// @param fencing the fencing delay plus the fence device's time; zero without fencing
-public record FailoverEstimate(long walBytes, Duration fencing) {
-  /// Detecting the failure and starting the resources on the peer.
-  private static final Duration DETECTION_AND_TAKEOVER = Duration.ofSeconds(5);
+public record FailoverEstimate(long walBytes, Duration detection, Duration fencing) {
+  /// Starting the resources on the peer.
+  private static final Duration TAKEOVER = Duration.ofSeconds(2);
 
   /// An assumption. An IPMI agent waits 2 s after powering a node off, and again after powering it
   /// on.
@@ -29,7 +32,16 @@ public record FailoverEstimate(long walBytes, Duration fencing) {
         .filter(_ -> status.currentView().filter(view -> !view.maintenanceMode()).isPresent())
         .filter(_ -> GuardFindings.ofLostClients(status).isEmpty())
         .flatMap(DataDisk::walSinceCheckpointBytes)
-        .map(walBytes -> new FailoverEstimate(walBytes, fencing(status)));
+        .map(walBytes -> new FailoverEstimate(walBytes, detection(status), fencing(status)));
+  }
+
+  private static Duration detection(ClusterStatus status) {
+    return Duration.ofSeconds(
+        status.nodes().stream()
+            .flatMap(node -> node.guard().stream())
+            .mapToInt(GuardReport::toleratedPauseSeconds)
+            .max()
+            .orElse(FailureTimeouts.DEFAULT.pauseSeconds()));
   }
 
   private static Duration fencing(ClusterStatus status) {
@@ -42,7 +54,7 @@ public record FailoverEstimate(long walBytes, Duration fencing) {
 
   /// The estimate, rounded to whole seconds.
   public long seconds() {
-    return DETECTION_AND_TAKEOVER.plus(fencing).toSeconds()
+    return detection.plus(TAKEOVER).plus(fencing).toSeconds()
         + Math.round((double) walBytes / REPLAY_BYTES_PER_SECOND);
   }
 

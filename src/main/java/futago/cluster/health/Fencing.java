@@ -2,10 +2,12 @@ package futago.cluster.health;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.FencingEvent;
+import futago.cluster.model.GuardReport;
 import futago.cluster.model.NodeCondition;
 import futago.text.Message;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /// A node has powered off or restarted its peer through the fence device.
@@ -29,7 +31,16 @@ public record Fencing(String by, String target, Instant time) {
                             new Fencing(
                                 TransientState.peerOf(event.node(), status), event.node(), time))
                     .stream())
+        .filter(fencing -> fencing.isConfirmed(status))
         .max(Comparator.comparing(Fencing::time));
+  }
+
+  /// Pacemaker records a wait for the watchdog as a success too, although nobody has seen a reset.
+  private boolean isConfirmed(ClusterStatus status) {
+    List<GuardReport> guards =
+        status.nodes().stream().flatMap(node -> node.guard().stream()).toList();
+    return guards.stream().noneMatch(GuardReport::watchdog)
+        || guards.stream().anyMatch(guard -> guard.lastFencing().equals(Optional.of(time)));
   }
 
   /// The fencing that explains why a node is offline now, if any.

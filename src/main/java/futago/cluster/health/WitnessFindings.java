@@ -2,6 +2,7 @@ package futago.cluster.health;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.cluster.model.GuardReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.model.WitnessVote;
@@ -16,7 +17,7 @@ final class WitnessFindings {
     Optional<WitnessVote> missed =
         status.witness().filter(witness -> !witness.missedBy().isEmpty());
     if (missed.isEmpty()) {
-      return Optional.empty();
+      return unconfirmed(status);
     }
     String address = missed.get().address();
     if (startsWithout(status, view)) {
@@ -27,6 +28,15 @@ final class WitnessFindings {
         view.quorum()
             ? Finding.of("cluster.finding.witness-missed", address, nodes)
             : Finding.of("cluster.finding.witness-needed", address, nodes));
+  }
+
+  /// While the disks differ, other findings explain why a node cannot take over.
+  private static Optional<Finding> unconfirmed(ClusterStatus status) {
+    return status.nodes().stream()
+        .filter(_ -> status.hasFullRedundancy())
+        .filter(node -> node.guard().filter(GuardReport::unconfirmed).isPresent())
+        .findFirst()
+        .map(node -> Finding.of("cluster.finding.witness-unconfirmed", node.node()));
   }
 
   /// Whether both nodes are online but lack quorum. After a start, Corosync waits until it has seen

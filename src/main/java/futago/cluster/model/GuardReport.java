@@ -1,6 +1,8 @@
 package futago.cluster.model;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// What the service `futago-guard` reports on one node.
 ///
@@ -8,8 +10,19 @@ import java.util.List;
 /// @param network the state of the client network
 /// @param clientInterface the interface for clients; empty if unknown
 /// @param targets the addresses that the service pings
+/// @param toleratedPauseSeconds how long a node can be silent before it counts as failed
+/// @param unconfirmed whether the node has yet to confirm its witness connection with its peer
+/// @param watchdog whether the node has a watchdog as the second fencing level
+/// @param lastFencing with a watchdog, when a fence device last confirmed a fencing by this node
 public record GuardReport(
-    boolean running, Network network, String clientInterface, List<String> targets) {
+    boolean running,
+    Network network,
+    String clientInterface,
+    List<String> targets,
+    int toleratedPauseSeconds,
+    boolean unconfirmed,
+    boolean watchdog,
+    Optional<Instant> lastFencing) {
   public GuardReport {
     targets = List.copyOf(targets);
   }

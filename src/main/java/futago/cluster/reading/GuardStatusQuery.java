@@ -1,9 +1,12 @@
 package futago.cluster.reading;
 
+import futago.command.Template;
 import futago.cluster.model.GuardReport;
 import futago.cluster.model.GuardReport.Network;
 import futago.command.Probe;
+import futago.spec.FailureTimeouts;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,16 +21,7 @@ final class GuardStatusQuery {
   static final Probe PROBE =
       Probe.unchecked(
           "guard",
-          """
-          if [ -e /etc/systemd/system/futago-guard.service ]; then
-            echo "unit $(systemctl is-active futago-guard.service)"
-          fi
-          if [ -e /run/futago-guard/status ]; then
-            read -r futago_now futago_idle </proc/uptime
-            echo "now ${futago_now%.*}"
-            cat /run/futago-guard/status
-          fi\
-          """);
+          Template.render("scripts/guard-status.sh", Map.of()));
 
   private GuardStatusQuery() {}
 
@@ -41,16 +35,27 @@ final class GuardStatusQuery {
     if (!values.containsKey("unit") && !values.containsKey("now")) {
       return Optional.empty();
     }
-    if (!values.getOrDefault("unit", "active").equals("active") || isStale(values)) {
-      return Optional.of(new GuardReport(false, Network.UNKNOWN, "", List.of()));
-    }
-    String targets = values.getOrDefault("targets", "");
+    boolean running = values.getOrDefault("unit", "active").equals("active") && !isStale(values);
+    Map<String, String> current = running ? values : Map.of();
+    String targets = current.getOrDefault("targets", "");
     return Optional.of(
         new GuardReport(
-            true,
-            network(values.getOrDefault("network", "")),
-            values.getOrDefault("interface", ""),
-            targets.isEmpty() ? List.of() : List.of(targets.split("\\s+"))));
+            running,
+            network(current.getOrDefault("network", "")),
+            current.getOrDefault("interface", ""),
+            targets.isEmpty() ? List.of() : List.of(targets.split("\\s+")),
+            number(values, "pause")
+                .map(Long::intValue)
+                .orElse(FailureTimeouts.DEFAULT.pauseSeconds()),
+            "unconfirmed".equals(current.get("witness")),
+            values.containsKey("watchdog"),
+            number(values, "watchdog").map(Instant::ofEpochSecond)));
+  }
+
+  private static Optional<Long> number(Map<String, String> values, String key) {
+    return Optional.ofNullable(values.get(key))
+        .filter(text -> text.matches("\\d{1,12}"))
+        .map(Long::valueOf);
   }
 
   private static boolean isStale(Map<String, String> values) {

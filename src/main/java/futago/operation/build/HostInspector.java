@@ -46,7 +46,8 @@ public final class HostInspector {
 
   private static final List<Probe> PROBES =
       Stream.concat(
-              Stream.of(ROOT, NAME, MEMORY, CLOCK, DISKS, ADDRESSES, INSTALLED),
+              Stream.of(
+                  ROOT, NAME, MEMORY, CLOCK, DISKS, ADDRESSES, INSTALLED, Virtualization.PROBE),
               Detection.probes().stream())
           .toList();
 
@@ -85,7 +86,8 @@ public final class HostInspector {
         disks(facts.of(DISKS).output()),
         interfaces(facts.text(ADDRESSES)),
         ahead(facts.text(CLOCK), asked),
-        facts.text(INSTALLED).lines().map(String::strip).filter(line -> !line.isEmpty()).toList());
+        facts.text(INSTALLED).lines().map(String::strip).filter(line -> !line.isEmpty()).toList(),
+        Virtualization.expectsPauses(facts));
   }
 
   private static long number(String digits) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 ///   twice
 /// @param clockAhead how far the host's clock is ahead of the local one; negative if it is behind
 /// @param installed the cluster and database packages that are already installed
+/// @param virtual whether it is a virtual machine, other than one for practice
 public record HostReport(
     String node,
     String hostName,
@@ -27,7 +28,8 @@ public record HostReport(
     List<Disk> disks,
     List<Interface> interfaces,
     Duration clockAhead,
-    List<String> installed) {
+    List<String> installed,
+    boolean virtual) {
   public HostReport {
     disks = List.copyOf(disks);
     interfaces = List.copyOf(interfaces);

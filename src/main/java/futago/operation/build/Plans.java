@@ -19,6 +19,7 @@ import futago.stage.install.TalkPackages;
 import futago.stage.messaging.CorosyncSteps;
 import futago.stage.messaging.HeartbeatSteps;
 import futago.stage.messaging.MembershipRemoval;
+import futago.stage.WatchdogSteps;
 import futago.stage.ossettings.SettingsSteps;
 import futago.stage.pacemaker.GuardSteps;
 import futago.stage.pacemaker.HealthSteps;
@@ -98,6 +99,7 @@ public final class Plans {
             pacemaker.disableFencing(),
             pacemaker.stopStandby(),
             pacemaker.stopActive(),
+            new WatchdogSteps(input).removal(),
             pacemaker.deleteSecrets(),
             MembershipRemoval.leaveWitness(input),
             MembershipRemoval.removeFromWitness(input),

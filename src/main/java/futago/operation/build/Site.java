@@ -6,12 +6,15 @@ import futago.engine.Plan;
 import futago.operation.ClusterContext;
 import futago.operation.PlanningException;
 import futago.platform.Platform;
+import futago.remote.ProbeRunner;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.remote.ssh.Credentials;
 import futago.remote.ssh.HostKeyPolicy;
 import futago.remote.ssh.NodeConnector;
+import futago.spec.Advice;
 import futago.spec.ClusterSpec;
+import futago.spec.FailureTimeouts;
 import futago.spec.NodeSpec;
 import futago.stage.AlertInput;
 import futago.stage.Change;
@@ -20,6 +23,7 @@ import futago.stage.PlanInput;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.ShareOwner;
 import futago.stage.postgresql.Parameters;
+import futago.text.Message;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,6 +129,32 @@ public record Site(
     var changes = new ArrayList<>(input.changes().all());
     changes.addAll(new Parameters(input).changesOn(nodes.get(input.act().name())));
     return changes;
+  }
+
+  /// Returns what the cluster survives once the spec is applied to these hosts.
+  public Advice advice() {
+    PlanInput input = input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN));
+    return Advice.of(survey.spec(), platform.name(), input.watchdog());
+  }
+
+  /// Proposes a longer tolerated pause if a node is a virtual machine and the spec sets none.
+  public Optional<Message> pauseProposal() throws RemoteException, InterruptedException {
+    ClusterSpec spec = survey.spec();
+    if (!platform.name().hasCorosync() || spec.failover().toleratedPauseSeconds().isPresent()) {
+      return Optional.empty();
+    }
+    for (NodeSpec node : spec.nodes()) {
+      if (Virtualization.expectsPauses(
+          ProbeRunner.runOrFail(List.of(Virtualization.PROBE), nodes.get(node.name())))) {
+        return Optional.of(
+            Message.of(
+                "spec.advice.pause",
+                node.name(),
+                FailureTimeouts.DEFAULT.pauseSeconds(),
+                FailureTimeouts.VIRTUAL_MACHINES.pauseSeconds()));
+      }
+    }
+    return Optional.empty();
   }
 
   /// Returns the uninstall plan.

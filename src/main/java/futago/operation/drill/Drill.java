@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A failure that can be injected on purpose. The constants are in display order, from harmless to
 /// disruptive.
@@ -69,7 +70,9 @@ public enum Drill {
   /// The standby is rebooted cleanly.
   STANDBY_REBOOT("standby-reboot", Place.STAYS, Service.HESITATES, Effect.STANDBY_GONE, 5, false),
   /// The active node is rebooted cleanly.
-  REBOOT("reboot", Place.MOVES, Service.BREAKS, Effect.MOVED, 5, false);
+  REBOOT("reboot", Place.MOVES, Service.BREAKS, Effect.MOVED, 5, false),
+  /// The active node loses power together with its fence device.
+  PULL_THE_PLUG("pull-the-plug", Place.MOVES, Service.BREAKS, Effect.SERVED_AGAIN, 5, false);
 
   private final String id;
   private final Place place;
@@ -176,9 +179,21 @@ public enum Drill {
     return suitingRealNodes(spec).stream().filter(drill -> !drill.needsGuard()).toList();
   }
 
-  /// All drills that suit a cluster on real nodes.
+  /// The drills that can run in this environment.
+  public static List<Drill> offeredIn(DrillEnvironment environment) {
+    if (environment.simulated()) {
+      return suiting(environment.spec());
+    }
+    return Stream.concat(
+            suitingRealNodes(environment.spec()).stream(),
+            environment.plugs().map(_ -> PULL_THE_PLUG).stream())
+        .toList();
+  }
+
+  /// All drills that suit a cluster on real nodes outside the lab.
   public static List<Drill> suitingRealNodes(ClusterSpec spec) {
     return Arrays.stream(values())
+        .filter(drill -> drill != PULL_THE_PLUG)
         .filter(drill -> drill != CLIENT_PORT || spec.hasSeparateClientNetwork())
         .filter(drill -> drill.suits(spec.hasFenceDevices(), spec.witness().isPresent()))
         .toList();

@@ -45,4 +45,9 @@ public record DrillEnvironment(
     return new DrillEnvironment(
         spec, nodes, target, ProbeClock.REAL, InstantSource.system(), 1, power, false);
   }
+
+  /// Present in a practice lab.
+  Optional<PlugControl> plugs() {
+    return power.filter(PlugControl.class::isInstance).map(PlugControl.class::cast);
+  }
 }

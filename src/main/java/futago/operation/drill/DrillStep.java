@@ -48,6 +48,9 @@ public sealed interface DrillStep {
   /// Power a node off through the power control.
   record PowerOff(String node) implements DrillStep {}
 
+  /// Cut the power of a node and of its fence device.
+  record PullPlug(String node) implements DrillStep {}
+
   /// Power a node on through the power control.
   record PowerOn(String node) implements DrillStep {}
 

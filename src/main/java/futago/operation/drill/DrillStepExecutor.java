@@ -92,6 +92,11 @@ final class DrillStepExecutor {
           power().off(off.node());
           yield Optional.empty();
         }
+        case DrillStep.PullPlug pull -> {
+          rows.mark();
+          environment.plugs().orElseThrow().pullPlug(pull.node());
+          yield Optional.empty();
+        }
         case PowerOn on -> {
           power().on(on.node());
           yield Optional.empty();

@@ -114,6 +114,8 @@ public record DrillText(Function<Message, String> format) {
       case DrillStep.AwaitService _ -> List.of(format("drill.text.await"));
       case DrillStep.AwaitAhead ahead -> List.of(format("drill.text.ahead", ahead.node()));
       case DrillStep.PowerOff off -> List.of(format("drill.text.off", off.node(), describe(power)));
+      case DrillStep.PullPlug pull ->
+          List.of(format("drill.text.pull-plug", pull.node(), describe(power)));
       case DrillStep.PowerOn on ->
           List.of(format("drill.text.switched-on", on.node(), describe(power)));
       case DrillStep.AskPowerOn ask -> List.of(format("drill.text.ask-on", ask.node()));

@@ -15,6 +15,7 @@ import futago.spec.ClusterSpec;
 import futago.spec.IpFamily;
 import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
+import futago.stage.NodePaths;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -68,6 +69,18 @@ record Scenario(
       nohup sh -c "sleep 1; echo $1 >/proc/sysrq-trigger" >/dev/null 2>&1 </dev/null &
       """;
 
+  /// With a watchdog, Pacemaker also succeeds if the fence device, which the drill tests, has
+  /// failed.
+  private static final String FENCE =
+      """
+      began=$(date +%s)
+      stonith_admin --reboot "$1" --timeout 300 || exit
+      [ -e "$2" ] || exit 0
+      journalctl --sync
+      journalctl --identifier pacemaker-fenced --since "@$began" | grep -F "using fence_$1 returned 0" ||
+        { echo "The fence device of $1 failed, and Pacemaker fell back on the watchdog." >&2; exit 1; }
+      """;
+
   /// Returns the steps that inject the fault.
   ///
   /// @param move the plan for the switchover drill
@@ -94,6 +107,7 @@ record Scenario(
       case VIRTUAL_IP -> List.of(onActive(removeAddress()));
       case UNMOUNT -> List.of(onActive(Run.script(UNMOUNT, spec.drbd().mount())));
       case POWER_OFF -> List.of(off(active));
+      case PULL_THE_PLUG -> List.of(new DrillStep.PullPlug(active.name()));
       case STANDBY_POWER_OFF -> List.of(off(standby));
       case REBOOT_BOTH -> rebootBoth();
       case REPLICATION_LINK, CLUSTER_LINK ->
@@ -143,7 +157,7 @@ record Scenario(
           List.of(
               new Commands(standby.name(), List.of(everything(active).restore()), true),
               new Commands(active.name(), List.of(everything(standby).restore()), true));
-      case POWER_OFF -> List.of(on(active));
+      case POWER_OFF, PULL_THE_PLUG -> List.of(on(active));
       case STANDBY_POWER_OFF -> List.of(on(standby));
       case REPLICATION_LINK, CLUSTER_LINK ->
           List.of(
@@ -236,7 +250,7 @@ record Scenario(
   }
 
   private Run fenceActive() {
-    return Run.asRoot("stonith_admin", "--reboot", active.name(), "--timeout", "300")
+    return Run.script(FENCE, active.name(), NodePaths.WATCHDOG_TIMEOUT)
         .within(Duration.ofMinutes(6));
   }
 

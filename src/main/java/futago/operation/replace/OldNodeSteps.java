@@ -16,6 +16,7 @@ import futago.stage.PlanInput;
 import futago.stage.Replacement;
 import futago.stage.StepBuilder;
 import futago.stage.Witness;
+import futago.stage.WatchdogSteps;
 import futago.stage.pacemaker.PacemakerSteps;
 import futago.text.Message;
 import java.time.Duration;
@@ -132,6 +133,9 @@ record OldNodeSteps(PlanInput input, Replacement replacement) {
     var actions = new ArrayList<Action>();
     actions.add(Run.asRoot("rm", "-f", NodePaths.loadedResources(input.platform())));
     actions.add(PacemakerSteps.disableFencingCommand());
+    if (input.hosts().watchdogSeconds().isPresent()) {
+      actions.add(WatchdogSteps.removeLevelCommand());
+    }
     actions.add(
         new OnlyIf(
             Message.of("replacement.condition.has-device", device),

@@ -155,6 +155,8 @@ final class ReplacementPlan {
     return only(
         List.of(
             "pacemaker.load",
+            "pacemaker.watchdog",
+            "pacemaker.watchdog-level",
             "pacemaker.guard",
             "pacemaker.guard-service",
             "pacemaker.health",

@@ -192,6 +192,11 @@ public final class Lab {
     }
   }
 
+  /// Takes the power from a node's fence device, until the node is powered on again.
+  public void stopFenceDevice(String node) throws LabException, InterruptedException {
+    fenceDevices.stop(node(node));
+  }
+
   /// Boots a node that is off, and waits until it accepts SSH logins.
   public void powerOn(String node) throws LabException, InterruptedException {
     withLock(
@@ -200,6 +205,7 @@ public final class Lab {
           LabImage image = disks.image(record);
           namespace.create(settings.network());
           power.powerOn(node(node), image, selector.forExistingLab(record, image));
+          fenceDevices.restart(node(node));
           return null;
         });
   }

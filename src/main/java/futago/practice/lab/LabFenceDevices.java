@@ -77,9 +77,20 @@ record LabFenceDevices(
   /// Stops all devices.
   void stopAll() throws LabException, InterruptedException {
     for (LabNode node : LabNode.of(settings)) {
-      if (isRunning(node)) {
-        QemuProcesses.kill(pid(node));
-      }
+      stop(node);
+    }
+  }
+
+  void stop(LabNode node) throws LabException, InterruptedException {
+    if (isRunning(node)) {
+      QemuProcesses.kill(pid(node));
+    }
+  }
+
+  /// Starts a machine's device if it has one that was stopped.
+  void restart(LabNode node) throws LabException, IOException, InterruptedException {
+    if (Files.exists(files.fenceDevice(node, "pid")) && !isRunning(node)) {
+      start(node, files.directory().resolve(CONTROL));
     }
   }
 

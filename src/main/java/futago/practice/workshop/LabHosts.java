@@ -9,9 +9,10 @@ import futago.operation.build.BackupAccess;
 import futago.operation.build.FencingSecrets;
 import futago.operation.build.PostgresPassword;
 import futago.operation.drill.DrillEnvironment;
-import futago.operation.drill.PowerControl;
+import futago.operation.drill.PlugControl;
 import futago.operation.drill.PowerException;
 import futago.practice.lab.Lab;
+import futago.practice.lab.LabException;
 import futago.practice.lab.LabFiles;
 import futago.practice.lab.Prerequisites;
 import futago.remote.ssh.Credentials;
@@ -156,7 +157,7 @@ public final class LabHosts implements PracticeHosts {
         Optional.of(new Power()));
   }
 
-  private final class Power implements PowerControl {
+  private final class Power implements PlugControl {
     @Override
     public Message description() {
       return Message.of("drill.power.lab", PracticeLab.NAME);
@@ -170,6 +171,16 @@ public final class LabHosts implements PracticeHosts {
     @Override
     public void on(String node) throws PowerException, InterruptedException {
       set(node, true);
+    }
+
+    @Override
+    public void pullPlug(String node) throws PowerException, InterruptedException {
+      try {
+        lab.stopFenceDevice(node);
+      } catch (LabException e) {
+        throw new PowerException(new Finding(e.userMessage(), e.remedy()), e);
+      }
+      off(node);
     }
 
     private void set(String node, boolean on) throws PowerException, InterruptedException {

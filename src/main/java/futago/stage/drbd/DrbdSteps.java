@@ -88,17 +88,24 @@ public final class DrbdSteps {
         ? input.sharedConfiguration(
             "fence-peer.sh",
             Map.of(
-                "one", input.spec().nodes().getFirst().name(),
-                "two", input.spec().nodes().getLast().name(),
+                "one",
+                input.spec().nodes().getFirst().name(),
+                "two",
+                input.spec().nodes().getLast().name(),
                 // Pass the addresses too, because some hosting providers rewrite /etc/hosts at
                 // every boot.
-                "oneAddress", input.spec().nodes().getFirst().address(),
-                "twoAddress", input.spec().nodes().getLast().address(),
-                "port", input.spec().postgresql().port(),
-                "nine", drbd.series() == DrbdSeries.NINE,
-                "witnessAndFencing",
-                    input.spec().witness().isPresent() && input.spec().hasFenceDevices(),
-                "fencePeer", drbd.fencePeer()))
+                "oneAddress",
+                input.spec().nodes().getFirst().address(),
+                "twoAddress",
+                input.spec().nodes().getLast().address(),
+                "port",
+                input.spec().postgresql().port(),
+                "nine",
+                drbd.series() == DrbdSeries.NINE,
+                "waitSeconds",
+                input.spec().failover().timeouts().membershipSeconds(),
+                "fencePeer",
+                drbd.fencePeer()))
         : input.sharedConfiguration("crm-fence-peer.sh", Map.of());
   }
 

@@ -10,6 +10,7 @@ import futago.platform.DrbdSeries;
 import futago.platform.DrbdTools;
 import futago.platform.MembershipLayer;
 import futago.spec.ClusterSpec;
+import futago.spec.FailureTimeouts;
 import futago.spec.IpFamily;
 import futago.spec.NodeSpec;
 import futago.stage.PlanInput;
@@ -142,29 +143,27 @@ final class ResourceFile {
   private static String text(PlanInput input) {
     DrbdTools tools = input.platform().drbd();
     boolean corosync = input.platform().membership() == MembershipLayer.COROSYNC;
+    FailureTimeouts timeouts = input.spec().failover().timeouts();
     return input.sharedConfiguration(
         "drbd.res",
-        Map.of(
-            "resource",
-            input.spec().drbd().resource(),
-            "key",
-            keyOf(input.spec()),
-            "resyncRate",
-            input.spec().drbd().resyncRate().orElse("40M"),
-            "maxBuffers",
-            maxBuffers(input.spec().drbd().resyncBytesPerSecond()),
-            "unfencePeer",
-            tools.unfencePeer(),
-            "callsUnfence",
-            tools.callsUnfence(),
-            "nodes",
-            input.spec().nodes().stream().map(node -> values(input, node)).toList(),
-            "nine",
-            tools.series() == DrbdSeries.NINE,
-            "waits",
-            corosync,
-            "fencePeer",
-            corosync ? DrbdTools.FUTAGO_FENCE_PEER : tools.fencePeer()));
+        Map.ofEntries(
+            Map.entry("resource", input.spec().drbd().resource()),
+            Map.entry("key", keyOf(input.spec())),
+            Map.entry("resyncRate", input.spec().drbd().resyncRate().orElse("40M")),
+            Map.entry("maxBuffers", maxBuffers(input.spec().drbd().resyncBytesPerSecond())),
+            Map.entry("pause", timeouts.pauseSeconds()),
+            Map.entry("longPause", !timeouts.equals(FailureTimeouts.DEFAULT)),
+            Map.entry("pingInterval", timeouts.drbdPingSeconds()),
+            Map.entry("pingTimeout", timeouts.drbdPingTimeoutTenths()),
+            Map.entry("timeout", timeouts.drbdTimeoutTenths()),
+            Map.entry("koCount", timeouts.drbdKoCount()),
+            Map.entry("unfencePeer", tools.unfencePeer()),
+            Map.entry("callsUnfence", tools.callsUnfence()),
+            Map.entry(
+                "nodes", input.spec().nodes().stream().map(node -> values(input, node)).toList()),
+            Map.entry("nine", tools.series() == DrbdSeries.NINE),
+            Map.entry("waits", corosync),
+            Map.entry("fencePeer", corosync ? DrbdTools.FUTAGO_FENCE_PEER : tools.fencePeer())));
   }
 
   /// Returns a `max-buffers` that allows this resynchronization rate.

@@ -2,6 +2,7 @@ package futago.stage.install;
 
 import futago.command.Probe;
 import futago.engine.StepState;
+import futago.spec.WatchdogUse;
 import futago.stage.CheckContext;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -37,7 +38,9 @@ record RequiredPackages(PlanInput input) {
   }
 
   List<String> all() {
-    return Stream.of(postgresql(), cluster(), drbd(), input.platform().systemPackages(), fencing())
+    List<String> watchdog = input.watchdog() == WatchdogUse.ON ? List.of("sbd") : List.of();
+    return Stream.of(
+            postgresql(), cluster(), drbd(), input.platform().systemPackages(), fencing(), watchdog)
         .flatMap(List::stream)
         .toList();
   }

@@ -1,5 +1,6 @@
 package futago.stage.messaging;
 
+import futago.stage.WatchdogSteps;
 import futago.command.Action;
 import futago.command.FileMode;
 import futago.command.OnlyIf;
@@ -11,8 +12,10 @@ import futago.engine.Step;
 import futago.engine.StepState;
 import futago.platform.Services;
 import futago.platform.program.HealthProgram;
+import futago.spec.FailureTimeouts;
 import futago.spec.NodeSpec;
 import futago.spec.ReplicationSpec;
+import futago.spec.WatchdogUse;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
 import futago.stage.PlanInput;
@@ -46,12 +49,15 @@ public final class CorosyncSteps {
   /// online, so two of three votes keep it quorate.
   public List<Step> inOrder() {
     var certificates = new Certificates(input);
+    var watchdog = new WatchdogSteps(input);
     boolean withWitness = input.spec().witness().isPresent();
     boolean losesWitness = input.witnessed() && !withWitness;
     return StepBuilder.inOrder(
         certificates.request(),
         certificates.sign(),
         certificates.install(),
+        watchdog.removeLevel(),
+        watchdog.stop(),
         WitnessVote.restoreFencingDelay(input)
             .plannedIf(losesWitness && input.spec().hasFenceDevices()),
         WitnessVote.leave(input, "messaging").plannedIf(losesWitness),
@@ -62,6 +68,7 @@ public final class CorosyncSteps {
             "corosync-key",
             WriteFile.secret(
                 KEY, input.secrets().membershipKey(), new FileMode("root:root", "0400"))),
+        watchdog.install(),
         start(),
         WitnessVote.join(input).plannedIf(withWitness));
   }
@@ -89,14 +96,39 @@ public final class CorosyncSteps {
               "address", node.address(),
               "second", node.replication().map(ReplicationSpec::address).stream().toList()));
     }
+    FailureTimeouts timeouts = input.spec().failover().timeouts();
     return input.configuration(
         "corosync.conf",
-        Map.of("cluster", input.spec().name(), "nodes", nodes, "witness", witness()));
+        Map.of(
+            "cluster",
+            input.spec().name(),
+            "nodes",
+            nodes,
+            "witness",
+            witness(),
+            "pause",
+            timeouts.pauseSeconds(),
+            "token",
+            timeouts.tokenMillis(),
+            "longToken",
+            !timeouts.equals(FailureTimeouts.DEFAULT),
+            "retransmits",
+            2 * timeouts.pauseSeconds(),
+            "linkTimeout",
+            timeouts.tokenMillis() / 2,
+            "syncTimeout",
+            input.watchdog() == WatchdogUse.ON
+                ? List.of(timeouts.witnessSyncSeconds() * 1000)
+                : List.of()));
   }
 
   /// Returns the template values for the witness, which votes for the active node during a network
   /// partition. TLS is off for a witness that Futago does not set up, because it has no
   /// certificates for the nodes.
+  ///
+  /// The heuristic is repeated, or a node that has taken over would lose the vote to its waking
+  /// peer. It also passes while both nodes are members, because every failure is logged. A second
+  /// one only records a lack of quorum, for `guard/vote.sh`.
   private List<Map<String, String>> witness() {
     return input.spec().witness().stream()
         .map(

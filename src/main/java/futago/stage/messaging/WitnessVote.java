@@ -29,6 +29,8 @@ final class WitnessVote {
 
   private static final String SERVICE = Witness.CLIENT + ".service";
 
+  private static final int DEFAULT_HEARTBEAT_MILLIS = 8000;
+
   private WitnessVote() {}
 
   private static String optionsFile(PlanInput input) {
@@ -44,7 +46,8 @@ final class WitnessVote {
   /// would then expire the vote faster than the running service renews it.
   private static EditFile heartbeat(PlanInput input) {
     int millis = input.spec().failover().effectiveWitnessHeartbeat() * 1000;
-    String options = "\"-S net_heartbeat_interval_max=%d\"".formatted(millis);
+    String limit = millis > DEFAULT_HEARTBEAT_MILLIS ? "min" : "max";
+    String options = "\"-S net_heartbeat_interval_%s=%d\"".formatted(limit, millis);
     return new EditFile(
         optionsFile(input),
         List.of(new EditFile.Setting("COROSYNC_QDEVICE_OPTIONS", "=", options)),

@@ -44,6 +44,9 @@ public record GuardFiles(ClusterSpec spec) {
           "placement",
           "failures",
           "promotion",
+          "transition",
+          "vote",
+          "witness",
           SERVICE);
 
   /// Returns the paths of all files on a node.
@@ -84,6 +87,7 @@ public record GuardFiles(ClusterSpec spec) {
             Map.entry(
                 "image", spec.drbd().disk() instanceof DiskSpec.Image file ? file.image() : ""),
             Map.entry("fullDiskKiB", FULL_DISK_KIB),
+            Map.entry("pause", spec.failover().timeouts().pauseSeconds()),
             Map.entry("virtualIp", spec.virtualIp().address()),
             Map.entry("prefix", spec.virtualIp().prefix()),
             Map.entry("port", spec.postgresql().port()),

@@ -2,6 +2,7 @@ package futago.stage.pacemaker;
 
 import futago.command.Action;
 import futago.command.Run;
+import futago.stage.NodePaths;
 import futago.stage.NodeService;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -25,6 +26,8 @@ public record GuardSteps(PlanInput input) {
   public StepBuilder removal() {
     var actions = new ArrayList<Action>();
     actions.add(guard().stop());
+    actions.add(
+        Run.asRoot("rm", "-f", "/run/futago-witness", NodePaths.STATE + "/waiting-survivor"));
     actions.addAll(guard().removeFiles());
     for (String directory : List.of(GuardFiles.COROSYNC_SETTINGS, GuardFiles.PACEMAKER_SETTINGS)) {
       actions.add(

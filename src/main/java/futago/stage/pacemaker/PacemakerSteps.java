@@ -18,6 +18,7 @@ import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.Replacement;
 import futago.stage.StepBuilder;
+import futago.stage.WatchdogSteps;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,6 +67,7 @@ public final class PacemakerSteps {
 
   public List<Step> inOrder() {
     var guard = new GuardSteps(input);
+    var watchdog = new WatchdogSteps(input);
     var health = new HealthSteps(input);
     var configuration = new Configuration(input);
     return StepBuilder.inOrder(
@@ -74,6 +76,8 @@ public final class PacemakerSteps {
         configuration.step(),
         handOver(),
         load(),
+        watchdog.start(),
+        watchdog.addLevel(),
         removeWrappers(),
         guard.program(),
         guard.service(),

@@ -146,8 +146,7 @@ final class ClusterController {
                     now instanceof DrillModel.State.Running running
                         ? Optional.of(Message.of("cluster.now.drill", running.drill().title()))
                         : Optional.empty()));
-    this.offeredDrills =
-        environment.simulated() ? Drill.suiting(spec) : Drill.suitingRealNodes(spec);
+    this.offeredDrills = Drill.offeredIn(environment);
     this.callbacks =
         new ClusterView.Callbacks(
             this::report,

@@ -1,6 +1,8 @@
 package futago.ui.settings;
 
+import futago.operation.build.HostReport;
 import futago.spec.ClusterSpec;
+import futago.spec.FailureTimeouts;
 import futago.spec.NodeSpec;
 import futago.spec.SshSpec;
 import futago.text.Message;
@@ -167,7 +169,22 @@ public final class ConnectModel {
 
   void checked(int node, NodeCheck check) {
     checks.get(node).set(check);
+    if (check instanceof NodeCheck.Found(HostReport report)) {
+      proposePause(report);
+    }
     check();
+  }
+
+  /// Fills in the tolerated pause for a virtual machine without a cluster, unless the user has
+  /// decided.
+  private void proposePause(HostReport report) {
+    boolean isNew = report.installed().stream().noneMatch(each -> each.startsWith("pacemaker"));
+    if (report.virtual()
+        && isNew
+        && value(FormField.PAUSE).isEmpty()
+        && !touched.contains(FormField.PAUSE)) {
+      text(FormField.PAUSE).set(Integer.toString(FailureTimeouts.VIRTUAL_MACHINES.pauseSeconds()));
+    }
   }
 
   /// Returns the text to display in a field, with any secret removed.

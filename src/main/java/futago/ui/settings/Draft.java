@@ -215,6 +215,7 @@ final class Draft {
       dropIfEmpty((ObjectNode) node, "replication");
     }
     dropIfEmpty((ObjectNode) root.path("drbd"), "disk");
+    dropIfEmpty(root, "failover");
     if (root.path("witness").path("address").isMissingNode()) {
       root.remove("witness");
     }

@@ -52,10 +52,8 @@ public final class FieldLocator {
               "diagnosis.switch-login",
               "diagnosis.switch-state" ->
               FormField.fenceAgent(1 - node);
-          case "stage.conflict.same-switch",
-              "spec.advice.add-switch",
-              "spec.advice.add-switch-or-witness" ->
-              FormField.fenceAgent(node);
+          case "spec.advice.add-witness" -> FormField.WITNESS;
+case "stage.conflict.same-switch", "spec.advice.add-watchdog", "spec.advice.witness-alone" -> FormField.fenceAgent(node);
           case "ui.care.no-backup",
               "backups.place",
               "backups.locked",

@@ -52,6 +52,10 @@ record FormField(String path, Kind kind, String preset, String name, String prom
   static final FormField WITNESS_LOGIN =
       new FormField("witness.ssh", Kind.GROUP, "true", "ui.connect.witness.login", "");
 
+  static final FormField PAUSE =
+      number("failover.toleratedPauseSeconds", "", "ui.connect.pause")
+          .withPrompt("ui.connect.pause.prompt");
+
   static final FormField BACKUP =
       text("backup.to", "ui.backup.to").withPrompt("ui.backup.to.prompt");
   static final FormField BACKUP_DAYS =
@@ -71,7 +75,7 @@ record FormField(String path, Kind kind, String preset, String name, String prom
               ofBoth(node -> Stream.of(linkInterface(node), linkAddress(node))),
               Stream.of(WITNESS),
               Login.at("witness").all(),
-              Stream.of(WITNESS_LOGIN),
+              Stream.of(WITNESS_LOGIN, PAUSE),
               Stream.of(BACKUP, BACKUP_DAYS, BACKUP_AT, BACKUP_IDENTITY, BACKUP_REGION))
           .flatMap(fields -> fields)
           .toList();

@@ -6,8 +6,8 @@ import futago.ui.theme.Widgets;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/// The form sections for split-brain protection: replication network, fencing and witness. Each is
-/// collapsed unless the spec uses it.
+/// The form sections for split-brain protection: replication network, fencing, witness and the
+/// tolerated pause. Each is collapsed unless the spec uses it.
 final class ProtectionCard {
   private ProtectionCard() {}
 
@@ -43,7 +43,14 @@ final class ProtectionCard {
                 "ui.connect.witness",
                 path -> path.startsWith("witness"),
                 witness(form))
-            .openWhen(spec, it -> it.witness().isPresent()));
+            .openWhen(spec, it -> it.witness().isPresent()),
+        new CollapsibleSection(
+                form,
+                "#more-pause",
+                "ui.connect.detection",
+                FormField.PAUSE.path()::equals,
+                new VBox(10, noteLabel(form, "ui.connect.pause.text"), form.field(FormField.PAUSE)))
+            .openWhen(spec, it -> it.failover().toleratedPauseSeconds().isPresent()));
   }
 
   private static VBox witness(Form form) {

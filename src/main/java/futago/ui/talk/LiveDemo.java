@@ -68,7 +68,7 @@ public final class LiveDemo {
   }
 
   boolean canProtect() {
-    return workshop.strongestProtection().isPresent();
+    return workshop.recommendedProtection().isPresent();
   }
 
   boolean isChangingProtection() {

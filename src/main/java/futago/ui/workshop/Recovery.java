@@ -151,7 +151,7 @@ public final class Recovery {
 
   private Optional<Message> adjustProtection(Goal goal, Situation now) {
     if (goal == Goal.PROTECTED && !now.isProtected()) {
-      workshop.add(workshop.strongestProtection().orElseThrow());
+      workshop.add(workshop.recommendedProtection().orElseThrow());
     } else if ((goal == Goal.UNPROTECTED || goal == Goal.RESET) && now.isProtected()) {
       workshop.removeProtection();
     }

@@ -170,11 +170,9 @@ public final class Workshop {
     return canProtect;
   }
 
-  /// Fencing if the hosts are equipped for it, or else the witness; empty if they have neither.
-  public Optional<Protection> strongestProtection() {
-    return Protection.in(hosts.equippedSpec()).stream()
-        .filter(Protection::preventsSplitBrain)
-        .findFirst();
+  /// The witness; empty if the hosts cannot have one.
+  public Optional<Protection> recommendedProtection() {
+    return hosts.equippedSpec().witness().map(_ -> Protection.WITNESS);
   }
 
   void add(Protection protection) {

@@ -33,6 +33,20 @@ public final class FencedCluster {
         .status();
   }
 
+  /// Pacemaker has just recorded a success in a cluster with a watchdog.
+  ///
+  /// @param confirmed when a fence device last confirmed a fencing
+  static ClusterStatus withWatchdog(Instant confirmed) {
+    return Situation.of(
+            List.of(
+                OFFLINE,
+                ENABLED,
+                event("alice", "reboot", "success", Duration.ZERO),
+                "alice: guard = unit active\nwatchdog " + confirmed.getEpochSecond(),
+                "bob: silent"))
+        .status();
+  }
+
   /// Both nodes are healthy again after bob was fenced this long ago.
   static ClusterStatus recovered(Duration ago) {
     return Situation.of(List.of("pacemaker-2.1.5 healthy", event("both", "reboot", "success", ago)))

@@ -57,6 +57,14 @@ class FencingTest {
   }
 
   @Test
+  void aWaitForTheWatchdogIsNotFencing() {
+    Instant now = FencedCluster.fenced(Duration.ZERO).taken();
+
+    assertThat(Fencing.latest(FencedCluster.withWatchdog(now))).isPresent();
+    assertThat(Fencing.latest(FencedCluster.withWatchdog(now.minusSeconds(3600)))).isEmpty();
+  }
+
+  @Test
   void theFailedCheckOfAFencedNodeIsNoOutage() {
     ClusterStatus status = FencedCluster.stillCutOff(true);
     ClusterHealth health = ClusterHealth.of(status, WAS_HEALTHY.after(status));

@@ -70,6 +70,20 @@ class StorageStatusTest {
   }
 
   @Test
+  void theFailoverEstimateIncludesTheToleratedPause() {
+    assertThat(text(status("healthy", ROOMY + "replay\t0", "bob: guard = unit active\npause 10")))
+        .contains("about 12 s");
+  }
+
+  @Test
+  void anUnconfirmedWitnessConnectionIsReported() {
+    assertThat(findings(status("healthy", "bob: guard = unit active\nwitness unconfirmed")))
+        .containsExactly("cluster.finding.witness-unconfirmed");
+    assertThat(findings(status("healthy", "bob: guard = unit active\nwitness confirmed")))
+        .isEmpty();
+  }
+
+  @Test
   void thereIsNoEstimateWithoutAnAnswerOrAStandby() {
     assertThat(FailoverEstimate.of(status("healthy", ROOMY))).isEmpty();
     assertThat(FailoverEstimate.of(status("offline-bob", ROOMY + "replay\t0"))).isEmpty();

@@ -252,38 +252,77 @@ class DrbdHandlerTest {
     program("ping", "touch " + file("pinged"));
     program("handler", "exit 7");
 
-    assertThat(before("bob", false, file("handler"))).isEqualTo(7);
+    assertThat(before("bob", file("handler"))).isEqualTo(7);
 
     assertThat(Files.exists(file("pinged"))).isEqualTo(waits);
   }
 
-  /// The wait for fencing is short only if the peer has left and the witness has voted for this
-  /// node. The last row is a Corosync that does not use its new witness yet.
-  @ParameterizedTest
+  /// Each verdict is given once, and the last one stays.
+  @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "alice,     1, '0 1 Qdevice',           --timeout=10",
-    "alice bob, 1, '0 1 Qdevice',           --timeout=90",
-    "alice,     0, '0 0 Qdevice (votes 1)', --timeout=90",
-    "alice,     1, '1 1 alice (local)',     --timeout=90"
+    "the active node has the vote, Primary, granted, 5, 1, false",
+    "the standby has the vote, Secondary, granted, 5, 1, false",
+    "the witness is still deciding, Primary, together unknown granted, 5, 1, false",
+    "a stale active node, Primary, together refused, 1, 0, true",
+    "a stale standby, Secondary, refused, 6, 0, false",
+    "a pause after the vote, Primary, granted refused, 1, 1, true"
   })
-  void theWitnessShortensTheWaitForFencing(
-      String members, int quorum, String votes, String expected) throws Exception {
-    program("ping", "exit 1");
-    program("crm_node", "[ $1 = -p ] && echo '%s ' || echo %d".formatted(members, quorum));
-    program("corosync-quorumtool", "echo '   %s'".formatted(votes));
-    program("handler", "echo \"$@\" >%s; exit 5".formatted(file("arguments")));
+  void withAWitnessOnlyAGrantLetsANodeWriteAlone(
+      String situation, String role, String verdicts, int status, int calls, boolean reboots)
+      throws Exception {
+    witnessSays(verdicts);
+    drbd(role, "connection:Connecting", "DUnknown");
+    program("crmadmin", "exit 1");
+    program("handler", "echo >>%s; exit 5".formatted(file("calls")));
 
-    before("alice", true, file("handler"));
+    assertThat(before("alice", file("handler"))).as(situation).isEqualTo(status);
 
-    assertThat(Files.readString(file("arguments")).strip()).isEqualTo(expected);
+    assertThat(Files.readAllLines(file("calls"))).hasSize(calls);
+    assertThat(Files.readString(file("sysrq"))).isEqualTo(reboots ? "b\n" : "");
+    assertThat(cib()).contains("admin_epoch=\"%d\"".formatted(status == 5 ? 1 : 0));
+  }
+
+  @Test
+  void aCutReplicationLinkNeedsNoVote() throws Exception {
+    witnessSays("together");
+
+    assertThat(before("alice")).as(log()).isEqualTo(4);
+
+    assertThat(file("sysrq")).isEmptyFile();
+  }
+
+  @Test
+  void theActiveNodeRepeatsAFailedChangeOfTheCib() throws Exception {
+    witnessSays("granted");
+    program("handler", "[ ! -s %1$s ] || exit 5; echo >%1$s; exit 1".formatted(file("calls")));
+
+    assertThat(before("alice", file("handler"))).isEqualTo(5);
+  }
+
+  @Test
+  void aStandbyThatTheOwnerHasChosenNeedsNoVote() throws Exception {
+    fence("alice", ALONE);
+    witnessSays("refused");
+    drbd("Secondary", "connection:Connecting", "DUnknown");
+
+    assertThat(before("alice")).isEqualTo(4);
+  }
+
+  private void witnessSays(String verdicts) throws IOException {
+    Files.createFile(file("calls"));
+    Files.writeString(file("confirmation"), verdicts.replace(' ', '\n') + "\n");
+    Files.writeString(
+        file("vote.sh"),
+        "print_verdict() { head -n 1 %1$s; sed -i '1{$!d}' %1$s; }"
+            .formatted(file("confirmation")));
   }
 
   /// Runs Futago's handler, which DRBD calls before the drbd-utils handler.
   private int before(String host) throws Exception {
-    return before(host, false, HANDLERS.resolve(DrbdSeries.NINE.handler("crm-fence-peer")));
+    return before(host, HANDLERS.resolve(DrbdSeries.NINE.handler("crm-fence-peer")));
   }
 
-  private int before(String host, boolean witnessAndFencing, Path fencePeer) throws Exception {
+  private int before(String host, Path fencePeer) throws Exception {
     Files.writeString(file("sysrq"), "");
     String script =
         Template.render(
@@ -301,10 +340,12 @@ class DrbdHandlerTest {
                     5432,
                     "nine",
                     true,
-                    "witnessAndFencing",
-                    witnessAndFencing,
+                    "waitSeconds",
+                    30,
                     "fencePeer",
                     fencePeer))
+            .replace("/run/futago-witness", file("confirmation").toString())
+            .replace("/usr/local/lib/futago-guard", directory.toString())
             .replace("/dev/tcp/", directory + "/")
             .replace(DrbdTools.NODE_NAME_FILE, file("node-name").toString())
             .replace("/proc/sysrq-trigger", file("sysrq").toString());

@@ -70,7 +70,8 @@ class ReplacementPlanTest {
             new AppliedSpec(SpecFields.of(before), true),
             Optional.of(new Replacement(spec.act(), spec.sby(), old, progress)),
             Map.of("alice", 0, "bob", 1),
-            false);
+            false,
+            Optional.empty());
     PlanInput fresh = TalkFixture.input(spec, platform);
     return new PlanInput(
         spec,

@@ -68,7 +68,7 @@ class AccessibilityTest extends WindowFixture {
         () -> window.click("#enter-hosts"),
         // Fired rather than clicked, because the lower buttons would need scrolling.
         () ->
-            Stream.of("#more-drbd", "#more-link", "#more-switch", "#more-witness")
+            Stream.of("#more-drbd", "#more-link", "#more-switch", "#more-witness", "#more-pause")
                 .forEach(window::fire),
         () -> window.click("#connect-go"),
         () -> {

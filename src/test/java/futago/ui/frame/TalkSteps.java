@@ -71,8 +71,8 @@ record TalkSteps(TestWindow window, Duration timeout, Runnable onScreen) {
     assertThat(indexOf(screens, "1 row lost")).isEqualTo(indexOf(screens, "committed is gone"));
     if (protectable) {
       assertThat(screens.get(screens.size() - 2))
-          .containsPattern("(alice fenced bob|bob fenced alice)\\. There is one database")
-          .contains("Fenced", "0 rows lost")
+          .containsPattern("Only (alice|bob) got the vote\\. There is one database")
+          .contains("0 rows lost")
           .doesNotContain("Clients cannot write");
     }
     assertThat(Double.parseDouble(window.text("#talk-downtime").replace(" s", "")))

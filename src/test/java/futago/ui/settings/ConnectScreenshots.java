@@ -126,6 +126,7 @@ class ConnectScreenshots {
 
   private static void protect(ConnectModel model) {
     model.load(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
+    model.text(FormField.PAUSE).set("10");
     model.checked(0, new NodeCheck.Found(report("alice", "alice", Duration.ZERO)));
     for (int node = 0; node < 2; node++) {
       model.text(FormField.linkInterface(node)).set("eth1");
@@ -170,7 +171,8 @@ class ConnectScreenshots {
             new HostReport.Interface("eth0", "192.168.137.101", 24),
             new HostReport.Interface("eth1", "10.0.0.1", 24)),
         ahead,
-        name.equals(node) ? List.of() : List.of("corosync 3.1.7-1", "postgresql 15+248"));
+        name.equals(node) ? List.of() : List.of("corosync 3.1.7-1", "postgresql 15+248"),
+        false);
   }
 
   private static final class StubAssistant implements BackupAssistant {

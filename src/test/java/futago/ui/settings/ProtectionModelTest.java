@@ -243,6 +243,43 @@ class ProtectionModelTest {
     }
   }
 
+  @Test
+  void onlyANewClusterOnVirtualMachinesGetsALongerPause() {
+    model.checked(0, new NodeCheck.Found(report("192.168.137.101", 24)));
+    model.checked(0, virtualMachine("pacemaker 2.1.5"));
+    assertThat(model.text(FormField.PAUSE).get()).isEmpty();
+
+    model.checked(0, virtualMachine());
+
+    assertThat(model.spec().get().orElseThrow().failover().toleratedPauseSeconds()).contains(10);
+  }
+
+  @Test
+  void aClearedPauseIsNotProposedAgain() {
+    model.checked(0, virtualMachine());
+    model.text(FormField.PAUSE).set("");
+
+    model.checked(1, virtualMachine());
+
+    assertThat(model.text(FormField.PAUSE).get()).isEmpty();
+  }
+
+  private static NodeCheck virtualMachine(String... installed) {
+    return new NodeCheck.Found(
+        new HostReport(
+            "alice",
+            "alice",
+            "Debian",
+            true,
+            true,
+            1994,
+            List.of(),
+            List.of(),
+            Duration.ZERO,
+            List.of(installed),
+            true));
+  }
+
   private static HostReport report(String address, int prefix) {
     return new HostReport(
         "alice",
@@ -254,6 +291,7 @@ class ProtectionModelTest {
         List.of(),
         List.of(new HostReport.Interface("eth0", address, prefix)),
         Duration.ZERO,
-        List.of());
+        List.of(),
+        false);
   }
 }
