@@ -3,7 +3,7 @@ name: {{name}}
 restapi: {listen: "{{address}}:8008", connect_address: "{{address}}:8008"}
 etcd3: {hosts: ["192.168.137.101:2379", "192.168.137.102:2379", "192.168.137.1:2379"]}
 bootstrap:
-  dcs: {ttl: 30, loop_wait: 10, retry_timeout: 10, synchronous_mode: true, postgresql: {use_pg_rewind: true}}
+  dcs: { {{timeouts}}, synchronous_mode: true, postgresql: {use_pg_rewind: true}}
   initdb: [{encoding: UTF8}, {locale: C}, data-checksums]
   pg_hba:
     - local all all trust

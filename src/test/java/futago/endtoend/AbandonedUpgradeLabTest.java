@@ -28,7 +28,9 @@ class AbandonedUpgradeLabTest {
       pkill -STOP -x 'dpkg|apt-get' && sync
       """;
 
-  @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
+  @RegisterExtension
+  private static final RecommendedCluster CLUSTER = RecommendedCluster.withFenceDevices();
+
   private static final LocaleDatabase NAMES = new LocaleDatabase(CLUSTER);
 
   private final RunningApplication application = CLUSTER.application();

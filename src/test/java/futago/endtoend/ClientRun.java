@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,20 +55,36 @@ final class ClientRun implements AutoCloseable {
       int pause,
       int timeout)
       throws IOException {
+    return launch(
+        into,
+        directory,
+        password,
+        List.of(hosts, "5432", role, Integer.toString(pause), Integer.toString(timeout)));
+  }
+
+  /// Starts one of several clients of a lab, each of which needs its own row numbers.
+  static ClientRun startAt(Lab lab, String address, long firstRow) throws IOException {
+    return launch(
+        lab::insideCommand,
+        LabCluster.KEPT,
+        LabCluster.PASSWORD,
+        List.of(address, "5432", "app", "200", "8", Long.toString(firstRow)));
+  }
+
+  private static ClientRun launch(
+      UnaryOperator<List<String>> into, Path directory, String password, List<String> arguments)
+      throws IOException {
     Path log = Files.createTempFile(directory, "client-", ".log");
+    var command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                ClientWriter.class.getName()));
+    command.addAll(arguments);
     var builder =
-        new ProcessBuilder(
-                into.apply(
-                    List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ClientWriter.class.getName(),
-                        hosts,
-                        "5432",
-                        role,
-                        Integer.toString(pause),
-                        Integer.toString(timeout))))
+        new ProcessBuilder(into.apply(command))
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     builder.environment().put("FUTAGO_POSTGRES_PASSWORD", password);

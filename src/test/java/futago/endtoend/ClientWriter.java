@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 /// - the port;
 /// - the role, which is also the database name;
 /// - the milliseconds between rows;
-/// - the response timeout in seconds.
+/// - the response timeout in seconds;
+/// - optionally, the number of the first row.
 ///
 /// A host must accept the TCP connection within a quarter of the timeout, because an unanswered SYN
 /// is retransmitted only after a second.
@@ -38,7 +39,8 @@ final class ClientWriter {
     Properties login = login(arguments[2], arguments[4], hosts.size() > 1);
     Thread.ofVirtual().start(ClientWriter::endWithStandardInput);
     Connection connection = null;
-    for (long n = 1; ; n++) {
+    long first = arguments.length > 5 ? Long.parseLong(arguments[5]) : 1;
+    for (long n = first; ; n++) {
       long start = System.nanoTime();
       try {
         if (connection == null) {

@@ -18,13 +18,15 @@ enum ClusterKind {
   /// See [FaultLab].
   FAULTS,
   /// See [RecommendedCluster].
-  RECOMMENDED;
+  RECOMMENDED,
+  /// The recommended cluster, and fence devices.
+  RECOMMENDED_FENCED;
 
   /// The kind from which this one is built.
   ClusterKind base() {
     return switch (this) {
       case BACKUPS, FENCED, WITNESSED -> UNPROTECTED;
-      case BLANK, UNPROTECTED, FAULTS, RECOMMENDED -> BLANK;
+      case BLANK, UNPROTECTED, FAULTS, RECOMMENDED, RECOMMENDED_FENCED -> BLANK;
     };
   }
 
@@ -33,8 +35,8 @@ enum ClusterKind {
       case BLANK, UNPROTECTED, BACKUPS -> List.of();
       case FAULTS -> List.of(NETWORK);
       case FENCED -> List.of(NETWORK, FENCING);
-      case WITNESSED -> List.of(NETWORK, WITNESS);
-      case RECOMMENDED -> List.of(NETWORK, FENCING, WITNESS);
+      case WITNESSED, RECOMMENDED -> List.of(NETWORK, WITNESS);
+      case RECOMMENDED_FENCED -> List.of(NETWORK, FENCING, WITNESS);
     };
   }
 
@@ -53,7 +55,7 @@ enum ClusterKind {
         cluster.build(nas.spec(LabNas.DIRECTORY), LabNas.environment(LabNas.KEY));
       }
       case FAULTS -> FaultLab.build(cluster);
-      case RECOMMENDED -> RecommendedCluster.build(cluster);
+      case RECOMMENDED, RECOMMENDED_FENCED -> RecommendedCluster.build(cluster);
     }
   }
 }

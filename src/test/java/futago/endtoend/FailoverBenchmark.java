@@ -32,11 +32,21 @@ class FailoverBenchmark {
   private static final List<Entry> ENTRIES =
       List.of(
           new Entry(
+              "Futago, witness, 3 s",
+              "/usr/bin/corosync-qnetd",
+              hosts -> Futago.withWitness(hosts, 3)),
+          new Entry(
+              "Futago, witness, 10 s",
+              "/usr/bin/corosync-qnetd",
+              hosts -> Futago.withWitness(hosts, 10)),
+          new Entry(
               "Futago, fencing and witness",
               "/usr/bin/corosync-qnetd",
               Futago::withFencingAndWitness),
           new Entry("Futago, unprotected", "/usr/sbin/pacemakerd", Futago::new),
           new Entry("Patroni, synchronous", "/usr/bin/patroni", Patroni::new),
+          new Entry(
+              "Patroni, shortest timeouts", "/usr/bin/patroni", Patroni::withShortestTimeouts),
           new Entry("pg_auto_failover", "/usr/bin/pg_autoctl", AutoFailover::new));
 
   private final int runs = Integer.getInteger("futago.failover.runs", 7);

@@ -15,6 +15,7 @@ import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.action.ActionCommands;
+import futago.platform.DrbdTools;
 import futago.platform.Platforms;
 import futago.platform.ResourceNames;
 import futago.platform.program.HealthProgram;
@@ -71,9 +72,15 @@ final class Futago implements Contender {
             PlanInput.Secrets.fresh(Secret.of(Outages.PASSWORD)));
   }
 
-  /// The recommended setup: fence devices, and a witness on the switch.
+  /// The recommended setup, with the witness on the switch.
+  static Futago withWitness(TwoHosts hosts, int toleratedPauseSeconds) {
+    ObjectNode json = witnessedExample();
+    json.withObject("/failover").put("toleratedPauseSeconds", toleratedPauseSeconds);
+    return of(hosts, json);
+  }
+
   /// `-Dfutago.failover.section=JSON` sets the `failover` section of `cluster.json`.
-  static Futago withFencingAndWitness(TwoHosts hosts) {
+  private static ObjectNode witnessedExample() {
     String example = SpecWriter.write(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
     var json = (ObjectNode) JsonMapper.shared().readTree(example);
     json.remove("pacemaker");
@@ -81,10 +88,19 @@ final class Futago implements Contender {
         "failover",
         JsonMapper.shared().readTree(System.getProperty("futago.failover.section", "{}")));
     json.withObject("/witness").put("address", "192.168.137.1");
+    return json;
+  }
+
+  static Futago withFencingAndWitness(TwoHosts hosts) {
+    ObjectNode json = witnessedExample();
     for (JsonNode node : json.withArray("nodes")) {
       node.withObject("/fencing").put("agent", "fence_dummy");
       node.withObject("/fencing/options").put("host", node.path("name").asString());
     }
+    return of(hosts, json);
+  }
+
+  private static Futago of(TwoHosts hosts, ObjectNode json) {
     try {
       return new Futago(hosts, SpecReader.parse(json.toString()));
     } catch (InvalidSpecException e) {
@@ -121,6 +137,7 @@ final class Futago implements Contender {
     apply("postgresql", "postgresql.recovery-target");
     apply("pacemaker", "pacemaker.guard");
     for (String host : hosts.on()) {
+      hosts.host(host).sh("sed -i s,/proc/drbd,/run/proc-drbd, " + DrbdTools.FUTAGO_FENCE_PEER);
       // These hosts have only one link; see TwoHosts.breakClientPort.
       hosts.host(host).sh("sed -i \"/WATCH_NETWORK/s/false/true/\" " + GUARD + "/settings.sh");
     }

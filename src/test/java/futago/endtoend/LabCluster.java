@@ -73,6 +73,10 @@ final class LabCluster {
     }
   }
 
+  List<LabProtection> protection() {
+    return protection;
+  }
+
   /// Sets the split-brain protections that `spec()` includes from now on.
   void protect(List<LabProtection> wanted) {
     protection = wanted;
@@ -155,11 +159,15 @@ final class LabCluster {
   /// Runs drills without prompts, using the lab's own power switch. `XDG_STATE_HOME` points to the
   /// user's state directory so that the drill finds the lab.
   Result drill(String drills) throws IOException, InterruptedException {
+    return drill(spec(), drills);
+  }
+
+  Result drill(Path spec, String drills) throws IOException, InterruptedException {
     Path home = lab.files().directory().getParent().getParent().getParent();
     return futagoWith(
         Map.of("FUTAGO_POSTGRES_PASSWORD", PASSWORD, "XDG_STATE_HOME", home.toString()),
         "drill",
-        spec().toString(),
+        spec.toString(),
         drills,
         "--lab",
         lab.settings().name(),

@@ -108,9 +108,7 @@ final class LabMachines implements AutoCloseable {
 
   /// Powers off a node together with its fence device, so that the cluster cannot restart it.
   void destroy(String node) throws Exception {
-    Path pid = lab.files().directory().resolve(node + ".switch.pid");
-    ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
-        .ifPresent(ProcessHandle::destroyForcibly);
+    lab.stopFenceDevice(node);
     lab.powerOff(node);
   }
 

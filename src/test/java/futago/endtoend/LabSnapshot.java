@@ -23,7 +23,7 @@ final class LabSnapshot {
   static String nameOf(ClusterKind kind) throws Exception {
     String chosen = System.getProperty("futago.lab.snapshot");
     var name = new StringBuilder(chosen == null ? currentPrefix() : chosen);
-    name.append('-').append(kind.name().toLowerCase(Locale.ROOT));
+    name.append('-').append(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     if (kind == ClusterKind.BACKUPS && LabNas.IS_HOST) {
       name.append("-host");
     }

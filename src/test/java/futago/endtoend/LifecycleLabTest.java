@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.practice.lab.SpareMachines;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Takes the recommended cluster through its life, while an application writes. After each step an
 /// independent client checks all rows, and `status` must agree with it. Each step needs only a
@@ -29,8 +27,7 @@ class LifecycleLabTest {
   private static final String CLIENT_LINK = "$(sed -n 's/^interface //p' /run/futago-guard/status)";
   private static final int ADDED_MIB = 128;
 
-  /// Less than the 90 s for which DRBD would wait for a fence device, and several times the 15 s
-  /// that it waits with the witness's vote.
+  /// Less than the 90 s for which DRBD would wait for a fence device without the witness's vote.
   private static final Duration SHORT_WAIT_FOR_FENCING = Duration.ofSeconds(75);
 
   /// Longer than the interval of DRBD's monitor, which is the longest that depends on the host
@@ -104,7 +101,6 @@ class LifecycleLabTest {
         .noneMatch(alert -> alert.contains("Act now"));
   }
 
-  /// Only the fence device can power the node on again.
   @Test
   @Order(2)
   void powerLoss() throws Exception {
@@ -114,9 +110,7 @@ class LifecycleLabTest {
 
     application.longestPauseSince(start);
     assertThat(client.servingHost()).isEqualTo(standby);
-    assertThat(machines.run(standby, "stonith_admin --history " + active))
-        .as("the fencing history")
-        .containsPattern("reboot of " + active + " successful");
+    CLUSTER.restorePower(active);
     application.assertHealthyAndComplete();
     await(
         "an alert reports the outage or the move",
@@ -128,6 +122,15 @@ class LifecycleLabTest {
                     alert ->
                         alert.matches(
                             ".*(database is down|has moved from %s).*".formatted(active))));
+    if (CLUSTER.hasFenceDevices()) {
+      assertFencingIsReported(earlierAlerts);
+    }
+  }
+
+  private void assertFencingIsReported(int earlierAlerts) throws Exception {
+    assertThat(machines.run(standby, "stonith_admin --history " + active))
+        .as("the fencing history")
+        .containsPattern("reboot of " + active + " successful");
     String fenced = standby + " fenced " + active;
     assertThat(CLUSTER.futago("status").output()).contains("last fencing: " + fenced);
     await(
@@ -146,7 +149,7 @@ class LifecycleLabTest {
   @Test
   @Order(3)
   void partition() throws Exception {
-    new NetworkPartition(CLUSTER, List.of(LabProtection.values())).run();
+    new NetworkPartition(CLUSTER, CLUSTER.cluster().protection()).run();
 
     application.assertStatusAgrees(true);
   }
@@ -160,8 +163,9 @@ class LifecycleLabTest {
     try (var snapshot = trial.snapshotAndUpdate(standby, active)) {
       snapshot.restore(MachineSnapshot.Scope.MACHINE);
     }
+    CLUSTER.restorePower(standby);
     await(
-        "the fence device has restarted the standby",
+        "the standby has booted",
         RECOVERY_TIMEOUT,
         () -> machines.bootId(standby).filter(id -> !id.equals(boot)).isPresent());
     application.awaitRedundancy();
@@ -176,6 +180,7 @@ class LifecycleLabTest {
     trial.assertUpdated();
     assertThat(client.servingHost()).isEqualTo(standby);
     trial.dropTable();
+    CLUSTER.restorePower(active);
     application.assertHealthyAndComplete();
     assertThat(CLUSTER.futago("status").output()).contains(RollbackFixture.ROLLBACK_WORDS);
     assertThat(CLUSTER.futago("history").output()).contains(RollbackFixture.ROLLBACK_WORDS);
@@ -273,12 +278,7 @@ class LifecycleLabTest {
     machines.destroy(standby);
     assertThat(application.longestPauseSince(failure)).isLessThan(SHORT_WAIT_FOR_FENCING);
     application.assertStatusAgrees(false);
-    var node = (ObjectNode) CLUSTER.spec().withArray("nodes").get(CLUSTER.nodes().indexOf(standby));
-    node.put("name", "carol").put("address", addresses.cluster());
-    node.withObject("/ssh").put("host", addresses.cluster());
-    node.withObject("/replication").put("address", addresses.replication());
-    node.withObject("/fencing/options").put("ip", addresses.fenceDevice());
-
+    CLUSTER.putInPlaceOf(standby, "carol", addresses);
     CLUSTER.succeeds("replace-node", "--confirm", standby);
 
     assertThat(client.serverStartTime()).isEqualTo(serverStart);

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class PartitionLabTest {
   private static final int PARTITIONS = Integer.getInteger("futago.partitions", 10);
 
-  @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
+  @RegisterExtension
+  private static final RecommendedCluster CLUSTER = RecommendedCluster.withFenceDevices();
 
   @Test
   @Order(1)

@@ -24,8 +24,20 @@ final class Patroni implements Contender {
 
   private final TwoHosts hosts;
 
+  private final String timeouts;
+
   Patroni(TwoHosts hosts) {
+    this(hosts, "ttl: 30, loop_wait: 10, retry_timeout: 10");
+  }
+
+  private Patroni(TwoHosts hosts, String timeouts) {
     this.hosts = hosts;
+    this.timeouts = timeouts;
+  }
+
+  /// Uses the minimum values of Patroni's manual, which its current versions enforce.
+  static Patroni withShortestTimeouts(TwoHosts hosts) {
+    return new Patroni(hosts, "ttl: 20, loop_wait: 1, retry_timeout: 3");
   }
 
   @Override
@@ -35,6 +47,7 @@ final class Patroni implements Contender {
       String settings =
           TwoHosts.script("patroni.yml")
               .replace("{{name}}", host)
+              .replace("{{timeouts}}", timeouts)
               .replace("{{address}}", TwoHosts.ADDRESSES.get(host));
       hosts
           .host(host)

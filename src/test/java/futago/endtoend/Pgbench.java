@@ -9,16 +9,25 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// The standard write load, run from the clients' network: scale 40 with 8 clients.
-record Pgbench(TwoHosts hosts, Contender contender) {
+record Pgbench(UnaryOperator<List<String>> network, String address, String role, String password) {
   private static final Pattern THROUGHPUT = Pattern.compile("(?m)^tps = ([0-9.]+)");
+
+  Pgbench(TwoHosts hosts, Contender contender) {
+    this(hosts.network()::inNetwork, contender.address(), "postgres", Outages.PASSWORD);
+  }
 
   /// Creates the tables.
   void initialize() throws Exception {
-    finish(start("--initialize", "--scale=40", "--quiet"));
+    initialize(40);
+  }
+
+  void initialize(int scale) throws Exception {
+    finish(start("--initialize", "--scale=" + scale, "--quiet"));
   }
 
   /// Runs the load to its end and returns the transactions per second.
@@ -52,10 +61,10 @@ record Pgbench(TwoHosts hosts, Contender contender) {
     var command = new ArrayList<>(List.of("/usr/lib/postgresql/15/bin/pgbench"));
     command.addAll(List.of(options));
     command.add(
-        "host=%s user=postgres dbname=postgres target_session_attrs=read-write sslmode=disable"
-            .formatted(contender.address()));
-    var builder = new ProcessBuilder(hosts.network().inNetwork(command)).redirectErrorStream(true);
-    builder.environment().put("PGPASSWORD", Outages.PASSWORD);
+        "host=%s user=%s dbname=%s target_session_attrs=read-write sslmode=disable"
+            .formatted(address, role, role));
+    var builder = new ProcessBuilder(network.apply(command)).redirectErrorStream(true);
+    builder.environment().put("PGPASSWORD", password);
     return builder.start();
   }
 

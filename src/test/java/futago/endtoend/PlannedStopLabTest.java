@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
 class PlannedStopLabTest {
-  @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
+  @RegisterExtension
+  private static final RecommendedCluster CLUSTER = RecommendedCluster.withFenceDevices();
 
   private final RunningApplication application = CLUSTER.application();
   private final LabMachines machines = CLUSTER.machines();

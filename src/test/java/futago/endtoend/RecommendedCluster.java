@@ -15,8 +15,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The cluster that the README recommends, in the lab: fencing, a witness, a replication network,
-/// backups and alerts. It holds the [FilmDatabase] and a second database with extensions, and an
+/// The cluster that the README recommends, in the lab: a witness, a replication network, backups
+/// and alerts. It holds the [FilmDatabase] and a second database with extensions, and an
 /// application writes to it. If an older release has built it, `apply` upgrades it first.
 final class RecommendedCluster extends LabFixture {
   /// The data disks start at this size, which leaves room to grow.
@@ -34,8 +34,28 @@ final class RecommendedCluster extends LabFixture {
   private ObjectNode spec;
   private Optional<RunningApplication> application = Optional.empty();
 
+  /// `-Dfutago.lab.fencing=true` adds fence devices.
   RecommendedCluster() {
-    super(ClusterKind.RECOMMENDED);
+    this(Boolean.getBoolean("futago.lab.fencing"));
+  }
+
+  private RecommendedCluster(boolean fencing) {
+    super(fencing ? ClusterKind.RECOMMENDED_FENCED : ClusterKind.RECOMMENDED);
+  }
+
+  static RecommendedCluster withFenceDevices() {
+    return new RecommendedCluster(true);
+  }
+
+  boolean hasFenceDevices() {
+    return cluster().protection().contains(LabProtection.FENCING);
+  }
+
+  /// Boots a node that has lost power, unless that is the job of its fence device.
+  void restorePower(String node) throws Exception {
+    if (!hasFenceDevices()) {
+      lab().powerOn(node);
+    }
   }
 
   @Override
@@ -158,6 +178,12 @@ final class RecommendedCluster extends LabFixture {
     return cluster().futagoWith(SECRETS, LabCluster.words(command, specFile(), options));
   }
 
+  LabCluster.Result drill(String name) throws Exception {
+    LabCluster.Result result = cluster().drill(specFile(), name);
+    LabCluster.log(result.output());
+    return result;
+  }
+
   LabCluster.Result withoutSecrets(String command, String... options) throws Exception {
     return cluster().futagoWith(Map.of(), LabCluster.words(command, specFile(), options));
   }
@@ -188,11 +214,17 @@ final class RecommendedCluster extends LabFixture {
   void putSpareInPlaceOf(String old, String name) throws Exception {
     SpareMachines.Addresses addresses = machines.addSpare(name);
     prepare(name, diskMiB(peerOf(old)));
+    putInPlaceOf(old, name, addresses);
+  }
+
+  void putInPlaceOf(String old, String name, SpareMachines.Addresses addresses) {
     var node = (ObjectNode) spec.withArray("nodes").get(nodes().indexOf(old));
     node.put("name", name).put("address", addresses.cluster());
     node.withObject("/ssh").put("host", addresses.cluster());
     node.withObject("/replication").put("address", addresses.replication());
-    node.withObject("/fencing/options").put("ip", addresses.fenceDevice());
+    if (hasFenceDevices()) {
+      node.withObject("/fencing/options").put("ip", addresses.fenceDevice());
+    }
   }
 
   /// Runs a command that must succeed, and returns its output.

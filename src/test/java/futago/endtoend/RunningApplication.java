@@ -106,6 +106,7 @@ final class RunningApplication implements AutoCloseable {
     String isRedundant =
         """
         grep -q ds:UpToDate/UpToDate /proc/drbd && ! corosync-cfgtool -s | grep -q disconnected &&
+        ! grep -q '^witness unconfirmed' /run/futago-guard/status &&
         cib=$(cibadmin --query) && ! echo "$cib" | grep -q drbd-fence-by-handler &&
         [ "$(echo "$cib" | grep -c 'name="master-drbd" value="10000"')" = 2 ]
         """;

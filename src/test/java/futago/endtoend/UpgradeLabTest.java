@@ -34,7 +34,9 @@ class UpgradeLabTest {
   private static final String[] SYSTEM = {"--os", "--confirm", "pgha"};
   private static final String[] POSTGRESQL = {"--postgresql", "17", "--confirm", "pgha"};
 
-  @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
+  @RegisterExtension
+  private static final RecommendedCluster CLUSTER = RecommendedCluster.withFenceDevices();
+
   private static final LocaleDatabase NAMES = new LocaleDatabase(CLUSTER);
 
   private static String beforeTheMajorUpgrade;

@@ -9,6 +9,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /// A lab machine as its hypervisor sees it.
@@ -50,12 +51,22 @@ record VirtualMachine(Lab lab, String name) {
   }
 
   void whilePaused(Work work) throws Exception {
-    send("stop");
+    pause();
     try {
       work.run();
     } finally {
-      send("cont");
+      resume();
     }
+  }
+
+  void pause() throws Exception {
+    // User Mode Linux has no PID file for a moment while it reboots.
+    LabCluster.await(name + " runs", Duration.ofMinutes(1), () -> lab.isOn(name));
+    send("stop");
+  }
+
+  void resume() throws Exception {
+    send("cont");
   }
 
   /// Pauses or resumes the machine, using QMP for QEMU and a signal for User Mode Linux.
