@@ -40,7 +40,8 @@ public record Advice(boolean isSafe, Message survives, Message next) {
 
   /// Whether [#next] names something that can be added.
   public boolean addsSomething() {
-    return !Set.of("spec.advice.enough", "spec.advice.no-more", "spec.advice.check-watchdog").contains(next.key());
+    return !Set.of("spec.advice.enough", "spec.advice.no-more", "spec.advice.check-watchdog")
+        .contains(next.key());
   }
 
   private static String survives(ClusterSpec spec, WatchdogUse watchdog) {

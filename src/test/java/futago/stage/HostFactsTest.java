@@ -16,10 +16,14 @@ class HostFactsTest {
     return new Facts(
         node,
         Map.of(
-            "memory-total", new Answer(0, memoryKiB),
-            "full-names", new Answer(0, names),
-            "watchdog-timeout", new Answer(1, ""),
-"applied-spec", new Answer(0, "end")));
+            "memory-total",
+            new Answer(0, memoryKiB),
+            "full-names",
+            new Answer(0, names),
+            "watchdog-timeout",
+            new Answer(1, ""),
+            "applied-spec",
+            new Answer(0, "end")));
   }
 
   private static HostFacts of(Facts alice, Facts bob) {

@@ -1,9 +1,9 @@
 package futago.cluster.reading;
 
-import futago.command.Template;
 import futago.cluster.model.GuardReport;
 import futago.cluster.model.GuardReport.Network;
 import futago.command.Probe;
+import futago.command.Template;
 import futago.spec.FailureTimeouts;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,9 +19,7 @@ final class GuardStatusQuery {
   private static final Duration STALE = Duration.ofMinutes(2);
 
   static final Probe PROBE =
-      Probe.unchecked(
-          "guard",
-          Template.render("scripts/guard-status.sh", Map.of()));
+      Probe.unchecked("guard", Template.render("scripts/guard-status.sh", Map.of()));
 
   private GuardStatusQuery() {}
 

@@ -65,7 +65,10 @@ public final class DrillRunner {
                   Message.of("drill.refused.no-guard.cure"))));
     }
     if (drill == Drill.PULL_THE_PLUG && environment.plugs().isEmpty()) {
-      return new DrillPlan.Refused(List.of(new Finding(Message.of("drill.refused.no-lab"), Message.of("drill.refused.no-lab.cure"))));
+      return new DrillPlan.Refused(
+          List.of(
+              new Finding(
+                  Message.of("drill.refused.no-lab"), Message.of("drill.refused.no-lab.cure"))));
     }
     if (drill == Drill.CLIENT_PORT && !environment.spec().hasSeparateClientNetwork()) {
       return new DrillPlan.Refused(

@@ -1,6 +1,5 @@
 package futago.stage.messaging;
 
-import futago.stage.WatchdogSteps;
 import futago.command.Action;
 import futago.command.FileMode;
 import futago.command.OnlyIf;
@@ -22,6 +21,7 @@ import futago.stage.PlanInput;
 import futago.stage.SharedKey;
 import futago.stage.StepBuilder;
 import futago.stage.Waits;
+import futago.stage.WatchdogSteps;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;

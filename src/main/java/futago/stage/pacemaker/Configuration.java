@@ -8,6 +8,7 @@ import futago.command.WriteFile;
 import futago.platform.MembershipLayer;
 import futago.spec.ClusterSpec;
 import futago.spec.IpFamily;
+import futago.spec.WatchdogUse;
 import futago.stage.FenceDevice;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
@@ -15,6 +16,8 @@ import futago.stage.StepBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Writes Pacemaker's configuration to a file on both nodes (slides "Pacemakerの設定" to
 /// "PostgreSQLグループリソースの設定"). Differences from the slides with Heartbeat:
@@ -93,6 +96,18 @@ record Configuration(PlanInput input) {
             Map.entry("switches", spec.hasFenceDevices() ? fenceDevices() : List.of())));
   }
 
+  /// With a watchdog behind it, a second attempt on a dead device would only delay the failover.
+  /// The fencing also waits for a monitor that is under way.
+  private String parameters(FenceDevice device) {
+    Stream<String> singleAttempts =
+        Stream.of("pcmk_reboot_retries", "pcmk_monitor_retries")
+            .filter(_ -> input.watchdog() == WatchdogUse.ON)
+            .filter(option -> !device.spec().options().containsKey(option))
+            .map(option -> input.platform().shell().quoted(option, "1"));
+    return Stream.concat(Stream.of(device.parameters(input.platform())), singleAttempts)
+        .collect(Collectors.joining(" "));
+  }
+
   private List<Map<String, Object>> fenceDevices() {
     return input.spec().nodes().stream()
         .map(FenceDevice::of)
@@ -102,7 +117,7 @@ record Configuration(PlanInput input) {
                     "device", each.resourceId(),
                     "node", each.node().name(),
                     "agent", each.spec().agent(),
-                    "parameters", each.parameters(input.platform())))
+                    "parameters", parameters(each)))
         .toList();
   }
 }

@@ -53,7 +53,10 @@ public final class FieldLocator {
               "diagnosis.switch-state" ->
               FormField.fenceAgent(1 - node);
           case "spec.advice.add-witness" -> FormField.WITNESS;
-case "stage.conflict.same-switch", "spec.advice.add-watchdog", "spec.advice.witness-alone" -> FormField.fenceAgent(node);
+          case "stage.conflict.same-switch",
+              "spec.advice.add-watchdog",
+              "spec.advice.witness-alone" ->
+              FormField.fenceAgent(node);
           case "ui.care.no-backup",
               "backups.place",
               "backups.locked",
