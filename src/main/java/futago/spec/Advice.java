@@ -61,7 +61,7 @@ public record Advice(boolean isSafe, Message survives, Message next) {
     return spec.hasReplicationNetwork() ? "spec.advice.two-links" : "spec.advice.one-link";
   }
 
-  /// Following the advice must never take away an automatic failover, so it adds no fence device.
+  /// Following the advice must never prevent an automatic failover, so it adds no fence device.
   private static String next(ClusterSpec spec, WatchdogUse watchdog) {
     if (spec.witness().isEmpty()) {
       return "spec.advice.add-witness";

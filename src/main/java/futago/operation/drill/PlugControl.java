@@ -1,6 +1,6 @@
 package futago.operation.drill;
 
-/// The power control of a practice lab, which can also take the power from a fence device.
+/// The power control of a practice lab, which can also power off a fence device.
 public interface PlugControl extends PowerControl {
   /// Cuts the power of a node and of its fence device. [#on] restores both.
   ///

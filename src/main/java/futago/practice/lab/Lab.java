@@ -192,7 +192,7 @@ public final class Lab {
     }
   }
 
-  /// Takes the power from a node's fence device, until the node is powered on again.
+  /// Powers off a node's fence device, until the node is powered on again.
   public void stopFenceDevice(String node) throws LabException, InterruptedException {
     fenceDevices.stop(node(node));
   }
