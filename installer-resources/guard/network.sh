@@ -62,7 +62,7 @@ any_target_answers() {
   stop_pinging
   read -r last_answered < <(
     for target in "${targets[@]}"; do
-      { answers_ping "$target" && echo "$target"; } &
+      { answers_ping "$target" && echo "$target" 2>/dev/null; } &
     done
     wait
   ) && keep_pinging "$last_answered"

@@ -126,6 +126,23 @@ class WatchdogLabTest {
 
   @Test
   @Order(6)
+  void anUpdateOfTheClusterSoftwareKeepsTheWatchdog() throws Exception {
+    LabMachines.inParallel(
+        CLUSTER.nodes(),
+        node -> machines.runScript(node, "offer-updates.sh", "1", "true", "corosync", "sbd"));
+    CLUSTER.succeeds("backup");
+
+    CLUSTER.succeeds("update", "--yes");
+
+    application.assertHealthyAndComplete();
+    for (String node : CLUSTER.nodes()) {
+      assertThat(machines.run(node, "systemctl is-active sbd && dpkg-query -W sbd"))
+          .endsWith("+lab1");
+    }
+  }
+
+  @Test
+  @Order(7)
   void aRemovalResetsNoNode() throws Exception {
     CLUSTER.succeeds("remove", "--yes");
 

@@ -13,6 +13,7 @@ import futago.stage.FenceDevice;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,16 +109,29 @@ record Configuration(PlanInput input) {
         .collect(Collectors.joining(" "));
   }
 
+  /// A monitor that fails during a failover makes Pacemaker restart the dead device, and the
+  /// failover waits for that. A cluster with a watchdog does not depend on its devices, so it can
+  /// afford to check them rarely.
+  private Duration fenceMonitorInterval() {
+    return input.watchdog() == WatchdogUse.ON ? Duration.ofHours(1) : Duration.ofMinutes(1);
+  }
+
   private List<Map<String, Object>> fenceDevices() {
     return input.spec().nodes().stream()
         .map(FenceDevice::of)
         .map(
             each ->
                 Map.<String, Object>of(
-                    "device", each.resourceId(),
-                    "node", each.node().name(),
-                    "agent", each.spec().agent(),
-                    "parameters", parameters(each)))
+                    "device",
+                    each.resourceId(),
+                    "node",
+                    each.node().name(),
+                    "agent",
+                    each.spec().agent(),
+                    "parameters",
+                    parameters(each),
+                    "monitorSeconds",
+                    fenceMonitorInterval().toSeconds()))
         .toList();
   }
 }
