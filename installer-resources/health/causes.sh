@@ -30,7 +30,8 @@ pacemaker_causes() {
 # the two apart. Arguments: the fenced node, the time.
 device_has_confirmed() {
   [ -e /var/lib/futago/watchdog-timeout ] || return 0
-  [[ $(ask_cluster journalctl --identifier pacemaker-fenced --since "@$(($2 - 10))" --until "@$(($2 + 10))") == *"using fence_$1 returned 0"* ]]
+  # At a low priority, a busy node would never finish the search.
+  [[ $(timeout -s KILL 20 journalctl --identifier pacemaker-fenced --since "@$(($2 - 10))" --until "@$(($2 + 10))") == *"using fence_$1 returned 0"* ]]
 }
 
 # Fencing can pass without an outage, and Pacemaker forgets it when both nodes restart. Only the survivor records it.
