@@ -82,6 +82,11 @@ s3 GET "$info" && mv info found || [ "$code" = '404 NoSuchKey' ] || fail "$code"
 rm -f info
 [ ! -e found ] || mv found info
 {{/s3}}
+{{#copied}}
+# The witness does not admit this node yet. The arguments are what witness-contents.sh has printed there.
+echo "free $1"
+[ -z "$2" ] || printf %s "$2" | base64 -d >info || exit
+{{/copied}}
 [ -e info ] || { echo empty; exit; }
 need openssl
 # pgBackRest encrypts as "openssl enc" does.

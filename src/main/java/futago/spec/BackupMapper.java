@@ -29,11 +29,11 @@ final class BackupMapper {
     }
     FieldReader fields = spec.optionalSection("backup", "to keepDays at identity region");
     String to = fields.required("to", "sftp://backup@nas/srv/pg", TO);
-    String at = fields.text("at", AT, "02:00");
+    String at = fields.text("at", AT, BackupSpec.DEFAULT_TIME);
     return Optional.of(
         new BackupSpec(
             to,
-            fields.number("keepDays", DAYS, 30),
+            fields.number("keepDays", DAYS, BackupSpec.DEFAULT_DAYS),
             at.length() == 4 ? "0" + at : at,
             fields.text("identity", SshRules.IDENTITY),
             fields.text("region", Rule.matching("[A-Za-z0-9-]{1,40}", "spec.backup.region"))));

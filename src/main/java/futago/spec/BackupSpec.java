@@ -12,6 +12,9 @@ import java.util.Optional;
 /// @param region the S3 region, if the service requires one
 public record BackupSpec(
     String to, int keepDays, String at, Optional<String> identity, Optional<String> region) {
+  static final int DEFAULT_DAYS = 30;
+  static final String DEFAULT_TIME = "02:00";
+
   /// Returns the parsed repository location.
   public BackupRepository repository() {
     return BackupRepository.parse(to).orElseThrow();

@@ -54,6 +54,42 @@ public final class ExampleSpec {
         all.platform());
   }
 
+  /// Returns the template for the recommended setup: a witness that also holds the backups, and
+  /// alerts.
+  public static ClusterSpec recommended(PlatformName platform, String witness) {
+    ClusterSpec pair = template(platform);
+    // Debian 12's pgBackRest has no SFTP.
+    var kind =
+        platform == PlatformName.DEBIAN_COROSYNC
+            ? BackupRepository.Kind.HOST
+            : BackupRepository.Kind.SFTP;
+    var server =
+        new AlertChannel.Mail("smtp://smtp.example.com:587", Optional.empty(), Optional.empty());
+    var mail =
+        new AlertChannel(
+            AlertChannel.Kind.MAIL, "admin@example.com", Optional.of(server), Optional.empty(), "");
+    return new ClusterSpec(
+            pair.name(),
+            pair.nodes(),
+            pair.virtualIp(),
+            pair.drbd(),
+            pair.postgresql(),
+            pair.pacemaker(),
+            pair.platform(),
+            pair.el6(),
+            Optional.of(new WitnessSpec(witness, Optional.of(new SshSpec(witness)))),
+            Optional.of(
+                new BackupSpec(
+                    WitnessRepository.location(kind, witness, Optional.empty()),
+                    BackupSpec.DEFAULT_DAYS,
+                    BackupSpec.DEFAULT_TIME,
+                    Optional.empty(),
+                    Optional.empty())),
+            pair.alerts(),
+            pair.failover())
+        .withChannels(List.of(mail));
+  }
+
   private static NodeSpec withoutLogin(NodeSpec node) {
     var ssh = new SshSpec(node.ssh().host());
     return new NodeSpec(node.name(), node.address(), node.interfaceName(), ssh, node.disk());

@@ -6,6 +6,11 @@ import java.util.Optional;
 public final class Networks {
   private Networks() {}
 
+  /// Whether the text is an IPv4 or IPv6 address.
+  public static boolean isAddress(String text) {
+    return Ip.parse(text).isPresent();
+  }
+
   /// Whether every address of `inner` is in `outer`.
   public static boolean covers(String outer, String inner) {
     return NetworkRules.network(outer)

@@ -6,8 +6,10 @@ import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.practice.workshop.VagrantRecipe;
 import futago.spec.ExampleSpec;
+import futago.spec.Networks;
 import futago.spec.PlatformName;
 import futago.spec.SpecWriter;
+import futago.text.AsciiNormalizer;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -27,17 +29,37 @@ public final class InitCommand implements Callable<Integer> {
   @Option(names = "--vagrant", paramLabel = "DIR", descriptionKey = "vagrant")
   private Optional<Path> vagrant = Optional.empty();
 
+  @Option(names = "--witness", paramLabel = "ADDRESS", descriptionKey = "witness")
+  private Optional<String> witness = Optional.empty();
+
   public InitCommand(Cli cli) {
     this.cli = cli;
   }
 
   @Override
   public Integer call() throws CliFailure, IOException {
+    PlatformName wanted = platform.platform().orElse(PlatformName.DEBIAN_COROSYNC);
+    if (witness.isPresent()) {
+      return printRecommended(wanted, AsciiNormalizer.text(witness.get()));
+    }
     if (vagrant.isPresent()) {
       return writeVagrantRecipe(vagrant.get());
     }
-    PlatformName wanted = platform.platform().orElse(PlatformName.DEBIAN_COROSYNC);
     cli.context().out().print(SpecWriter.write(ExampleSpec.template(wanted)));
+    if (wanted.hasCorosync()) {
+      cli.err(cli.text("cli.init.unprotected"));
+    }
+    return ExitStatus.DONE;
+  }
+
+  private int printRecommended(PlatformName wanted, String address) throws CliFailure {
+    if (vagrant.isPresent() || !wanted.hasCorosync()) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.init.no-witness");
+    }
+    if (!Networks.isAddress(address)) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.init.witness-address", address);
+    }
+    cli.context().out().print(SpecWriter.write(ExampleSpec.recommended(wanted, address)));
     return ExitStatus.DONE;
   }
 

@@ -4,15 +4,18 @@ import futago.command.Secret;
 import futago.operation.SecretResolver;
 import futago.platform.program.BackupProgram;
 import futago.remote.RemoteException;
+import futago.remote.ssh.SshKeys;
 import futago.spec.BackupRepository;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
+import futago.spec.WitnessRepository;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupKey;
 import futago.stage.backup.BackupSecrets;
 import futago.stage.backup.RepositoryCheck;
 import futago.stage.backup.RestorePoint;
+import futago.stage.backup.WitnessAccount;
 import futago.text.Message;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +102,10 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
           spec,
           backup.repository().kind() == BackupRepository.Kind.S3
               ? Message.of("backups.login.s3", PASSWORD)
-              : Message.of("backups.login.sftp"));
+              : Message.of(
+                  backup.repository().user().equals(WitnessRepository.USER)
+                      ? "backups.login.witness"
+                      : "backups.login.sftp"));
     }
     var secrets =
         new BackupSecrets(keys.isEmpty() ? BackupSecrets.NONE.key() : keys.getFirst(), login.get());
@@ -117,7 +123,12 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
           new BackupSecrets(typed.flatMap(BackupKey::read).orElse(secrets.key()), login.get());
       check = RepositoryCheck.of(spec, site.nodes(), secrets, depth);
     }
-    return new BackupInput(secrets, held, check, RestorePoint.LAST);
+    return new BackupInput(
+        secrets,
+        held,
+        check,
+        RestorePoint.LAST,
+        new WitnessAccount(spec, secrets).isPending(site.nodes()));
   }
 
   /// Whether the repository is on S3 and neither the environment nor a node has its secret key.
@@ -154,7 +165,8 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
             new BackupSecrets(key, resolved.secrets().login()),
             resolved.storedSecrets(),
             resolved.repositoryCheck(),
-            resolved.recoverTo())
+            resolved.recoverTo(),
+            resolved.awaitsAccount())
         : new BackupInput(
             BackupSecrets.NONE, Map.of(), new RepositoryCheck.KeyNotSaved(), resolved.recoverTo());
   }
@@ -167,6 +179,11 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
             .map(BackupSecrets::login)
             .filter(each -> !each.isEmpty())
             .findFirst();
+    if (WitnessRepository.isUsedBy(site.survey().spec())) {
+      return theirs
+          .filter(key -> SshKeys.publicKeyOf(key).isPresent())
+          .or(() -> Optional.of(SshKeys.generate()));
+    }
     return switch (backup.repository().kind()) {
       case SHARE -> Optional.of(BackupSecrets.NONE.login());
       case SFTP, HOST -> backup.identity().flatMap(this::read).or(() -> theirs);

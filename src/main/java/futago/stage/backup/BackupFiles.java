@@ -186,6 +186,7 @@ record BackupFiles(ClusterSpec spec) {
                         : place.bracketedHost())),
             "endpoint",
             Shell.quote("https://" + place.bracketedHost() + ":" + place.port())));
+    values.put("copied", false);
     values.put("signing", Template.render("scripts/s3-signature.sh", Map.of()));
     values.put(
         "authority",
@@ -202,6 +203,18 @@ record BackupFiles(ClusterSpec spec) {
               case S3 ->
                   "curl -K headers %s%s".formatted(values.get("endpoint"), values.get("path"));
             });
+  }
+
+  /// Returns the command that evaluates a copy of the repository's `archive.info`, with the output
+  /// of [#checkRepository].
+  ///
+  /// @param info the file in Base64; empty if it does not exist
+  Run checkCopy(BackupSecrets secrets, String freeBytes, String info) {
+    Map<String, Object> values = common();
+    values.put(backup().repository().kind().id(), false);
+    values.putAll(Map.of("copied", true, "ssh", false, "path", "", "patience", 0));
+    return Run.script(Template.render("backup/try.sh", values), freeBytes, info)
+        .withInput(secrets.input());
   }
 
   private Map<String, Object> common() {

@@ -11,11 +11,22 @@ import java.util.Map;
 /// @param repositoryCheck the result of the repository check
 /// @param recoverTo the recovery target for a database that is in the repository but not on the
 ///   nodes
+/// @param awaitsAccount whether the nodes' login could not be tested, because the plan has yet to
+///   create it on the witness
 public record BackupInput(
     BackupSecrets secrets,
     Map<String, BackupSecrets> storedSecrets,
     RepositoryCheck repositoryCheck,
-    RestorePoint recoverTo) {
+    RestorePoint recoverTo,
+    boolean awaitsAccount) {
+  public BackupInput(
+      BackupSecrets secrets,
+      Map<String, BackupSecrets> storedSecrets,
+      RepositoryCheck repositoryCheck,
+      RestorePoint recoverTo) {
+    this(secrets, storedSecrets, repositoryCheck, recoverTo, false);
+  }
+
   /// Returns input for a plan that is only displayed. The plan refuses to run, because the user has
   /// not seen an encryption key.
   public static BackupInput unchecked(ClusterSpec spec) {
@@ -30,6 +41,6 @@ public record BackupInput(
 
   /// Returns a copy with a different recovery target.
   public BackupInput withTarget(RestorePoint point) {
-    return new BackupInput(secrets, storedSecrets, repositoryCheck, point);
+    return new BackupInput(secrets, storedSecrets, repositoryCheck, point, awaitsAccount);
   }
 }

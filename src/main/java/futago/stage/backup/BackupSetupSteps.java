@@ -46,6 +46,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
                             backupInput.repositoryCheck() instanceof RepositoryCheck.FailedInUse
                                 ? new StepState.Missing(why)
                                 : new StepState.Conflict(why, "")))
+        .missingIf(_ -> backupInput.awaitsAccount(), "backups.missing.not-yet")
         .runs(
             node ->
                 List.of(

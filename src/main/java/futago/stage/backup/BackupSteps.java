@@ -34,6 +34,7 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
   public List<Step> inOrder() {
     var tools = new BackupSetupSteps(input, backupInput);
     return StepBuilder.inOrder(
+        new WitnessAccount(input.spec(), backupInput.secrets()).step(input.platform()),
         tools.repository(),
         tools.pgbackrest(),
         tools.program(),

@@ -78,6 +78,10 @@ public sealed interface RepositoryCheck {
   static RepositoryCheck of(
       ClusterSpec spec, Map<String, RemoteNode> nodes, BackupSecrets secrets, Depth depth)
       throws RemoteException, InterruptedException {
+    var account = new WitnessAccount(spec, secrets);
+    if (account.isPending(nodes)) {
+      return read(spec.act().name(), account.inspect(nodes));
+    }
     var files = new BackupFiles(spec);
     boolean inUse = false;
     boolean readOnly = depth == Depth.READ;

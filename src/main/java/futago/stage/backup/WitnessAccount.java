@@ -1,0 +1,149 @@
+package futago.stage.backup;
+
+import futago.command.Action;
+import futago.command.Facts;
+import futago.command.Probe;
+import futago.command.Run;
+import futago.command.Shell;
+import futago.command.Template;
+import futago.engine.StepState;
+import futago.engine.Target;
+import futago.platform.PackageManager;
+import futago.platform.Platform;
+import futago.remote.CommandResult;
+import futago.remote.ProbeRunner;
+import futago.remote.RemoteException;
+import futago.remote.RemoteNode;
+import futago.remote.ssh.SshKeys;
+import futago.spec.BackupRepository;
+import futago.spec.ClusterSpec;
+import futago.spec.WitnessRepository;
+import futago.spec.WitnessSpec;
+import futago.stage.CheckContext;
+import futago.stage.StepBuilder;
+import futago.text.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// The nodes' account on the witness, for the [WitnessRepository].
+public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
+  private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+");
+
+  private boolean needsPgBackRest() {
+    return spec.backup().orElseThrow().repository().kind() == BackupRepository.Kind.HOST;
+  }
+
+  /// A repository host reads the database through a forwarded port. A plan that is only displayed
+  /// has no key.
+  private String authorizedKey() {
+    return "restrict,port-forwarding %s futago-%s"
+        .formatted(SshKeys.publicKeyOf(secrets.login()).orElse("KEY"), spec.name());
+  }
+
+  private Probe isReady() {
+    return Probe.yesOrNo(
+        "backup-account",
+        """
+        id %1$s >/dev/null 2>&1 && [ -d %2$s ] && [ -e ~%1$s/.ssh/authorized_keys ] || exit 1
+        owner=$(stat -L -c %%U %2$s) || exit 2
+        [ "$owner" = %1$s ] && command -v %3$s >/dev/null || exit 1
+        grep -qxF %4$s ~%1$s/.ssh/authorized_keys
+        """
+            .formatted(
+                WitnessRepository.USER,
+                WitnessRepository.DIRECTORY,
+                needsPgBackRest() ? "pgbackrest" : "sh",
+                Shell.quote(authorizedKey())));
+  }
+
+  /// Whether the witness has said that the account is still to be set up.
+  public boolean isPending(Map<String, RemoteNode> hosts) throws InterruptedException {
+    if (!WitnessRepository.isUsedBy(spec) || !hosts.containsKey(WitnessSpec.NAME)) {
+      return false;
+    }
+    try {
+      Facts facts = ProbeRunner.runOrFail(List.of(isReady()), hosts.get(WitnessSpec.NAME));
+      return facts.isAnswered(isReady()) && !facts.yes(isReady());
+    } catch (RemoteException unreachable) {
+      // The nodes might still reach it, and their test says why if they do not.
+      return false;
+    }
+  }
+
+  /// Reads the repository through Futago's own login. A node decrypts what it finds, so that the
+  /// encryption key stays off the witness.
+  CommandResult inspect(Map<String, RemoteNode> hosts)
+      throws RemoteException, InterruptedException {
+    CommandResult contents =
+        hosts
+            .get(WitnessSpec.NAME)
+            .run(
+                Run.script(
+                    Template.render("backup/witness-contents.sh", Map.of()),
+                    WitnessRepository.DIRECTORY,
+                    spec.name()));
+    if (!contents.succeeded()) {
+      return contents;
+    }
+    String[] lines = (contents.output() + "\n").split("\n", -1);
+    return hosts
+        .get(spec.act().name())
+        .run(new BackupFiles(spec).checkCopy(secrets, lines[0], lines[1]));
+  }
+
+  StepBuilder step(Platform platform) {
+    PackageManager packages = platform.packages();
+    var actions = new ArrayList<Action>();
+    if (needsPgBackRest()) {
+      actions.addAll(packages.refresh());
+      actions.addAll(packages.installStopped(List.of("pgbackrest")));
+    }
+    actions.add(
+        Run.script(
+                Template.render("backup/witness-account.sh", Map.of()),
+                WitnessRepository.USER,
+                WitnessRepository.DIRECTORY,
+                authorizedKey())
+            .withBrief(
+                Message.of("stage.brief.backup-account", WitnessRepository.DIRECTORY),
+                "useradd --system --create-home " + WitnessRepository.USER));
+    return StepBuilder.of("backup.witness")
+        .plannedIf(WitnessRepository.isUsedBy(spec))
+        .on(Target.WITNESS)
+        .probing(
+            host ->
+                spec.nodes().contains(host)
+                    ? List.of(BackupProbes.VERSION)
+                    : List.of(BackupProbes.VERSION, isReady()))
+        .doneWhen(context -> context.yes(isReady()))
+        .rule(context -> needsPgBackRest() ? versionConflict(context, platform) : Optional.empty())
+        .orMissing("backups.missing.not-yet")
+        .runs(actions);
+  }
+
+  private Optional<StepState> versionConflict(CheckContext context, Platform platform) {
+    boolean nodesUsePgdg =
+        platform.repositories().isPresent()
+            || !spec.postgresql().version().equals(platform.distributionPostgresql());
+    if (nodesUsePgdg && context.text(BackupProbes.VERSION).startsWith("absent")) {
+      return context.refused("backups.version.witness-pgdg", spec.postgresql().version());
+    }
+    Optional<String> onWitness = version(context.facts());
+    Optional<String> onNode = version(context.all().get(spec.act().name()));
+    return onWitness.isPresent() && onNode.isPresent() && !onWitness.equals(onNode)
+        ? context.refused("backups.version.witness", onWitness.get(), onNode.get())
+        : Optional.empty();
+  }
+
+  private static Optional<String> version(Facts host) {
+    return VERSION
+        .matcher(host.text(BackupProbes.VERSION))
+        .results()
+        .map(MatchResult::group)
+        .findFirst();
+  }
+}
