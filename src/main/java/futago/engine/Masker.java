@@ -139,7 +139,8 @@ final class Masker {
   /// Sanitizes the text in the result of a step's check.
   StepState state(StepState state) {
     return switch (state) {
-      case StepState.Satisfied satisfied -> satisfied;
+      case StepState.Satisfied satisfied ->
+          new StepState.Satisfied(satisfied.found().map(this::message));
       case StepState.Missing missing -> new StepState.Missing(message(missing.why()));
       case StepState.Conflict conflict ->
           new StepState.Conflict(message(conflict.found()), line(conflict.subject()));

@@ -1,11 +1,16 @@
 package futago.engine;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import futago.text.Message;
+import java.util.Optional;
 
 /// The result of checking a step on a node.
 public sealed interface StepState {
   /// The step is already done.
-  record Satisfied() implements StepState {}
+  ///
+  /// @param found what a step that only checks has found
+  record Satisfied(@JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Message> found)
+      implements StepState {}
 
   /// The step needs to be applied.
   ///
@@ -39,7 +44,7 @@ public sealed interface StepState {
   }
 
   static StepState satisfied() {
-    return new Satisfied();
+    return new Satisfied(Optional.empty());
   }
 
   /// Returns a {@link Missing} state with this message as the reason.

@@ -84,6 +84,12 @@ public record Platform(
     return name.hasCorosync() && !List.of("bookworm", "jammy").contains(codename);
   }
 
+  /// Whether the pgBackRest that is installed with this PostgreSQL version supports SFTP.
+  public boolean supportsSftpBackups(String postgresqlVersion) {
+    return !postgresqlVersion.equals(distributionPostgresql)
+        || !List.of("bookworm", "jammy").contains(codename);
+  }
+
   /// Returns a copy with different DRBD tools.
   public Platform with(DrbdTools other) {
     return with(other, systemAutomation);

@@ -12,6 +12,7 @@ import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.Firewall.RuleSet;
 import futago.spec.NodeSpec;
+import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -174,6 +175,11 @@ public final class StepBuilder implements Step {
   /// Adds the final rule: the step is satisfied.
   public StepBuilder orDone() {
     return otherwise(_ -> StepState.satisfied());
+  }
+
+  /// Adds the final rule: the check has passed, and this is what it found.
+  public StepBuilder orFound(Function<CheckContext, Message> found) {
+    return otherwise(context -> new StepState.Satisfied(Optional.of(found.apply(context))));
   }
 
   /// Adds the final rule, which always decides. The step's files are then not compared.

@@ -25,11 +25,15 @@ import javafx.stage.Stage;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// Saves screenshots of views to `target/screenshots` for manual review, in both languages, both
-/// themes and three sizes.
+/// themes and four sizes.
 public final class Picturing {
   /// The screenshot sizes. The first is the usable area of a 1920 × 1080 screen at 150 % scaling.
   public static final List<int[]> SIZES =
-      List.of(new int[] {1280, 640}, new int[] {1920, 1080}, new int[] {1024, 700});
+      List.of(
+          new int[] {1280, 640},
+          new int[] {1920, 1080},
+          new int[] {1366, 768},
+          new int[] {1024, 768});
 
   private static final Path OUT = Path.of("target/screenshots");
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -21,7 +21,7 @@ public final class ClientFindings {
   public static Optional<Finding> ofAccess(ClusterStatus status) {
     return switch (status.clientAccess()) {
       case WRITABLE, ANSWERING, UNKNOWN -> Optional.empty();
-      case DOWN -> Optional.of(Finding.of(outageText(status.serverState()), status.virtualIp()));
+      case DOWN -> Optional.of(outage(status));
       case PARTIAL -> Optional.of(partial(status));
       case REJECTING ->
           Optional.of(Finding.of("health.rejecting", detail(status, ClientCheck.Result.REJECTED)));
@@ -36,13 +36,14 @@ public final class ClientFindings {
     };
   }
 
-  private static String outageText(ServerState server) {
-    return switch (server) {
-      case HUNG -> "health.down.hung";
-      case BUSY_LOCK -> "health.down.lock";
-      case BUSY_LOAD -> "health.down.load";
-      case BUSY_RECOVERY -> "health.down.recovery";
-      default -> "health.down";
+  private static Finding outage(ClusterStatus status) {
+    String address = status.virtualIp();
+    return switch (status.serverState()) {
+      case HUNG -> Finding.of("health.down.hung", address);
+      case BUSY_LOCK -> Finding.of("health.down.lock", address);
+      case BUSY_LOAD -> Finding.of("health.down.load", address);
+      case BUSY_RECOVERY -> Finding.of(Finding.Kind.TRANSITIONAL, "health.down.recovery", address);
+      default -> Finding.of(Finding.Kind.TRANSITIONAL, "health.down", address);
     };
   }
 

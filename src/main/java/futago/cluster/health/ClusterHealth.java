@@ -59,7 +59,7 @@ public record ClusterHealth(
     boolean healthy = isHealthy(status);
     List<Finding> findings = Findings.of(status);
     if (findings.isEmpty() && !healthy) {
-      findings = List.of(Finding.of("cluster.finding.settling"));
+      findings = List.of(Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.settling"));
     }
     findings =
         Stream.of(

@@ -23,7 +23,12 @@ final class DrbdFindings {
       if (report.drbd().isPresent()) {
         of(report.node(), report.drbd().get(), status, findings);
       } else if (isExpected(report, status) && !alone.equals(Optional.of(report.node()))) {
-        findings.add(Finding.of("cluster.finding.drbd-down", report.node(), status.drbdResource()));
+        findings.add(
+            Finding.of(
+                Finding.Kind.TRANSITIONAL,
+                "cluster.finding.drbd-down",
+                report.node(),
+                status.drbdResource()));
       }
     }
     return findings;
@@ -55,16 +60,25 @@ final class DrbdFindings {
         && !explained
         && !isWithoutPeer(status)) {
       findings.add(
-          Finding.of("cluster.finding.drbd-not-connected", node, device.connection().toString()));
+          Finding.of(
+              Finding.Kind.TRANSITIONAL,
+              "cluster.finding.drbd-not-connected",
+              node,
+              device.connection().toString()));
     }
     // A sync target is expected not to be UpToDate.
     if (device.connection() == DrbdConnection.SYNC_TARGET) {
-      findings.add(Finding.of("cluster.finding.drbd-syncing", node));
+      findings.add(Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.drbd-syncing", node));
     } else if (device.disk() != DrbdDisk.UP_TO_DATE
         && !(explained && isSound(device.disk()))
         && !(status.splitBrain() && hasCompleteCopy(device.disk()))
         && StorageFindings.failedDisk(node, status).isEmpty()) {
-      findings.add(Finding.of("cluster.finding.drbd-disk", node, device.disk().toString()));
+      findings.add(
+          Finding.of(
+              Finding.Kind.TRANSITIONAL,
+              "cluster.finding.drbd-disk",
+              node,
+              device.disk().toString()));
     }
   }
 

@@ -68,9 +68,15 @@ public final class Findings {
       switch (report.pacemaker()) {
         case NOT_RUNNING ->
             findings.add(
-                Finding.of("cluster.finding.not-running", report.node(), commands.start()));
+                Finding.of(
+                    Finding.Kind.TRANSITIONAL,
+                    "cluster.finding.not-running",
+                    report.node(),
+                    commands.start()));
         case NOT_INSTALLED ->
-            findings.add(Finding.of("cluster.finding.not-installed", report.node()));
+            findings.add(
+                Finding.of(
+                    Finding.Kind.NOT_INSTALLED, "cluster.finding.not-installed", report.node()));
         case RUNNING, UNKNOWN -> {}
       }
     }
@@ -111,7 +117,7 @@ public final class Findings {
       ClusterStatus status, PacemakerView view, ManualCommands commands, List<Finding> findings) {
     if (view.dc().isEmpty()) {
       // Without a DC, the reported node and resource states are stale.
-      findings.add(Finding.of("cluster.finding.no-dc"));
+      findings.add(Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.no-dc"));
       return;
     }
     // That finding already explains why the survivor runs nothing, and what to do about its peer.
@@ -138,14 +144,23 @@ public final class Findings {
               && !isExplained(status, node.name())
               && !unavailablePeer.equals(Optional.of(node.name()))
               && !StaleDataFindings.covers(node.name(), status)) {
-            findings.add(Finding.of("cluster.finding.offline", node.name(), commands.start()));
+            findings.add(
+                Finding.of(
+                    Finding.Kind.TRANSITIONAL,
+                    "cluster.finding.offline",
+                    node.name(),
+                    commands.start()));
           }
         }
-        case PENDING -> findings.add(Finding.of("cluster.finding.pending", node.name()));
+        case PENDING ->
+            findings.add(
+                Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.pending", node.name()));
         case SHUTTING_DOWN ->
             findings.add(Finding.of("cluster.finding.shutting-down", node.name()));
         case MAINTENANCE -> findings.add(Finding.of("cluster.finding.maintenance", node.name()));
-        case STANDBY -> findings.add(Finding.of("cluster.finding.standby", node.name()));
+        case STANDBY ->
+            findings.add(
+                Finding.of(Finding.Kind.STANDBY_MODE, "cluster.finding.standby", node.name()));
         case ONLINE, UNKNOWN -> {}
       }
     }
@@ -202,7 +217,9 @@ public final class Findings {
       return;
     }
     if (view.isUnderWay()) {
-      findings.add(Finding.of("cluster.finding.group-under-way", service.group()));
+      findings.add(
+          Finding.of(
+              Finding.Kind.TRANSITIONAL, "cluster.finding.group-under-way", service.group()));
       return;
     }
     if (explained || TransientState.restarted(status).isPresent()) {
@@ -214,6 +231,7 @@ public final class Findings {
     boolean silent = view.failedActions().isEmpty() && blocked.isEmpty();
     findings.add(
         Finding.of(
+            Finding.Kind.TRANSITIONAL,
             promoted && silent
                 ? "cluster.finding.group-stopped-silently"
                 : "cluster.finding.group-stopped",

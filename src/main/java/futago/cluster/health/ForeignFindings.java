@@ -18,7 +18,9 @@ final class ForeignFindings {
     if (!service.hasDatabase()) {
       findings.add(Finding.of("cluster.finding.database-untold", status.virtualIpInSpec()));
     } else if (status.groupOn().isEmpty() && service.group().isEmpty()) {
-      findings.add(Finding.of("cluster.finding.database-stopped", service.database()));
+      findings.add(
+          Finding.of(
+              Finding.Kind.TRANSITIONAL, "cluster.finding.database-stopped", service.database()));
     }
     if (status.groupOn().isPresent() && !status.groupOn().equals(status.virtualIpOn())) {
       findings.add(

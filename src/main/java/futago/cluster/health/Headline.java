@@ -6,6 +6,7 @@ import futago.cluster.model.Finding;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.Tone;
+import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +44,7 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
                 Message.of("cluster.now.doing.cure")),
             Tone.BUSY,
             now.rest())
-        : new Headline(new Finding(what, now.summary().remedy()), now.tone(), now.rest());
+        : new Headline(now.summary().reworded(what), now.tone(), now.rest());
   }
 
   /// The headline when no poll has completed for the given time, for example because the control
@@ -55,17 +56,33 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
         List.of());
   }
 
+  /// Returns the headline for a cluster with real data, which is not well without backups.
+  public Headline requiringBackups(ClusterSpec spec, ClusterStatus status) {
+    if (summary.kind() != Finding.Kind.ALL_WELL || spec.backup().isPresent()) {
+      return this;
+    }
+    if (!status.service().builtByFutago()) {
+      return new Headline(
+          new Finding(summary.what(), Message.of("cluster.now.own-backups"), summary.kind()),
+          tone,
+          rest);
+    }
+    String on = status.groupOn().orElseThrow();
+    return new Headline(
+        Finding.of("cluster.now.no-backups", on, TransientState.peerOf(on, status)),
+        Tone.WARN,
+        rest);
+  }
+
   /// The headline for a problem that needs the user. It avoids leading with a parse error, or with
   /// standby mode while the database is down, because neither is the cause.
   private static Headline needsAction(
       ClusterStatus status, PollMemory past, Tone tone, List<Finding> findings) {
     Finding first =
         findings.stream()
-            .filter(each -> !each.what().key().equals("cluster.unreadable-on"))
+            .filter(each -> each.kind() != Finding.Kind.UNREADABLE)
             .filter(
-                each ->
-                    status.groupOn().isPresent()
-                        || !each.what().key().equals("cluster.finding.standby"))
+                each -> status.groupOn().isPresent() || each.kind() != Finding.Kind.STANDBY_MODE)
             .findFirst()
             .orElse(findings.getFirst());
     // On the first poll, it is unknown how long the node has been unreachable.
@@ -87,7 +104,8 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
     return new Headline(
         new Finding(
             lead.equals(first.what()) ? lead : Message.of("cluster.now.but", lead, first.what()),
-            remedy),
+            remedy,
+            first.kind()),
         tone,
         findings.stream()
             .filter(each -> !each.equals(first) && !each.what().equals(lead))
@@ -97,7 +115,8 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
   private static Headline healthy(ClusterStatus status) {
     String on = status.groupOn().orElseThrow();
     return new Headline(
-        Finding.of("cluster.now.well", on, TransientState.peerOf(on, status)),
+        Finding.of(
+            Finding.Kind.ALL_WELL, "cluster.now.well", on, TransientState.peerOf(on, status)),
         Tone.GOOD,
         List.of());
   }

@@ -28,6 +28,7 @@ public final class PromotionFindings {
   public static Finding of(String node, ClusterStatus status) {
     Service service = status.service();
     return Finding.of(
+        Finding.Kind.TRANSITIONAL,
         "cluster.finding.no-promotion",
         node,
         service.drbd(),

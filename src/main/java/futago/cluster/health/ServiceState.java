@@ -3,6 +3,7 @@ package futago.cluster.health;
 import futago.cluster.model.ClientAccess;
 import futago.cluster.model.ClusterResource;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.Tone;
 
@@ -16,7 +17,7 @@ public enum ServiceState {
   UNKNOWN;
 
   public static ServiceState of(ClusterStatus status) {
-    if (status.nodes().stream().allMatch(NodeReport::isPrimary)) {
+    if (status.nodes().stream().allMatch(ServiceState::writesAlone)) {
       return SPLIT;
     }
     ClientAccess access = status.clientAccess();
@@ -28,6 +29,11 @@ public enum ServiceState {
       return UP;
     }
     return isStopped(status) ? DOWN : UNKNOWN;
+  }
+
+  /// The nodes do not answer at the same instant, so both can report Primary across a switchover.
+  private static boolean writesAlone(NodeReport node) {
+    return node.isPrimary() && !node.drbd().orElseThrow().connection().established();
   }
 
   /// While Pacemaker rechecks its resources, it shows them as stopped although they keep running.
@@ -64,8 +70,6 @@ public enum ServiceState {
         && !ClusterHealth.hasUrgentProblem(status)) {
       return Tone.WARN;
     }
-    return TransientState.WITHOUT_STANDBY.contains(headline.summary().remedy().key())
-        ? Tone.BUSY
-        : headline.tone();
+    return headline.summary().kind() == Finding.Kind.WITHOUT_STANDBY ? Tone.BUSY : headline.tone();
   }
 }

@@ -72,6 +72,7 @@ public final class StaleDataFindings {
   public static Finding ofNode(ClusterStatus status) {
     StaleData old = status.oldData().orElseThrow();
     return Finding.of(
+        Finding.Kind.TRANSITIONAL,
         "cluster.finding.old-data",
         old.node(),
         old.newestOn().orElse(""),
@@ -81,7 +82,8 @@ public final class StaleDataFindings {
 
   /// The finding that a leftover constraint blocks failover although the nodes are in sync.
   public static Finding ofLeftOver(DrbdFenceConstraint fence) {
-    return Finding.of("cluster.finding.fence-left", fence.newestOn(), fence.id());
+    return Finding.of(
+        Finding.Kind.TRANSITIONAL, "cluster.finding.fence-left", fence.newestOn(), fence.id());
   }
 
   /// The fencing constraint that DRBD should have removed, because the nodes are in sync.

@@ -4,10 +4,12 @@ import futago.cluster.model.ClientAccess;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDevice;
+import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
+import futago.cluster.model.PacemakerService;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.model.Tone;
 import futago.text.Message;
@@ -17,7 +19,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Recognizes transient states, such as a node that has just stopped responding, a failover, or a
 /// node that is rejoining. The cluster recovers from them automatically, so the user at most has to
@@ -31,41 +32,6 @@ record TransientState(ClusterStatus status, PollMemory past) {
 
   /// A state that lasts longer is no longer considered transient.
   private static final Duration LONGEST = Duration.ofMinutes(5);
-
-  /// The findings that are expected during a transient state, and therefore hidden.
-  private static final Set<String> USUAL =
-      Set.of(
-          "cluster.unreadable-on",
-          "cluster.finding.database-stopped",
-          "cluster.finding.drbd-disk",
-          "cluster.finding.drbd-down",
-          "cluster.finding.drbd-not-connected",
-          "cluster.finding.drbd-syncing",
-          "cluster.finding.fence-left",
-          "cluster.finding.group-stopped",
-          "cluster.finding.group-stopped-silently",
-          "cluster.finding.group-under-way",
-          "cluster.finding.no-dc",
-          "cluster.finding.no-promotion",
-          "cluster.finding.not-running",
-          "cluster.finding.offline",
-          "cluster.finding.old-data",
-          "cluster.finding.pending",
-          "cluster.finding.settling",
-          "health.down",
-          "health.down.recovery");
-
-  /// The remedy keys of the headlines that imply a current or imminent outage.
-  private static final Set<String> DURING_OUTAGE =
-      Set.of(
-          "cluster.now.missed.cure",
-          "cluster.now.takes-over.cure",
-          "cluster.now.moving.cure",
-          "cluster.now.restarted.cure");
-
-  /// The remedy keys of the headlines that say that one node serves while its peer is away.
-  static final Set<String> WITHOUT_STANDBY =
-      Set.of("cluster.now.alone.cure", "cluster.now.fenced.cure");
 
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
@@ -82,20 +48,51 @@ record TransientState(ClusterStatus status, PollMemory past) {
         || status.pacemaker().filter(PacemakerView::maintenanceMode).isPresent()) {
       return Optional.empty();
     }
+    Optional<Finding> cutOff = cutOffWithoutProtection();
+    if (cutOff.isPresent()) {
+      return Optional.of(
+          new Headline(
+              cutOff.get(), Tone.WARN, findings.stream().filter(each -> !isUsual(each)).toList()));
+    }
     return summary()
         .flatMap(this::inLineWithClients)
         .map(
             summary ->
                 new Headline(
                     summary,
-                    WITHOUT_STANDBY.contains(summary.remedy().key()) ? Tone.WARN : Tone.BUSY,
+                    summary.kind() == Finding.Kind.WITHOUT_STANDBY ? Tone.WARN : Tone.BUSY,
                     findings.stream().filter(each -> !isUsual(each)).toList()));
+  }
+
+  /// A node that is rejoining becomes a member before its DRBD starts. One that waits with an
+  /// up-to-date disk outside the cluster has been cut off, and is about to take over.
+  private Optional<Finding> cutOffWithoutProtection() {
+    boolean isProtected =
+        status.witness().isPresent()
+            || status.currentView().flatMap(PacemakerView::fencingDelay).isPresent();
+    return status
+        .groupOn()
+        .filter(_ -> !isProtected && !status.clientAccess().isFailing())
+        .flatMap(on -> status.report(peerOf(on, status)))
+        .filter(
+            peer -> !isMember(peer.node(), status) && peer.pacemaker() == PacemakerService.RUNNING)
+        .filter(
+            peer ->
+                peer.drbd()
+                    .filter(
+                        each ->
+                            each.disk() == DrbdDisk.UP_TO_DATE && !each.connection().established())
+                    .isPresent())
+        .map(
+            peer ->
+                Finding.of(
+                    "cluster.now.cut-unprotected", peerOf(peer.node(), status), peer.node()));
   }
 
   /// Puts an outage first in the sentence, and drops a sentence that contradicts the client checks.
   private Optional<Finding> inLineWithClients(Finding summary) {
     boolean failing = status.clientAccess().isFailing();
-    if (!DURING_OUTAGE.contains(summary.remedy().key())) {
+    if (summary.kind() != Finding.Kind.OUTAGE) {
       return Optional.of(summary).filter(_ -> !failing);
     }
     if (status.groupOn().isPresent() && !failing) {
@@ -107,8 +104,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
             .map(Finding::what)
             .orElseGet(() -> Message.of("cluster.now.down"));
     Message down = Message.of("cluster.now.but", outage, summary.what());
-    return Optional.of(new Finding(down, summary.remedy()))
-        .filter(_ -> !ClientFindings.isAnswering(status));
+    return Optional.of(summary.reworded(down)).filter(_ -> !ClientFindings.isAnswering(status));
   }
 
   /// The node that has rebooted so quickly that its peer still shows the database on it.
@@ -126,7 +122,8 @@ record TransientState(ClusterStatus status, PollMemory past) {
   }
 
   private boolean isUsual(Finding finding) {
-    return USUAL.contains(finding.what().key())
+    return finding.kind() == Finding.Kind.TRANSITIONAL
+        || finding.kind() == Finding.Kind.UNREADABLE
         || status.nodes().stream()
             .filter(NodeReport::gone)
             .anyMatch(report -> report.trouble().equals(Optional.of(finding)));
@@ -181,7 +178,11 @@ record TransientState(ClusterStatus status, PollMemory past) {
                         || isRecent(past.service().map(PollMemory.Serving::seen), LONGEST));
     if (restarted.isPresent()) {
       return Optional.of(
-          Finding.of("cluster.now.restarted", restarted.get(), peerOf(restarted.get(), status)));
+          Finding.of(
+              Finding.Kind.OUTAGE,
+              "cluster.now.restarted",
+              restarted.get(),
+              peerOf(restarted.get(), status)));
     }
     if (TakeoverFindings.ofNodeNames(status).isPresent()) {
       return Optional.empty();
@@ -206,10 +207,10 @@ record TransientState(ClusterStatus status, PollMemory past) {
     if (silent.isPresent() && status.groupOn().isPresent()) {
       String node = silent.get();
       return Optional.of(
-          Finding.of(
-              status.groupOn().equals(silent) ? "cluster.now.missed" : "cluster.now.missed-other",
-              missing(node),
-              peerOf(node, status)));
+          status.groupOn().equals(silent)
+              ? Finding.of(
+                  Finding.Kind.OUTAGE, "cluster.now.missed", missing(node), peerOf(node, status))
+              : Finding.of("cluster.now.missed-other", missing(node), peerOf(node, status)));
     }
     return status.groupOn().map(on -> rejoining(on, peerOf(on, status))).orElseGet(this::moving);
   }
@@ -232,7 +233,8 @@ record TransientState(ClusterStatus status, PollMemory past) {
           : Optional.of(alone(offline, survivor));
     }
     return takesOver(offline, survivor)
-        ? Optional.of(Finding.of("cluster.now.takes-over", missing(offline), survivor))
+        ? Optional.of(
+            Finding.of(Finding.Kind.OUTAGE, "cluster.now.takes-over", missing(offline), survivor))
         : Optional.empty();
   }
 
@@ -265,7 +267,8 @@ record TransientState(ClusterStatus status, PollMemory past) {
     return new Finding(
         takeover(offline, survivor)
             .orElseGet(() -> Message.of("cluster.now.alone", survivor, missing(offline))),
-        Message.of("cluster.now.alone.cure", offline));
+        Message.of("cluster.now.alone.cure", offline),
+        Finding.Kind.WITHOUT_STANDBY);
   }
 
   private Finding afterFencing(Fencing fencing) {
@@ -277,7 +280,8 @@ record TransientState(ClusterStatus status, PollMemory past) {
         fencing.spared(past)
             ? fencing.describeAsHarmless()
             : Message.of("cluster.now.but", fencing.describe(), service),
-        Message.of("cluster.now.fenced.cure", fencing.target()));
+        Message.of("cluster.now.fenced.cure", fencing.target()),
+        Finding.Kind.WITHOUT_STANDBY);
   }
 
   /// Says when the survivor took over, if the polls have seen it.
@@ -309,6 +313,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
       Replication link = Replication.of(status);
       return Optional.of(
           Finding.of(
+              Finding.Kind.REJOINING,
               "cluster.now.catches-up",
               on,
               node,
@@ -322,7 +327,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
     return isRecent(since, LONGEST)
             && !status.hasFullRedundancy()
             && !condition(node).equals(Optional.of(NodeCondition.STANDBY))
-        ? Optional.of(Finding.of("cluster.now.back", on, node))
+        ? Optional.of(Finding.of(Finding.Kind.REJOINING, "cluster.now.back", on, node))
         : Optional.empty();
   }
 
@@ -344,6 +349,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
         .map(
             _ ->
                 Finding.of(
+                    Finding.Kind.OUTAGE,
                     "cluster.now.moving",
                     seen.<Object>map(each -> Message.of("cluster.now.down-for", ago(each)))
                         .orElse("")));

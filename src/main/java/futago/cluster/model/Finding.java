@@ -1,5 +1,7 @@
 package futago.cluster.model;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import futago.text.Message;
 
@@ -7,10 +9,44 @@ import futago.text.Message;
 ///
 /// @param what the condition, including the node or resource concerned
 /// @param remedy what to do next
-public record Finding(Message what, @JsonProperty("cure") Message remedy) {
+/// @param kind what it means for the verdict, which must not depend on the wording
+public record Finding(Message what, @JsonProperty("cure") Message remedy, @JsonIgnore Kind kind) {
+  /// The kinds of finding that a verdict tells apart.
+  public enum Kind {
+    OTHER,
+    /// It also occurs while the cluster recovers automatically.
+    TRANSITIONAL,
+    /// A node's answer could not be parsed, which also occurs while its services start or stop.
+    UNREADABLE,
+    STANDBY_MODE,
+    NOT_INSTALLED,
+    /// The summary of a healthy cluster.
+    ALL_WELL,
+    /// The summary of a current or imminent outage, from which the cluster recovers automatically.
+    OUTAGE,
+    /// The summary while one node serves and its peer is away.
+    WITHOUT_STANDBY,
+    /// The summary while one node serves and its peer catches up.
+    REJOINING
+  }
+
+  @JsonCreator
+  public Finding(@JsonProperty("what") Message what, @JsonProperty("cure") Message remedy) {
+    this(what, remedy, Kind.OTHER);
+  }
+
   /// Creates a finding from a message key. The remedy has the same key with `.cure` appended, and
   /// the same arguments.
   public static Finding of(String key, Object... arguments) {
-    return new Finding(Message.of(key, arguments), Message.of(key + ".cure", arguments));
+    return of(Kind.OTHER, key, arguments);
+  }
+
+  public static Finding of(Kind kind, String key, Object... arguments) {
+    return new Finding(Message.of(key, arguments), Message.of(key + ".cure", arguments), kind);
+  }
+
+  /// Returns the same finding in other words.
+  public Finding reworded(Message otherWhat) {
+    return new Finding(otherWhat, remedy, kind);
   }
 }

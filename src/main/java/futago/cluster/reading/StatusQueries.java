@@ -256,7 +256,8 @@ final class StatusQueries {
   }
 
   private static Finding parseError(Facts facts, UnreadableException unreadable) {
-    return Finding.of("cluster.unreadable-on", facts.node(), unreadable.what());
+    return Finding.of(
+        Finding.Kind.UNREADABLE, "cluster.unreadable-on", facts.node(), unreadable.what());
   }
 
   private Optional<PacemakerView> view(Facts facts) throws UnreadableException {

@@ -64,6 +64,13 @@ public record AlertTrial(List<Alerts.Way> channels, List<Message> obstacles) {
     return obstacles.isEmpty() && channels.stream().allMatch(each -> each.failure().isEmpty());
   }
 
+  /// Whether only curl is missing, which the build installs before it sends its own test alert.
+  public boolean awaitsCurl() {
+    return !obstacles.isEmpty()
+        && obstacles.stream().allMatch(each -> each.key().equals(TrialCommands.NO_CURL))
+        && channels.stream().allMatch(each -> each.failure().isEmpty());
+  }
+
   /// Describes the result for each host and channel, followed by the remedies.
   public List<Message> messages() {
     Stream<Message> remedies =

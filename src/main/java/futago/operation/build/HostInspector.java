@@ -80,7 +80,7 @@ public final class HostInspector {
         facts.node(),
         facts.text(NAME),
         Detection.os(facts).prettyName(),
-        Detection.platform(facts).isPresent(),
+        Detection.platform(facts),
         facts.yes(ROOT),
         number(facts.text(MEMORY).replaceAll("[^0-9]", "")) / 1024,
         disks(facts.of(DISKS).output()),

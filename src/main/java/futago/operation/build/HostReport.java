@@ -1,5 +1,6 @@
 package futago.operation.build;
 
+import futago.platform.Platform;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +10,7 @@ import java.util.Optional;
 /// @param node the node's name in the spec
 /// @param hostName the output of `uname -n`
 /// @param system the operating system's own display name
-/// @param supported whether Futago supports the operating system
+/// @param platform empty if Futago does not support the operating system
 /// @param root whether commands run as root
 /// @param memoryMib the memory in MiB; 0 if unknown
 /// @param disks the disks, partitions and logical volumes
@@ -22,7 +23,7 @@ public record HostReport(
     String node,
     String hostName,
     String system,
-    boolean supported,
+    Optional<Platform> platform,
     boolean root,
     long memoryMib,
     List<Disk> disks,
@@ -34,6 +35,14 @@ public record HostReport(
     disks = List.copyOf(disks);
     interfaces = List.copyOf(interfaces);
     installed = List.copyOf(installed);
+  }
+
+  public boolean supported() {
+    return platform.isPresent();
+  }
+
+  public boolean hasPacemaker() {
+    return installed.stream().anyMatch(each -> each.startsWith("pacemaker"));
   }
 
   /// A block device.
@@ -48,7 +57,20 @@ public record HostReport(
       long bytes,
       Optional<String> content,
       Optional<String> mount,
-      boolean partitioned) {}
+      boolean partitioned) {
+    private static final long SMALLEST_BYTES = 256L << 20;
+
+    /// Whether DRBD could use the device, perhaps after erasing it.
+    public boolean isUsable() {
+      return mount.isEmpty() && !partitioned && bytes >= SMALLEST_BYTES;
+    }
+
+    /// Whether the device is usable, holds nothing recognizable, and is not made of memory or of
+    /// DRBD.
+    public boolean isSpare() {
+      return isUsable() && content.isEmpty() && !path.matches("/dev/(z?ram|drbd)\\d+");
+    }
+  }
 
   /// A network interface.
   ///

@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 
 /// The commands that send a test alert from a host on which nothing is installed yet.
 public record TrialCommands(ClusterSpec spec) {
+  /// The message key of the obstacle that the build removes.
+  public static final String NO_CURL = "alerts.trial.no-curl";
+
   /// Returns the command whose output [#obstacle] evaluates.
   public Run checkCurl() {
     return Run.script(AlertSteps.CURL.script());
@@ -23,7 +26,7 @@ public record TrialCommands(ClusterSpec spec) {
   /// Returns why a host cannot send yet, and what to do about it.
   public Optional<Message> obstacle(String node, String curl) {
     if (!curl.contains("Protocols: ")) {
-      return Optional.of(Message.of("alerts.trial.no-curl", node));
+      return Optional.of(Message.of(NO_CURL, node));
     }
     boolean mail = spec.alerts().channels().stream().anyMatch(each -> each.mail().isPresent());
     return Optional.of(Message.of("alerts.no-smtp", node))

@@ -68,6 +68,7 @@ final class ElSources {
         .verificationOnly()
         .probing(problem)
         .rule(context -> kernelConflict(context, context.text(problem)))
+        .orFound(_ -> Message.of("stage.found.kernel"))
         .runs(Run.asRoot("uname", "-r"));
   }
 

@@ -19,8 +19,10 @@ import futago.stage.StepBuilder;
 import futago.stage.Witness;
 import futago.text.Message;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The package installation stage for current distributions. {@link TalkPackages} covers the
@@ -102,17 +104,18 @@ public final class InstallSteps {
     return StepBuilder.of("install.same-user")
         .verificationOnly()
         .probing(numbers)
-        .doneWhen(
-            context ->
-                context.text(numbers).equals(context.all().get(act).text(numbers))
-                    || !context.allYes(numbers))
+        .doneWhen(context -> !context.allYes(numbers))
         .rule(
             context -> {
               String[] mine = context.text(numbers).split("\n", -1);
               String[] wanted = context.all().get(act).text(numbers).split("\n", -1);
-              return context.refused(
-                  "stage.conflict.postgres-user", mine[0], mine[1], act, wanted[0], wanted[1]);
+              return Arrays.equals(mine, wanted)
+                  ? Optional.empty()
+                  : context.refused(
+                      "stage.conflict.postgres-user", mine[0], mine[1], act, wanted[0], wanted[1]);
             })
+        .orFound(
+            context -> Message.of("stage.found.user", context.text(numbers).replace('\n', ':')))
         .runs(Run.asRoot("id", "postgres"));
   }
 

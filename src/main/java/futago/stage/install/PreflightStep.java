@@ -45,7 +45,12 @@ record PreflightStep(PlanInput input, PreflightChecks checks) {
                             context.refusedUnlessConfirmed(
                                 "virtual-ip", "stage.conflict.cloud", what)))
         .rule(this::inconclusive)
-        .orDone()
+        .orFound(
+            _ ->
+                Message.of(
+                    "stage.found.packages",
+                    input.platform().title(),
+                    new RequiredPackages(input).all().size()))
         .runs(node -> checks.of(node).stream().<Action>map(PreflightChecks.Check::run).toList());
   }
 

@@ -72,8 +72,12 @@ final class LinkSteps {
         .plannedIf(!input.spec().clientsShareNetwork())
         .verificationOnly()
         .probing(networks, CommonProbes.resources())
-        .doneWhen(context -> context.text(networks).isEmpty() || isProven(context))
-        .orRefused("stage.conflict.client-network", address, networks)
+        .rule(
+            context ->
+                context.text(networks).isEmpty() || isProven(context)
+                    ? Optional.empty()
+                    : context.refused("stage.conflict.client-network", address, networks))
+        .orFound(_ -> Message.of("stage.found.client-network", address))
         .runs(
             WaitFor.until(
                 Message.of("stage.wait.client-network", address), Run.script(question), TIMEOUT));
@@ -96,6 +100,9 @@ final class LinkSteps {
                     .filter(question -> !context.text(question).isEmpty())
                     .findFirst()
                     .flatMap(question -> secondNetworkConflict(context, question)))
+        .orFound(
+            context ->
+                Message.of("stage.found.second-network", context.node().replicationAddress()))
         .runs(
             node ->
                 List.of(
@@ -198,6 +205,13 @@ final class LinkSteps {
                     isOpen(),
                     CommonProbes.resources()))
         .rule(this::conflict)
+        .doneWhen(context -> isProven(context))
+        .orFound(
+            context ->
+                Message.of(
+                    "stage.found.address",
+                    context.node().interfaceName(),
+                    context.node().address()))
         .runs(
             node ->
                 List.of(

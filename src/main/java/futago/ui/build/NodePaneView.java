@@ -1,6 +1,7 @@
 package futago.ui.build;
 
 import futago.engine.StepId;
+import futago.slide.Badge;
 import futago.slide.RunEventFormatter;
 import futago.ui.theme.FileDialogs;
 import futago.ui.theme.Language;
@@ -67,9 +68,15 @@ public final class NodePaneView extends VBox {
   }
 
   private HBox head() {
-    Label address = Widgets.label(model.node().address(), "faint");
+    Label address =
+        Widgets.label(
+            language.bind(
+                model.role() == Badge.Role.ACT ? "ui.pane.active" : "ui.pane.standby",
+                model.node().address()),
+            "faint");
     address.setMinWidth(0);
     Label activity = Widgets.noShrink(Widgets.label("", "pane-activity"));
+    Widgets.showWhen(address, activity.textProperty().isEmpty());
     language.observe(() -> show(activity, model.activity().get()), model.activity());
     return Widgets.styled(
         Widgets.row(

@@ -8,6 +8,7 @@ import futago.remote.OutputListener;
 import futago.text.Message;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// Converts run events to lines in the node panes. Runs on the emitting thread, so that a flood of
@@ -89,8 +90,11 @@ final class PaneWriter {
 
   private void checked(RunEvent.Checked checked) {
     switch (checked.state()) {
-      case StepState.Satisfied _ ->
-          add(checked.node(), GOOD, text -> "✓ " + text.format("ui.pane.already-done"));
+      case StepState.Satisfied(Optional<Message> found) ->
+          add(
+              checked.node(),
+              GOOD,
+              text -> "✓ " + text.format(found.orElse(Message.of("ui.pane.already-done"))));
       case StepState.Missing missing ->
           add(checked.node(), FAINT, text -> "· " + text.format(missing.why()));
       case StepState.Conflict conflict -> addError(checked.node(), conflict.found());

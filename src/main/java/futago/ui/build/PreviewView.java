@@ -51,11 +51,11 @@ public final class PreviewView extends BorderPane {
             "work");
     centre.setMinSize(0, 0);
     setCenter(centre);
+    var run = new RunModel(plan);
+    setTop(new StageBar(slides, run, language, slides::show));
     setLeft(
         Widgets.styled(
-            new VBox(
-                Widgets.growHeight(
-                    new StageListView(slides, new RunModel(plan), language, slides::show))),
+            new VBox(Widgets.growHeight(new StepListView(slides, run, language, slides::show))),
             "rail-side"));
     setMinSize(0, 0);
   }

@@ -1,34 +1,24 @@
 package futago.ui.build;
 
+import futago.ui.theme.StageButton.State;
 import java.util.List;
-import java.util.Locale;
 
 /// The state of a stage, aggregated from its steps.
 ///
 /// @param kind the overall status
 /// @param completed the number of completed or skipped steps
 /// @param count the total number of steps
-record StageState(Kind kind, int completed, int count) {
-  enum Kind {
-    WAITING(StepStatus.WAITING),
-    ACTIVE(StepStatus.RUNNING),
-    DONE(StepStatus.DONE),
-    FAILED(StepStatus.FAILED);
-
-    private final StepStatus alike;
-
-    Kind(StepStatus equivalent) {
-      this.alike = equivalent;
-    }
-
-    /// The message key, shared with the equivalent step status.
-    String title() {
-      return alike.title();
-    }
-
-    String style() {
-      return "stage-" + name().toLowerCase(Locale.ROOT);
-    }
+record StageState(State kind, int completed, int count) {
+  /// The message key, shared with the equivalent step status.
+  String titleKey() {
+    StepStatus equivalent =
+        switch (kind) {
+          case WAITING -> StepStatus.WAITING;
+          case ACTIVE -> StepStatus.RUNNING;
+          case DONE -> StepStatus.DONE;
+          case FAILED -> StepStatus.FAILED;
+        };
+    return equivalent.title();
   }
 
   static StageState of(List<StepStatus> steps) {
@@ -36,18 +26,18 @@ record StageState(Kind kind, int completed, int count) {
     return new StageState(kind(steps, completed), completed, steps.size());
   }
 
-  private static Kind kind(List<StepStatus> steps, int completed) {
+  private static State kind(List<StepStatus> steps, int completed) {
     if (steps.contains(StepStatus.FAILED) || steps.contains(StepStatus.REFUSED)) {
-      return Kind.FAILED;
+      return State.FAILED;
     }
     if (completed == steps.size()) {
-      return Kind.DONE;
+      return State.DONE;
     }
     boolean begun =
         completed > 0
             || steps.contains(StepStatus.RUNNING)
             || steps.contains(StepStatus.CHECKING)
             || steps.contains(StepStatus.STOPPED);
-    return begun ? Kind.ACTIVE : Kind.WAITING;
+    return begun ? State.ACTIVE : State.WAITING;
   }
 }

@@ -10,7 +10,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.StackPane;
 import javafx.scene.shape.Circle;
 
-/// One step of the expanded stage in the stage list.
+/// One step of the selected stage.
 final class StepEntry extends Button {
   private final StepId step;
   private final RunModel run;
@@ -47,10 +47,6 @@ final class StepEntry extends Button {
                 update();
               }
             });
-  }
-
-  StepId step() {
-    return step;
   }
 
   void select(boolean selected) {

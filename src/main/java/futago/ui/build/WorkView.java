@@ -11,7 +11,7 @@ import futago.ui.theme.Widgets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import javafx.beans.binding.Bindings;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -20,14 +20,18 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/// The installation page: stage list, slide, node panes, and the buttons at the bottom. In
-/// presentation mode the stage list becomes a single line.
+/// The Build page: all stages at the top; the steps and the growing stack on the left; and the
+/// slide, the node panes and the buttons.
 public final class WorkView extends BorderPane {
+  private static final double STACK_SHARE = 0.4;
 
-  /// The slide's fixed share of the height.
-  private static final double SLIDE_SHARE = 0.54;
+  /// The slide's share of the height during a run. It is fixed, so that the panes do not jump.
+  private static final double RUNNING_SHARE = 0.4;
 
-  /// The slide's share in presentation mode, and after a failure or conflict.
+  /// The most that the slide takes between runs.
+  private static final double SLIDE_SHARE = 0.56;
+
+  /// The most that it takes in presentation mode, and after a failure or conflict.
   private static final double LARGE_SHARE = 0.66;
 
   private final WorkModel model;
@@ -75,31 +79,33 @@ public final class WorkView extends BorderPane {
     VBox centre =
         Widgets.styled(new VBox(10, outdated, slide, Widgets.growHeight(panes), buttons), "work");
     centre.setMinSize(0, 0);
-    slide
-        .prefHeightProperty()
-        .bind(
-            Bindings.createDoubleBinding(
-                () -> centre.getHeight() * share(presenting.getValue()),
-                centre.heightProperty(),
-                run.outcome(),
-                presenting));
+    Stream.of(centre.heightProperty(), run.outcome(), run.phase(), presenting)
+        .forEach(
+            source ->
+                source.addListener(
+                    (_, _, _) -> sizeSlide(slide, centre.getHeight(), presenting.getValue())));
     setCenter(centre);
-    var rail = new StageListView(model.slides(), run, language, model::select);
+    var stack = new StackView(model.slides().plan(), run, language);
+    stack.prefHeightProperty().bind(heightProperty().multiply(STACK_SHARE));
+    var steps = new StepListView(model.slides(), run, language, model::select);
     setLeft(
         Widgets.showWhen(
             Widgets.styled(
                 new VBox(
-                    new ProgressView(run, language, context.clock()), Widgets.growHeight(rail)),
+                    new ProgressView(run, language, context.clock()),
+                    Widgets.growHeight(steps),
+                    stack),
                 "rail-side"),
             notPresenting));
-    HBox line =
-        Widgets.row(
-            8,
-            new StageLine(model.slides(), run, language),
-            Widgets.spacer(),
-            new ProgressView(run, language, context.clock()));
-    setTop(Widgets.showWhen(Widgets.styled(line, "stage-line"), presenting));
+    setTop(new StageBar(model.slides(), run, language, model::select));
     setMinSize(0, 0);
+  }
+
+  /// The panes get all of the height that the slide does not need.
+  private void sizeSlide(SlideView slide, double height, boolean presented) {
+    boolean running = model.isBusy() && model.run().phase().get() != RunModel.Phase.LOOKING;
+    slide.setPrefHeight(running ? height * RUNNING_SHARE : USE_COMPUTED_SIZE);
+    slide.setMaxHeight(height * share(presented));
   }
 
   private double share(boolean presented) {

@@ -5,17 +5,36 @@ import futago.ui.plan.OperationPanel;
 import futago.ui.plan.OperationState;
 import futago.ui.theme.Language;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 
 /// Shows the selected action next to the cluster diagram, so that the diagram stays visible.
 final class ActionPanel extends OperationPanel {
   private final ActionModel model;
   private final Language language;
+  private final boolean isPractice;
 
-  ActionPanel(ActionModel model, Language language) {
+  ActionPanel(ActionModel model, boolean isPractice, Language language) {
     super("action", Detail.COMMANDS, model.operation(), language);
     this.model = model;
+    this.isPractice = isPractice;
     this.language = language;
     follow(this::update, model.operation().state(), model.awaitingNodeName());
+  }
+
+  @Override
+  protected boolean runsOnEnter() {
+    return isPractice;
+  }
+
+  /// Whether the panel shows only that the action has succeeded.
+  ObservableValue<Boolean> isBrief() {
+    return model
+        .operation()
+        .state()
+        .map(
+            state ->
+                state.orElse(null) instanceof OperationState.Ended(_, OperationResult.Done done, _)
+                    && done.report().isEmpty());
   }
 
   /// Whether an action is selected.

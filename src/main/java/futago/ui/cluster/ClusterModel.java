@@ -10,6 +10,7 @@ import futago.cluster.model.Tone;
 import futago.cluster.model.Usage;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
+import futago.ui.diagram.Faults;
 import futago.ui.diagram.Observation;
 import futago.ui.probe.PolledOutages;
 import futago.ui.theme.Value;
@@ -46,7 +47,10 @@ public final class ClusterModel {
   private final Value<Boolean> building = new Value<>(false);
   private Optional<Headline> assessed = Optional.empty();
   private Optional<Build> build = Optional.empty();
-  private List<String> poweredOff = List.of();
+  private final Value<Faults> faults = new Value<>(Faults.NONE);
+  private final Value<Tone> tone = new Value<>(Tone.PLAIN);
+  private Verdict.Clients clients = Verdict.Clients.UNKNOWN;
+  private boolean needsBackups;
   private Instant lastSeen;
   private boolean silent;
   private PollMemory past = PollMemory.NONE;
@@ -108,14 +112,8 @@ public final class ClusterModel {
   }
 
   /// The color of the headline.
-  Tone tone() {
-    Optional<ClusterStatus> current =
-        status().filter(_ -> phase.get() == Phase.LIVE && !building.get());
-    return headline
-        .get()
-        .map(
-            shown -> current.map(status -> ServiceState.toneOf(shown, status)).orElse(shown.tone()))
-        .orElse(Tone.PLAIN);
+  ReadOnlyObjectProperty<Tone> tone() {
+    return tone;
   }
 
   /// The current headline; empty before the first poll.
@@ -206,21 +204,29 @@ public final class ClusterModel {
     tick();
   }
 
-  /// Sets the nodes that are known to be powered off, which polling notices only later.
-  void setPoweredOff(List<String> nodes) {
-    poweredOff = nodes;
-    if (isActiveNodeOff()) {
+  /// The faults that the user has injected, which polling notices only later.
+  ReadOnlyObjectProperty<Faults> faults() {
+    return faults;
+  }
+
+  void setFaults(Faults injected) {
+    faults.set(injected);
+    if (status().filter(injected::stopActiveNodeOf).isPresent()) {
       outages.down(clock.instant());
+    }
+    tick();
+  }
+
+  void setClients(Verdict.Clients now) {
+    if (clients != now) {
+      clients = now;
+      tick();
     }
   }
 
-  private boolean isActiveNodeOff() {
-    return poweredOff.size() == spec.nodes().size()
-        || status()
-            .filter(last -> ServiceState.of(last) != ServiceState.SPLIT)
-            .flatMap(ClusterStatus::groupOn)
-            .filter(poweredOff::contains)
-            .isPresent();
+  /// Makes missing backups a finding, as they are on any cluster that is not for practice.
+  public void expectBackups() {
+    needsBackups = true;
   }
 
   /// Takes over the events and outages of the model that this one replaces.
@@ -237,7 +243,7 @@ public final class ClusterModel {
   }
 
   private void trackOutages(ClusterStatus read) {
-    switch (isActiveNodeOff() ? ServiceState.DOWN : ServiceState.of(read)) {
+    switch (faults.get().serviceIn(read)) {
       case UP -> past.service().ifPresent(serving -> outages.runs(serving.node(), read.taken()));
       case DOWN -> outages.down(read.taken());
       case SPLIT -> outages.splitBrain(read.taken());
@@ -270,13 +276,22 @@ public final class ClusterModel {
       phase.set(silent || old.compareTo(maxAge) > 0 ? Phase.STALE : Phase.LIVE);
     }
     building.set(build.filter(this::explainsStatus).isPresent());
+    Optional<Verdict> verdict =
+        latest
+            .get()
+            .filter(_ -> !silent && !building.get())
+            .map(seen -> new Verdict(spec, seen, faults.get(), clients, needsBackups))
+            .filter(each -> phase.get() == Phase.LIVE || each.outageCorrection().isPresent());
+    Optional<Headline> shown = verdict.map(Verdict::headline).or(() -> headlineWithoutVerdict(old));
+    tone.set(verdict.map(Verdict::tone).or(() -> shown.map(Headline::tone)).orElse(Tone.PLAIN));
+    headline.set(shown);
+  }
+
+  private Optional<Headline> headlineWithoutVerdict(Duration old) {
     if (building.get()) {
-      headline.set(build.map(each -> new Headline(each.progress(), Tone.BUSY, List.of())));
-    } else if (phase.get() == Phase.STALE && !silent) {
-      headline.set(Optional.of(Headline.outdated(old)));
-    } else {
-      headline.set(assessed);
+      return build.map(each -> new Headline(each.progress(), Tone.BUSY, List.of()));
     }
+    return phase.get() == Phase.STALE && !silent ? Optional.of(Headline.outdated(old)) : assessed;
   }
 
   /// Steps never hide a fault of a cluster that has already served clients.

@@ -7,6 +7,7 @@ import futago.ui.probe.ProbeView;
 import futago.ui.theme.Columns;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
+import futago.ui.theme.Value;
 import futago.ui.theme.Widgets;
 import java.time.Clock;
 import java.util.List;
@@ -16,6 +17,7 @@ import javafx.beans.value.ChangeListener;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -30,6 +32,7 @@ public final class ClusterView extends Columns {
   private final DiagramView diagram;
   private final ActionPanel panel;
   private final SideColumn beside;
+  private final Value<Boolean> showsCrmMon = new Value<>(false);
   private final StackPane waiting =
       Widgets.styled(new StackPane(), "#cluster-waiting", "card", "cluster-waiting");
 
@@ -63,12 +66,13 @@ public final class ClusterView extends Columns {
     this.live = live;
     diagram = new DiagramView(language, live.clock(), reducedMotion);
     live.addWriteListener(diagram::showWrite);
-    panel = new ActionPanel(actions, language);
+    panel = new ActionPanel(actions, callbacks.practiceControls().isPresent(), language);
+    var probeView = new ProbeView(probe, language);
     beside =
         new SideColumn(
             model,
             panel,
-            new ProbeView(probe, language),
+            probeView,
             new EventsView(model, language, clock.getZone(), callbacks.protection()),
             language);
     Button reportButton =
@@ -81,14 +85,18 @@ public final class ClusterView extends Columns {
     ObservableValue<Boolean> comparing = actions.awaitingNodeName().map(Optional::isPresent);
     var stage =
         new StackPane(
-            Widgets.showWhen(diagram, comparing.map(now -> !now)),
+            Widgets.showWhen(
+                new StackPane(
+                    Widgets.showWhen(diagram, showsCrmMon.isEqualTo(false)),
+                    Widgets.showWhen(new CrmMonView(model, language), showsCrmMon)),
+                comparing.map(now -> !now)),
             Widgets.showWhen(
                 new SplitBrainComparisonView(actions, live, clock.getZone(), language), comparing),
             waiting);
     var main =
         new VBox(
             8,
-            Widgets.row(4, bar, Widgets.spacer(), reportButton),
+            Widgets.row(4, bar, Widgets.spacer(), crmMonToggle(), reportButton),
             new HeadlineView(model, callbacks.logs(), language),
             Widgets.growHeight(stage));
     callbacks
@@ -101,7 +109,14 @@ public final class ClusterView extends Columns {
             });
     main.getChildren().add(new OutageBar(probe, model.outages(), live.downtime(), language));
     main.setMinWidth(0);
-    fill(main, beside);
+    fill(
+        main,
+        Widgets.showWhen(
+            beside,
+            showsCrmMon
+                .isEqualTo(false)
+                .or(panel.visibleProperty())
+                .or(probeView.visibleProperty())));
     Widgets.styled(this, "cluster-view");
     Widgets.everySecond(this, this::tick);
     ChangeListener<Object> onSelection =
@@ -117,14 +132,26 @@ public final class ClusterView extends Columns {
     language.observe(this::update, live.diagram(), model.phase());
   }
 
+  private ToggleButton crmMonToggle() {
+    ToggleButton toggle =
+        Widgets.styled(new ToggleButton("crm_mon"), "#show-crm-mon", "button", "small");
+    toggle.setMnemonicParsing(false);
+    toggle.selectedProperty().bindBidirectional(showsCrmMon);
+    return Widgets.noShrink(toggle);
+  }
+
   /// Shows a success notice in the side column until the user closes it or starts an action.
   public void notice(ObservableValue<String> message, Node... more) {
+    showsCrmMon.set(false);
     beside.notice(message, more);
   }
 
   /// Shows a view in the side column; empty restores the event list.
   public void showInSideColumn(Optional<Region> guest) {
-    guest.ifPresent(_ -> panel.dismiss());
+    if (guest.isPresent()) {
+      panel.dismiss();
+      showsCrmMon.set(false);
+    }
     beside.showEmbedded(guest);
   }
 
@@ -140,6 +167,7 @@ public final class ClusterView extends Columns {
 
   /// Selects one of the tabs.
   public void select(SideTab tab) {
+    showsCrmMon.set(false);
     beside.select(tab);
   }
 

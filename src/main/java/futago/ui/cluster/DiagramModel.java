@@ -49,14 +49,13 @@ public final class DiagramModel {
     this.controls = controls;
     this.clock = clock;
     downtime = new Downtime(probe, cluster.outages(), clock, speed);
-    Stream.concat(
-            Stream.of(
-                cluster.latest(),
-                cluster.phase(),
-                cluster.usage(),
-                downtime.reading(),
-                probe.state()),
-            controls.stream().flatMap(each -> Stream.of(each.off(), each.cut())))
+    Stream.of(
+            cluster.latest(),
+            cluster.faults(),
+            cluster.phase(),
+            cluster.usage(),
+            downtime.reading(),
+            probe.state())
         .forEach(source -> source.addListener((_, _, _) -> update()));
     probe
         .timeline()
@@ -113,13 +112,20 @@ public final class DiagramModel {
     return tables;
   }
 
+  private Verdict.Clients clients() {
+    if (downtime.reading().get().since().isPresent()) {
+      return Verdict.Clients.BLOCKED;
+    }
+    return downtime.isDecidedByClient() ? Verdict.Clients.WRITING : Verdict.Clients.UNKNOWN;
+  }
+
   private void update() {
+    cluster.setClients(clients());
     cluster.latest().get().ifPresent(this::update);
   }
 
   private void update(Observation seen) {
-    Faults faults =
-        controls.map(each -> new Faults(each.off().get(), each.cut().get())).orElse(Faults.NONE);
+    Faults faults = cluster.faults().get();
     GuestBookState read = book.map(ObservableValue::getValue).orElse(GuestBookState.UNREAD);
     tables = tables.after(read, seen.status(), faults);
     // The user's own database is read only while the SQL tab is open, so its rows could be old.

@@ -1,9 +1,7 @@
 package futago.ui.cluster;
 
 import futago.cluster.model.ClusterStatus;
-import futago.cluster.model.PacemakerView;
 import futago.spec.Advice;
-import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Value;
 import futago.ui.theme.Widgets;
@@ -12,21 +10,16 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import javafx.beans.binding.Bindings;
-import javafx.beans.property.SimpleStringProperty;
-import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The card next to the diagram: the event list, the output of `crm_mon -r`, and a warning about
-/// missing protection.
+/// The card next to the diagram: the event list, and a warning about missing protection.
 final class EventsView extends VBox {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
   private static final DateTimeFormatter DAY_AND_TIME =
@@ -39,10 +32,6 @@ final class EventsView extends VBox {
   private final Label age = Widgets.noShrink(Widgets.label("", "#cluster-age", "faint"));
   private final VBox events = Widgets.styled(new VBox(7), "#cluster-events");
 
-  /// Wraps long lines, because users would overlook a horizontal scroll bar.
-  private final Label text = Widgets.wrappingLabel("", "#crm-mon", "crm-text");
-
-  private final Button copy;
   private final Value<Boolean> crowded = new Value<>(false);
 
   EventsView(ClusterModel model, Language language, ZoneId zone, Runnable protection) {
@@ -50,19 +39,9 @@ final class EventsView extends VBox {
     this.model = model;
     this.language = language;
     this.zone = zone;
-    this.copy =
-        Widgets.button(
-            Icon.COPY.of(14),
-            language.bind("ui.copy"),
-            () -> crmMon().ifPresent(Widgets::copy),
-            "link");
     ScrollPane eventPane = Widgets.readingPane(events, language.bind("ui.cluster.events"));
     eventPane.setMinHeight(40);
     eventPane.setPrefHeight(40);
-    ScrollPane textPane = Widgets.readingPane(text, new SimpleStringProperty("crm_mon -r"));
-    textPane.setMinHeight(90);
-    textPane.setPrefHeight(220);
-    ToggleButton fold = Widgets.sectionToggle(new SimpleStringProperty("crm_mon -r"), "#crm-fold");
     Label usage =
         Widgets.wrappingLabel(
             language.bindText(this::usage, model.usage(), model.age()), "#cluster-usage", "remedy");
@@ -74,10 +53,7 @@ final class EventsView extends VBox {
             Widgets.label(language.bind("ui.cluster.events"), "section-title"),
             Widgets.spacer(),
             age),
-        Widgets.growHeight(eventPane),
-        rule(),
-        Widgets.row(8, fold, Widgets.spacer(), Widgets.showWhen(copy, fold.selectedProperty())),
-        Widgets.showWhen(Widgets.growHeight(textPane), fold.selectedProperty()));
+        Widgets.growHeight(eventPane));
     Advice advice = Advice.of(model.spec());
     if (!advice.isSafe()) {
       // The notice says which failures the cluster survives, which is true only while it is
@@ -98,27 +74,13 @@ final class EventsView extends VBox {
                       model.latest())));
     }
     Widgets.styled(this, "card", "cluster-side");
-    model.age().addListener((_, _, _) -> age());
+    language.observe(this::age, model.age());
     language.observe(this::events, model.observedEvents(), model.history());
-    language.observe(this::update, model.latest());
   }
 
   /// Sets whether more important content needs the space.
   void crowded(boolean now) {
     crowded.set(now);
-  }
-
-  private void update() {
-    age();
-    text.setText(
-        model
-            .latest()
-            .get()
-            .map(_ -> raw())
-            .orElseGet(() -> language.format("ui.cluster.text.waiting")));
-    boolean hasText = crmMon().isPresent();
-    Widgets.toggleStyle(text, "placeholder", !hasText);
-    copy.setDisable(!hasText);
   }
 
   private String usage() {
@@ -146,16 +108,6 @@ final class EventsView extends VBox {
                       "ui.cluster.usage.connections", usage.connections(), usage.maxConnections()));
             });
     return String.join("\n", lines);
-  }
-
-  private Optional<String> crmMon() {
-    return model.status().flatMap(ClusterStatus::pacemaker).map(PacemakerView::text);
-  }
-
-  private String raw() {
-    return crmMon()
-        .map(lines -> lines.replace("\t", " ").strip())
-        .orElseGet(() -> language.format("ui.cluster.text.none"));
   }
 
   private Region fencing(Advice advice, Runnable protection) {

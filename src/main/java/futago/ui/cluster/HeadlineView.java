@@ -31,12 +31,14 @@ final class HeadlineView extends HBox {
         _ ->
             logs.show(
                 summary(),
-                model.status().filter(_ -> model.tone() != Tone.GOOD && !model.building().get())));
+                model
+                    .status()
+                    .filter(_ -> model.tone().get() != Tone.GOOD && !model.building().get())));
     Widgets.setChildren(
         this, Widgets.dot(), Widgets.growWidth(new TwoLines(what, remedy)), details);
     Widgets.styled(this, "#now").setAlignment(Pos.CENTER_LEFT);
     setMinHeight(USE_PREF_SIZE);
-    language.observe(this::update, model.headline(), model.latest());
+    language.observe(this::update, model.headline(), model.tone(), model.latest());
   }
 
   private Finding summary() {
@@ -60,7 +62,7 @@ final class HeadlineView extends HBox {
             model.status().flatMap(IncidentLogs::failure).isPresent()
                 ? "ui.cluster.log.show"
                 : "ui.cluster.details"));
-    List<String> styles = List.of("card", "now", model.tone().style());
+    List<String> styles = List.of("card", "now", model.tone().get().style());
     if (!getStyleClass().equals(styles)) {
       getStyleClass().setAll(styles);
     }

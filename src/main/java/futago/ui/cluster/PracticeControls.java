@@ -10,6 +10,7 @@ import futago.practice.workshop.PracticeHosts;
 import futago.remote.RemoteException;
 import futago.spec.NodeSpec;
 import futago.text.Message;
+import futago.ui.diagram.Faults;
 import futago.ui.theme.Value;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.value.ObservableValue;
 
@@ -64,7 +66,9 @@ public final class PracticeControls implements AutoCloseable {
     this.locked = locked;
     this.fxExecutor = fxExecutor;
     this.clock = clock;
-    off.addListener((_, _, now) -> cluster.setPoweredOff(now));
+    Stream.of(off, cut)
+        .forEach(
+            fault -> fault.subscribe(_ -> cluster.setFaults(new Faults(off.get(), cut.get()))));
   }
 
   List<String> nodes() {

@@ -26,7 +26,6 @@ final class PracticeControlsView extends HBox {
             () -> toggleNetwork(model),
             "#power-line",
             "small");
-    network.setMinWidth(140);
 
     Node spinner = Widgets.spinner(16);
     var working = new StackPane();

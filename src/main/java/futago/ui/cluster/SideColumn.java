@@ -16,6 +16,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -58,14 +59,7 @@ final class SideColumn extends VBox {
     cards.prefHeightProperty().bind(all.heightProperty());
     guest.setMinSize(0, 0);
     Widgets.setShown(notice, false);
-    Widgets.setChildren(
-        this,
-        tabRow,
-        reminder,
-        cards,
-        Widgets.growHeight(panel),
-        Widgets.growHeight(events),
-        guest);
+    Widgets.setChildren(this, tabRow, reminder, cards, panel, Widgets.growHeight(events), guest);
     reminder.setMaxWidth(Double.MAX_VALUE);
     reminder
         .textProperty()
@@ -76,6 +70,7 @@ final class SideColumn extends VBox {
         probe.visibleProperty(),
         tab,
         panel.visibleProperty(),
+        panel.isBrief(),
         reminder.textProperty());
   }
 
@@ -147,8 +142,10 @@ final class SideColumn extends VBox {
     Widgets.setShown(attention, !rest.isEmpty() && !panel.isOpen());
     boolean any = attention.isVisible() || probe.isVisible() || notice.isVisible();
     Widgets.setShown(cards, any && !hosting && !panel.needsFullHeight());
+    boolean panelFills = panel.isOpen() && !panel.isBrief().getValue();
+    setVgrow(panel, panelFills ? Priority.ALWAYS : Priority.NEVER);
     Widgets.setShown(guest, hosting && !panel.isOpen());
-    Widgets.setShown(events, !hosting && !panel.isOpen());
-    events.crowded(any);
+    Widgets.setShown(events, !panelFills && (!hosting || panel.isOpen()));
+    events.crowded(any || panel.isOpen());
   }
 }

@@ -77,7 +77,13 @@ final class SplitBrainComparisonView extends VBox {
             Optional.of(
                 language.format(
                     side.mounted() ? "ui.cluster.repair.running" : "ui.cluster.repair.stopped")));
-    row(language.format("ui.cluster.repair.rows"), "side-rows", this::rowsOnlyOn);
+    if (sides.stream().anyMatch(side -> rowsOnlyOn(side).isPresent())) {
+      row(
+          language.format("ui.cluster.repair.rows"),
+          "side-rows",
+          side ->
+              rowsOnlyOn(side).or(() -> Optional.of(language.format("ui.cluster.repair.no-rows"))));
+    }
     row(
         language.format("ui.cluster.repair.changed"),
         "side-fact",
@@ -85,7 +91,10 @@ final class SplitBrainComparisonView extends VBox {
     row(
         language.format("ui.cluster.repair.written"),
         "side-fact",
-        side -> side.written().filter(_ -> !side.mounted()).map(this::time));
+        side ->
+            side.mounted()
+                ? Optional.of(language.format("ui.cluster.repair.still-written"))
+                : side.written().map(this::time));
     row(
         language.format("ui.cluster.repair.disconnected"),
         "side-fact",
@@ -106,7 +115,12 @@ final class SplitBrainComparisonView extends VBox {
       Node[] cells =
           Stream.concat(
                   Stream.of(Widgets.wrappingLabel(name, "faint")),
-                  values.stream().map(each -> Widgets.wrappingLabel(each.orElse("–"), style)))
+                  values.stream()
+                      .map(
+                          each ->
+                              Widgets.wrappingLabel(
+                                  each.orElse(language.format("ui.cluster.repair.unknown")),
+                                  style)))
               .toArray(Node[]::new);
       table.addRow(table.getRowCount(), cells);
     }

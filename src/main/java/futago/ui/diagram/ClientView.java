@@ -22,7 +22,7 @@ final class ClientView extends Canvas {
   private final InstantSource clock;
   private final List<Arrow> writes = List.of(new Arrow(), new Arrow());
   private final Label client;
-  private final Label address;
+
   private final Label blocked;
   private final Label counter;
   private final Label counterCaption;
@@ -39,7 +39,6 @@ final class ClientView extends Canvas {
     getChildren().addAll(writes);
     client =
         label(CENTER - CLIENT_WIDTH / 2, 0, CLIENT_WIDTH, CLIENT_BOTTOM, "#clients-box", "clients");
-    address = label(CENTER - CLIENT_WIDTH / 2 + 4, 32, CLIENT_WIDTH - 8, 30, "clients-address");
     blocked = icon(CENTER, CLIENT_BOTTOM + 25, 50, "#writes-blocked", Tone.BAD.style());
     counter = label(0, -12, FIGURE_WIDTH, 92, "#downtime", "counter");
     counterCaption = label(0, 72, FIGURE_WIDTH, 30, "#downtime-caption", "counter-caption");
@@ -60,11 +59,11 @@ final class ClientView extends Canvas {
   }
 
   static Point2D writeEnd(int host) {
-    return new Point2D(side(host, HOST_WIDTH - 36), HOST_TOP);
+    return new Point2D(side(host, HOST_WIDTH - 36), HOST_TOP - 10);
   }
 
   void show(Diagram diagram) {
-    address.setText(diagram.address());
+
     blocked.setVisible(diagram.isOutage());
     Widgets.toggleStyle(client, "blocked", diagram.isOutage());
     for (int host = 0; host < writes.size(); host++) {
@@ -80,8 +79,9 @@ final class ClientView extends Canvas {
     counterCaption.setVisible(known || diagram.isOutage());
     counterCaption.setText(
         language.format(diagram.isOutage() ? "diagram.downtime.running" : pastCaption()));
+    Tone past = downtime.millis() == 0 ? Tone.GOOD : Tone.PLAIN;
     Stream.of(counter, counterCaption)
-        .forEach(part -> setTone(part, diagram.isOutage() ? Tone.BAD : Tone.GOOD));
+        .forEach(part -> setTone(part, diagram.isOutage() ? Tone.BAD : past));
     count();
   }
 

@@ -40,7 +40,7 @@ public record DiagramBuilder(
     ClusterStatus status = seen.status();
     boolean isOutage =
         client.downtime().since().isPresent()
-            || (!client.isWriting() && ServiceState.of(status) == ServiceState.DOWN);
+            || (!client.isWriting() && faults.serviceIn(status) == ServiceState.DOWN);
     List<Host> hosts =
         spec.nodes().stream()
             .map(node -> new HostBuilder(node, seen, faults))

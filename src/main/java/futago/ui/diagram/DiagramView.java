@@ -93,7 +93,7 @@ public final class DiagramView extends StackPane {
     canvas.setVisible(true);
     Widgets.toggleStyle(canvas, "outdated", diagram.isStale());
     for (int i = 0; i < hosts.size(); i++) {
-      hosts.get(i).show(diagram.hosts().get(i));
+      hosts.get(i).show(diagram.hosts().get(i), diagram.address());
     }
     clients.show(diagram);
     links.show(diagram);

@@ -1,5 +1,7 @@
 package futago.ui.diagram;
 
+import futago.cluster.health.ServiceState;
+import futago.cluster.model.ClusterStatus;
 import futago.practice.workshop.NetworkCut;
 import java.util.List;
 
@@ -8,4 +10,16 @@ import java.util.List;
 /// @param off the nodes that are powered off
 public record Faults(List<String> off, NetworkCut cut) {
   public static final Faults NONE = new Faults(List.of(), NetworkCut.NONE);
+
+  /// What clients get, given these faults and a status that might be older.
+  public ServiceState serviceIn(ClusterStatus status) {
+    return stopActiveNodeOf(status) ? ServiceState.DOWN : ServiceState.of(status);
+  }
+
+  /// Whether the only node that served in this status is powered off.
+  public boolean stopActiveNodeOf(ClusterStatus status) {
+    return off.size() == status.nodes().size()
+        || (ServiceState.of(status) != ServiceState.SPLIT
+            && status.groupOn().filter(off::contains).isPresent());
+  }
 }

@@ -14,13 +14,14 @@ import javafx.util.Duration;
 /// Draws a node: its state, the virtual IP, PostgreSQL, and the disk with its rows.
 final class HostView extends Canvas {
   static final int ROWS = 4;
-  private static final double ROW_HEIGHT = 34;
-  private static final double INNER_WIDTH = HOST_WIDTH - 20;
+  private static final double ROW_HEIGHT = 33;
+  private static final double INNER_WIDTH = HOST_WIDTH - 28;
   private static final Duration MOVE = Duration.millis(300);
 
   private final Label name;
   private final Label state;
   private final Label address;
+  private final Label addressValue = Widgets.label("", "address-value");
   private final Label database;
   private final Label symbol;
   private final Label disk;
@@ -31,22 +32,25 @@ final class HostView extends Canvas {
   HostView(Language language) {
     super(language);
     Widgets.styled(this, "diagram-host");
-    name = place(Widgets.label("", "host-name"), 14, 2, 136, 44);
+    name = place(Widgets.label("", "host-name"), 16, 4, 130, 42);
     name.setTooltip(details);
-    state = label(150, 2, 166, 44, "host-state");
-    address = label(10, 46, 150, 44, "resource", "virtual-ip");
-    database = label(170, 46, 150, 44, "resource", "database");
+    state = label(146, 4, 168, 42, "host-state");
+    address = label(14, 46, 164, 52, "resource", "virtual-ip");
+    database = label(184, 46, 132, 52, "resource", "database");
     symbol = icon(HOST_WIDTH / 2, 66, 60, "host-symbol");
-    disk = label(10, 100, INNER_WIDTH, 178, "disk");
+    disk = label(14, 104, INNER_WIDTH, 170, "disk");
     for (int row = 0; row < ROWS; row++) {
-      rows.add(label(16, 136 + row * ROW_HEIGHT, INNER_WIDTH - 12, ROW_HEIGHT - 2, "disk-row"));
+      rows.add(label(19, 138 + row * ROW_HEIGHT, INNER_WIDTH - 10, ROW_HEIGHT - 2, "disk-row"));
     }
     database.setText("PostgreSQL");
-    address.textProperty().bind(language.bind("diagram.address"));
+
+    address.setGraphic(addressValue);
     arrival.setNode(address);
   }
 
-  void show(Host host) {
+  void show(Host host, String virtualIp) {
+    address.setText(language.format("diagram.address"));
+    addressValue.setText(virtualIp);
     setId("node-" + host.name());
     name.setText(host.name());
     details.setText(host.name() + " · " + language.format(host.details()));

@@ -81,8 +81,8 @@ final class LinksView extends Canvas {
             ? links.replication().tone()
             : broken;
     drbd.draw(
-        new Point2D(side(source, HOST_WIDTH - 10), DISK_CENTER),
-        new Point2D(side(source, WIDTH - HOST_WIDTH + 10), DISK_CENTER),
+        new Point2D(side(source, HOST_WIDTH + 6), DISK_CENTER),
+        new Point2D(side(source, WIDTH - HOST_WIDTH - 6), DISK_CENTER),
         links.direction() != Replication.Direction.NONE);
     drbd.style(tone, !flows);
     state.setText(language.format(links.label()));

@@ -17,7 +17,7 @@ record AlertSetup(ConnectTask connectTask) implements AlertTester {
     AlertDialogs alerts = connectTask.connector().alerts();
     new SiteTester(connectTask)
         .start(
-            spec,
+            spec.withoutWitness(),
             site ->
                 alerts
                     .test(site, channels)
@@ -32,6 +32,8 @@ record AlertSetup(ConnectTask connectTask) implements AlertTester {
       boolean toPeople = channels.stream().anyMatch(AlertChannel::notifiesPeople);
       messages.add(Message.of(toPeople ? "ui.alert.trial.sent" : "ui.alert.trial.pinged"));
     }
-    return new TestResult(trial.passed(), messages);
+    return trial.awaitsCurl()
+        ? new TestResult(TestResult.Verdict.CAUTION, List.of(Message.of("wizard.test.no-curl")))
+        : new TestResult(trial.passed(), messages);
   }
 }

@@ -1,5 +1,6 @@
 package futago.ui.frame;
 
+import futago.cluster.health.StorageMessages;
 import futago.command.Secret;
 import futago.local.Folders;
 import futago.operation.build.ShareMount;
@@ -8,6 +9,7 @@ import futago.remote.RemoteException;
 import futago.remote.ssh.SshKeys;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
+import futago.spec.WitnessRepository;
 import futago.stage.backup.RepositoryCheck;
 import futago.text.Message;
 import futago.ui.settings.BackupAssistant;
@@ -49,14 +51,19 @@ record BackupSetup(Frame frame, ConnectTask connectTask) implements BackupAssist
 
   @Override
   public void test(ClusterSpec spec, Consumer<TestResult> done) {
+    boolean onWitness = WitnessRepository.isUsedBy(spec);
     new SiteTester(connectTask)
-        .start(spec, site -> describe(connectTask.connector().backups().test(site)), done);
+        .start(
+            onWitness ? spec : spec.withoutWitness(),
+            site -> describe(connectTask.connector().backups().test(site), onWitness),
+            done);
   }
 
   @Override
   public void mount(
       ClusterSpec spec, ShareMount share, Secret credentials, Consumer<TestResult> done) {
-    new SiteTester(connectTask).start(spec, site -> mountOnBoth(site, share, credentials), done);
+    new SiteTester(connectTask)
+        .start(spec.withoutWitness(), site -> mountOnBoth(site, share, credentials), done);
   }
 
   private static TestResult mountOnBoth(Site site, ShareMount share, Secret credentials)
@@ -72,8 +79,16 @@ record BackupSetup(Frame frame, ConnectTask connectTask) implements BackupAssist
     return new TestResult(passed, messages);
   }
 
-  private static TestResult describe(RepositoryCheck check) {
+  private static TestResult describe(RepositoryCheck check, boolean onWitness) {
     return switch (check) {
+      case RepositoryCheck.Empty(Optional<Long> free) when onWitness && free.isPresent() ->
+          new TestResult(
+              true,
+              List.of(
+                  Message.of(
+                      "wizard.test.space",
+                      StorageMessages.size(free.get()),
+                      WitnessRepository.DIRECTORY)));
       case RepositoryCheck.Empty _, RepositoryCheck.KeyNotSaved _ ->
           new TestResult(true, List.of(Message.of("ui.backup.test.empty")));
       case RepositoryCheck.HasBackups _ ->

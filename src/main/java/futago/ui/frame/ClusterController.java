@@ -121,6 +121,9 @@ final class ClusterController {
     this.clock = time.clock().withZone(context.clock().getZone());
     this.speed = environment.pace();
     this.model = new ClusterModel(spec, clock, speed);
+    if (practice.isEmpty()) {
+      model.expectBackups();
+    }
     var cluster = new ClusterContext(spec, nodes, time.clock(), speed, secrets);
     Supplier<OperationWorker> workers =
         () -> new OperationWorker(cluster, Optional.of(time.state()), fxExecutor);

@@ -8,6 +8,7 @@ import futago.ui.theme.Widgets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -16,7 +17,9 @@ import javafx.scene.control.MenuItem;
 record ClusterMenus(Frame frame, HomeController home) {
 
   /// Creates the menu that names the open cluster and lists all clusters with their status.
-  MenuButton clusters() {
+  ///
+  /// @param page the current page; empty on Home and in the wizard, which belong to no cluster
+  MenuButton clusters(ObservableValue<Optional<ClusterPage>> page) {
     Language language = frame.language();
     MenuButton menu = Widgets.styled(new MenuButton(), "#clusters");
     menu.setMnemonicParsing(false);
@@ -25,7 +28,7 @@ record ClusterMenus(Frame frame, HomeController home) {
     menu.visibleProperty().bind(home.model().all().map(all -> !all.isEmpty()));
     language.observe(
         () -> {
-          Optional<OpenCluster> open = frame.opened().get();
+          Optional<OpenCluster> open = frame.shown();
           boolean simulated = open.filter(OpenCluster::isSimulated).isPresent();
           menu.setText(
               simulated
@@ -38,7 +41,8 @@ record ClusterMenus(Frame frame, HomeController home) {
                       .orElse(language.format("ui.home.title")));
           Widgets.toggleStyle(menu, "simulated", simulated);
         },
-        frame.opened());
+        frame.opened(),
+        page);
     Menus.fill(
         menu,
         () -> {

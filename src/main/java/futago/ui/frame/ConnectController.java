@@ -19,6 +19,7 @@ import futago.stage.PlanInput;
 import futago.text.Message;
 import futago.ui.build.PreviewView;
 import futago.ui.home.DraftStore;
+import futago.ui.settings.Assistants;
 import futago.ui.settings.ConnectModel;
 import futago.ui.settings.ConnectView;
 import futago.ui.settings.HostTester;
@@ -53,9 +54,11 @@ final class ConnectController {
         new ConnectView(
             model,
             frame.language().branch(),
-            new HostTester(this::inspect, connectTask.fxExecutor()),
-            new BackupSetup(frame, connectTask),
-            new AlertSetup(connectTask),
+            new Assistants(
+                new HostTester(this::inspect, connectTask.fxExecutor()),
+                new PreflightTester(connectTask)::test,
+                new BackupSetup(frame, connectTask),
+                new AlertSetup(connectTask)),
             new ConnectView.Callbacks(
                 frame.settings().files().limit(RECENT).toList(),
                 this::choose,

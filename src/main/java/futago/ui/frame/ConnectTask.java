@@ -97,25 +97,34 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
   ///
   /// @param failed runs if the steps could not be planned
   void rebuild(Practice practice, ClusterSpec spec, Runnable failed) {
-    BooleanSupplier isWanted =
-        () -> frame.opened().get().flatMap(OpenCluster::practice).equals(Optional.of(practice));
-    Operation plan =
-        _ -> {
-          try {
-            return practice.plan(spec);
-          } catch (RuntimeException e) {
-            // The workshop must learn that the change has ended.
-            throw new ClusterConnector.NotOpenedException(List.of(DebugLog.internalError(e)));
-          }
-        };
     start(
-        plan,
-        isWanted,
+        _ -> practice.plan(spec),
+        () -> isOpen(practice),
         frame::replaceAndBuild,
         failure -> {
           failed.run();
           failed(failure, Optional.empty());
         });
+  }
+
+  /// Replaces the open simulation by a new one. The current view stays.
+  void renew(Practice practice) {
+    start(
+        practice.renewal().orElseThrow(),
+        () -> isOpen(practice),
+        opened -> {
+          practice.talk().stopAwaitingHosts();
+          frame.replaceSimulation(opened);
+        },
+        failure -> {
+          practice.talk().stopAwaitingHosts();
+          frame.presenting().set(false);
+          failed(failure, Optional.empty());
+        });
+  }
+
+  private boolean isOpen(Practice practice) {
+    return frame.opened().get().flatMap(OpenCluster::practice).equals(Optional.of(practice));
   }
 
   private void begin(
@@ -165,7 +174,7 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
       Consumer<PlannedCluster> show,
       Consumer<ClusterConnector.NotOpenedException> failed) {
     try {
-      PlannedCluster opened = operation.run(connector);
+      PlannedCluster opened = run(operation);
       frame.warmUp().await();
       fxExecutor.execute(
           () -> {
@@ -184,6 +193,16 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
           });
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /// Whoever waits for the cluster must learn of an internal error too.
+  private PlannedCluster run(Operation operation)
+      throws ClusterConnector.NotOpenedException, InterruptedException {
+    try {
+      return operation.run(connector);
+    } catch (RuntimeException e) {
+      throw new ClusterConnector.NotOpenedException(List.of(DebugLog.internalError(e)));
     }
   }
 

@@ -231,11 +231,27 @@ public final class Frame {
     var cluster = new OpenCluster(clusterContext, opened, engine(opened));
     cluster.controller().model().continueFrom(before.controller().model());
     cluster.workshop().continueFrom(before.workshop());
-    before.close();
-    open.set(Optional.of(cluster));
-    home.reload();
+    replaceBy(cluster);
     cluster.work().ifPresent(WorkModel::runAll);
     cluster.controller().poll();
+    continueAt(currentPage);
+  }
+
+  /// Replaces the open simulation by one in which nothing is built yet.
+  void replaceSimulation(PlannedCluster opened) {
+    replaceBy(new OpenCluster(clusterContext, opened, engine(opened)));
+    continueAt(ClusterPage.BUILD);
+  }
+
+  private void replaceBy(OpenCluster cluster) {
+    open.get().orElseThrow().close();
+    open.set(Optional.of(cluster));
+    home.reload();
+  }
+
+  /// Shows the replacement where the user was: in the talk, or else on a page of the cluster.
+  private void continueAt(ClusterPage wanted) {
+    currentPage = wanted;
     if (presentation.isTalking()) {
       presentation.startTalk();
     } else if (page.get().isPresent()) {

@@ -19,9 +19,9 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
@@ -83,11 +83,8 @@ final class HomeController {
     var view =
         new HomeView(
             language,
-            new HomeView.MainChoices(
-                () -> practice(frame.presentation()::giveTalk),
-                () -> practice(frame::showExercises)),
-            practiceOptions(language),
-            ownOptions(language),
+            mainChoices(language),
+            otherChoices(language),
             model.all().get().stream()
                 .map(each -> new ClusterCard(each, callbacks, language, clock.getZone()))
                 .toList());
@@ -180,53 +177,48 @@ final class HomeController {
     connectTask.simulation(platform, () -> {});
   }
 
-  private List<HomeView.StartOption> practiceOptions(Language language) {
-    List<Node> todays =
-        Stream.of(PlatformName.UBUNTU_COROSYNC, PlatformName.EL_COROSYNC)
-            .map(
-                other ->
-                    link(
-                        language.bind("ui.welcome.try", other.family()),
-                        () -> simulate(other),
-                        "#try-" + other))
-            .toList();
+  private List<HomeView.MainChoice> mainChoices(Language language) {
+    Runnable talk = frame.presentation()::giveTalk;
+    var simulations = new ArrayList<Node>();
+    simulations.add(
+        link(
+            language.bind("ui.welcome.exercises"),
+            () -> practice(frame::showExercises),
+            "#enter-exercises"));
+    simulations.add(
+        link(
+            language.bind("ui.welcome.simulated"),
+            () -> simulate(PlatformName.EL6_HEARTBEAT),
+            "#enter-simulated"));
+    for (PlatformName other : List.of(PlatformName.UBUNTU_COROSYNC, PlatformName.EL_COROSYNC)) {
+      simulations.add(Widgets.link(other.family(), () -> simulate(other), "#try-" + other));
+    }
     return List.of(
-        new HomeView.StartOption(
+        new HomeView.MainChoice(
+            "hosts",
+            Icon.HOSTS,
+            "ui.welcome.hosts",
+            "ui.welcome.hosts.text",
+            () -> form().show(),
+            List.of(link(language.bind("ui.welcome.saved"), this::choose, "#enter-saved"))),
+        new HomeView.MainChoice(
             "today",
             Icon.SIMULATION,
             "ui.welcome.today",
             "ui.welcome.today.text",
-            "ui.welcome.simulated.button",
-            todays,
-            () -> simulate(PlatformName.DEBIAN_COROSYNC)),
-        new HomeView.StartOption(
-            "simulated",
-            Icon.HISTORY,
-            "ui.welcome.simulated",
-            "ui.welcome.simulated.text",
-            "ui.welcome.simulated.button",
+            () -> simulate(PlatformName.DEBIAN_COROSYNC),
+            simulations),
+        new HomeView.MainChoice(
+            "talk",
+            Icon.TALK,
+            "ui.welcome.talk",
+            "ui.welcome.talk.text",
+            () -> practice(talk),
             List.of(
                 link(
                     language.bind("ui.welcome.talk-2014"),
-                    () ->
-                        connectTask.simulation(
-                            PlatformName.EL6_HEARTBEAT, frame.presentation()::giveTalk),
-                    "#talk-2014")),
-            () -> simulate(PlatformName.EL6_HEARTBEAT)),
-        new HomeView.StartOption(
-            "lab",
-            Icon.LAB,
-            "ui.welcome.lab",
-            "ui.welcome.lab.text",
-            "ui.welcome.lab.button",
-            List.of(
-                lab.canDelete()
-                    ? link(language.bind("workshop.lab.delete"), lab::delete, "#lab-delete")
-                    : link(
-                        language.bind("workshop.vagrant"),
-                        this::saveVagrantRecipe,
-                        "#lab-vagrant")),
-            lab::start));
+                    () -> connectTask.simulation(PlatformName.EL6_HEARTBEAT, talk),
+                    "#talk-2014"))));
   }
 
   private static Node link(ObservableValue<String> text, Runnable action, String id) {
@@ -235,24 +227,13 @@ final class HomeController {
     return link;
   }
 
-  private List<HomeView.StartOption> ownOptions(Language language) {
+  private List<Node> otherChoices(Language language) {
     return List.of(
-        new HomeView.StartOption(
-            "hosts",
-            Icon.HOSTS,
-            "ui.welcome.hosts",
-            "ui.welcome.hosts.text",
-            "ui.welcome.hosts.button",
-            List.of(),
-            () -> form().show()),
-        new HomeView.StartOption(
-            "saved",
-            Icon.FOLDER,
-            "ui.welcome.saved",
-            "ui.welcome.saved.text",
-            "ui.welcome.saved.button",
-            List.of(link(language.bind("recover.link"), recovery::start, "#recover-spec")),
-            this::choose));
+        link(language.bind("ui.welcome.lab.button"), lab::start, "#enter-lab"),
+        lab.canDelete()
+            ? link(language.bind("workshop.lab.delete"), lab::delete, "#lab-delete")
+            : link(language.bind("workshop.vagrant"), this::saveVagrantRecipe, "#lab-vagrant"),
+        link(language.bind("recover.link"), recovery::start, "#recover-spec"));
   }
 
   private void saveVagrantRecipe() {

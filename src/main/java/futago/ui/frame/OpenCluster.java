@@ -2,6 +2,7 @@ package futago.ui.frame;
 
 import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
+import futago.engine.StepId;
 import futago.operation.build.PostgresPassword;
 import futago.operation.drill.DrillEnvironment;
 import futago.practice.workshop.Protection;
@@ -10,6 +11,7 @@ import futago.ui.ask.Logins;
 import futago.ui.build.FormOpener;
 import futago.ui.build.RunModel;
 import futago.ui.build.Runs;
+import futago.ui.build.StepStatus;
 import futago.ui.build.WorkModel;
 import futago.ui.build.WorkView;
 import futago.ui.cluster.UnattendedActions;
@@ -211,6 +213,13 @@ final class OpenCluster {
     return talk;
   }
 
+  /// The action that replaces a simulation by a new one.
+  Optional<Runnable> renewal() {
+    return practice
+        .filter(each -> each.renewal().isPresent())
+        .map(each -> () -> shared.connectTask().renew(each));
+  }
+
   TalkProgress talkProgress() {
     return talkProgress;
   }
@@ -341,6 +350,10 @@ final class OpenCluster {
               language.bindText(
                   () -> language.format("ui.run.done", language.formatUnbroken(run.took()))),
               workshop().invitation().orElseGet(() -> operations().nextSteps(language)));
+    }
+    if (run.status(StepId.of("postgresql.initdb")).get() == StepStatus.DONE) {
+      // The build's own switchovers are no outage of the new cluster.
+      controller.model().outages().clear();
     }
     controller.poll();
     if (frame.shown().isPresent()

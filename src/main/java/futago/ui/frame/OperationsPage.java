@@ -11,7 +11,6 @@ import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import futago.ui.workshop.InboxView;
 import futago.ui.workshop.ProtectionButtons;
-import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 
@@ -48,8 +47,7 @@ record OperationsPage(
                     new InboxView(
                         inbox, language, shared.context().clock().getZone(), shared.fxExecutor())));
     if (cluster.isSimulated()) {
-      List.of("backups", "alerts", "updates", "disk")
-          .forEach(row -> view.addTo(row, labReferral(language)));
+      view.addOutlines(() -> labReferral(language));
     } else {
       view.addImport(controller.importView());
       view.addUpkeep(controller.upkeepViews());

@@ -14,7 +14,8 @@ final class Practice {
   private final Planner planner;
   private final Runnable cleanUp;
   private final WorkshopState state = new WorkshopState();
-  private final TalkProgress talk = new TalkProgress();
+  private final TalkProgress talk;
+  private final Optional<ConnectTask.Operation> renewal;
   private final AtomicInteger users = new AtomicInteger();
 
   /// Connects to the hosts and plans a cluster on them. Blocks.
@@ -25,6 +26,18 @@ final class Practice {
 
   /// @param cleanUp runs after the hosts are shut down
   Practice(PracticeHosts hosts, Planner planner, Runnable cleanUp) {
+    this(hosts, planner, cleanUp, new TalkProgress(), Optional.empty());
+  }
+
+  /// @param renewal opens fresh hosts of the same kind, on which the talk continues
+  Practice(
+      PracticeHosts hosts,
+      Planner planner,
+      Runnable cleanUp,
+      TalkProgress talk,
+      Optional<ConnectTask.Operation> renewal) {
+    this.talk = talk;
+    this.renewal = renewal;
     this.hosts = hosts;
     this.planner = planner;
     this.cleanUp = cleanUp;
@@ -40,6 +53,10 @@ final class Practice {
 
   TalkProgress talk() {
     return talk;
+  }
+
+  Optional<ConnectTask.Operation> renewal() {
+    return renewal;
   }
 
   /// Plans a cluster on the hosts. If the first plan fails, the hosts are shut down. Blocks.

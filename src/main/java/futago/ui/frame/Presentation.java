@@ -69,6 +69,21 @@ final class Presentation {
 
   /// Starts or resumes the talk on the displayed cluster, if it has a plan.
   void startTalk() {
+    confirmNewPass(
+        frame.shown().filter(cluster -> !cluster.talkProgress().hasBegun()).isPresent(),
+        this::showTalk);
+  }
+
+  /// A new pass replaces a simulation, in which the user might have worked.
+  private void confirmNewPass(boolean isNewPass, Runnable then) {
+    if (isNewPass && frame.shown().filter(OpenCluster::hasSimulatedWork).isPresent()) {
+      frame.confirmReplacing(then);
+    } else {
+      then.run();
+    }
+  }
+
+  private void showTalk() {
     Optional<TalkController> before = talk;
     talk = frame.shown().flatMap(OpenCluster::talk);
     if (talk.isPresent() && !talk.equals(before)) {
@@ -82,8 +97,12 @@ final class Presentation {
   /// Resumes the talk if it is in progress, and otherwise gives it from the start.
   void giveTalk() {
     boolean resumes = canResume.get();
-    startTalk();
-    talk.filter(_ -> !resumes).ifPresent(TalkController::restart);
+    confirmNewPass(
+        !resumes,
+        () -> {
+          showTalk();
+          talk.filter(_ -> !resumes).ifPresent(TalkController::restart);
+        });
   }
 
   /// Leaves the talk, because another view replaces it.

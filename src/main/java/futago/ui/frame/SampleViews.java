@@ -17,6 +17,7 @@ import futago.ui.build.RunControl;
 import futago.ui.build.RunModel;
 import futago.ui.build.WorkModel;
 import futago.ui.build.WorkView;
+import futago.ui.settings.Assistants;
 import futago.ui.settings.BackupAssistant;
 import futago.ui.settings.ConnectModel;
 import futago.ui.settings.ConnectView;
@@ -97,7 +98,10 @@ record SampleViews(
             },
             fxExecutor);
     return new ConnectView(
-        new ConnectModel(), language, tester, backups, (_, _, _) -> {}, callbacks);
+        new ConnectModel(),
+        language,
+        new Assistants(tester, (_, _) -> {}, backups, (_, _, _) -> {}),
+        callbacks);
   }
 
   private ClusterController controller(Plan plan, Language language) {

@@ -12,6 +12,7 @@ import futago.practice.workshop.SimulatedPracticeHosts;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
+import futago.ui.talk.TalkProgress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -62,8 +63,23 @@ final class SimulationLauncher {
   /// Connects to simulated nodes that are already running, and plans an unprotected cluster.
   static PlannedCluster open(SimulatedHosts simulation, double watched)
       throws ClusterConnector.NotOpenedException, InterruptedException {
+    return open(simulation, watched, new TalkProgress());
+  }
+
+  private static PlannedCluster open(SimulatedHosts simulation, double watched, TalkProgress talk)
+      throws ClusterConnector.NotOpenedException, InterruptedException {
     var launcher = new SimulationLauncher(simulation, watched);
-    return new Practice(launcher.hosts, launcher::plan, launcher.access::close)
+    PlatformName platform = simulation.spec().platform().orElseThrow();
+    double speed = simulation.speed();
+    ConnectTask.Operation renewal =
+        _ ->
+            open(
+                SimulatedHosts.start(
+                    SimulatedPracticeHosts.equippedExample(platform), platform, speed),
+                watched,
+                talk);
+    return new Practice(
+            launcher.hosts, launcher::plan, launcher.access::close, talk, Optional.of(renewal))
         .plan(Protection.only(simulation.spec(), Set.of()));
   }
 

@@ -29,7 +29,7 @@ record SiteTester(ConnectTask connectTask) {
   }
 
   private TestResult resultOf(ClusterSpec spec, Check check) {
-    try (Site site = connectTask.connector().site(spec.withoutWitness())) {
+    try (Site site = connectTask.connector().site(spec)) {
       return check.run(site);
     } catch (ClusterConnector.NotOpenedException e) {
       return new TestResult(false, e.messages());

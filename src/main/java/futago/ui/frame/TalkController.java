@@ -48,6 +48,7 @@ final class TalkController {
             nodes,
             live,
             cluster.talkProgress(),
+            cluster.renewal(),
             frame.context().clock(),
             fxExecutor);
     view =

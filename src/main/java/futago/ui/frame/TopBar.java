@@ -76,7 +76,7 @@ final class TopBar extends HBox {
     Widgets.setChildren(
         this,
         Widgets.noShrink(rings),
-        menus.clusters(),
+        menus.clusters(page),
         Widgets.noShrink(Widgets.styled(pages, "#sides")),
         Widgets.spacer(),
         new BellButton(frame, home),

@@ -71,7 +71,9 @@ final class BackgroundPoller implements AutoCloseable {
           return;
         }
         listener.accept(
-            ClusterSummary.of(ClusterHealth.of(status, past).headline(), Optional.of(status)));
+            ClusterSummary.of(
+                ClusterHealth.of(status, past).headline().requiringBackups(spec, status),
+                Optional.of(status)));
         Thread.sleep(INTERVAL);
       }
     } catch (InterruptedException e) {

@@ -46,7 +46,7 @@ public record ClusterSummary(
   /// @param status the latest status in which a node responded
   public static ClusterSummary of(Headline now, Optional<ClusterStatus> status) {
     boolean runs = status.flatMap(ClusterStatus::currentView).isPresent();
-    if (!runs && now.summary().remedy().key().equals("cluster.finding.not-installed.cure")) {
+    if (!runs && now.summary().kind() == Finding.Kind.NOT_INSTALLED) {
       return plain("ui.home.unbuilt");
     }
     boolean needed = now.tone() == Tone.WARN || now.tone() == Tone.BAD;

@@ -11,93 +11,59 @@ import futago.ui.theme.Widgets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/// The Home page: the known clusters and, below them, the start options. Enter opens the first
-/// cluster or, if there is none, the exercises.
+/// The Home page: the known clusters and, below them, the three main choices. Enter opens the first
+/// cluster or, if there is none, the simulation.
 public final class HomeView extends VBox {
-  private static final double WIDTH = 936;
+  private static final double WIDTH = 960;
   private static final double GAP = 14;
   private static final double TEXT_WIDTH = 360;
   private static final double PICTURE_HEIGHT = 300;
 
   private final Language language;
-
   private final Button first;
 
-  /// A start option. Its texts are message keys.
+  /// A main choice.
   ///
-  /// @param id identifies the button in tests
-  /// @param text describes what will happen
-  /// @param button the label of the button
-  /// @param links additional links below the text
-  /// @param enter runs when the button is pressed
-  public record StartOption(
-      String id,
-      Icon icon,
-      String title,
-      String text,
-      String button,
-      List<Node> links,
-      Runnable enter) {
-    public StartOption {
-      links = List.copyOf(links);
+  /// @param id identifies it in tests
+  /// @param title the message key of its button
+  /// @param text the message key of its description
+  /// @param variants links to other ways of doing the same
+  public record MainChoice(
+      String id, Icon icon, String title, String text, Runnable enter, List<Node> variants) {
+    public MainChoice {
+      variants = List.copyOf(variants);
     }
   }
 
-  /// The two main choices.
-  public record MainChoices(Runnable talk, Runnable exercises) {}
-
-  /// @param practice the options that change no real host
-  /// @param own the options for the user's own hosts
+  /// @param others links to everything else
   /// @param clusters the cards of the known clusters
   public HomeView(
-      Language language,
-      MainChoices main,
-      List<StartOption> practice,
-      List<StartOption> own,
-      List<ClusterCard> clusters) {
+      Language language, List<MainChoice> choices, List<Node> others, List<ClusterCard> clusters) {
+    super(GAP);
     this.language = language;
     boolean explained = clusters.isEmpty();
-    var options =
-        new VBox(
-            explained ? GAP : 8,
-            row(practice, option -> card(option, explained)),
-            row(own, option -> strip(option, explained)));
+    var cards =
+        new EqualColumns(
+            GAP, choices.stream().map(choice -> card(choice, explained)).toArray(Node[]::new));
+    var links = new FlowPane(28, 4, others.toArray(Node[]::new));
+    links.setAlignment(Pos.CENTER);
+    var options = new VBox(GAP, cards, links);
     options.setMaxWidth(WIDTH);
     options.setMinHeight(USE_PREF_SIZE);
-    Button talk =
-        Widgets.button(
-            Icon.TALK.of(20), language.bind("ui.welcome.talk"), main.talk(), "#enter-talk");
-    Button exercises =
-        Widgets.button(
-            Icon.EXERCISES.of(20),
-            language.bind("ui.welcome.exercises"),
-            main.exercises(),
-            "#enter-exercises");
-    if (explained) {
-      Widgets.setChildren(this, introduction(exercises, talk), options);
-      setSpacing(GAP);
-    } else {
-      options.getChildren().addFirst(new EqualColumns(GAP, exercises, talk));
-      var list = new VBox(10, Widgets.label(language.bind("ui.home.title"), "slide-title"));
-      list.getChildren().addAll(clusters);
-      ScrollPane pane =
-          Widgets.growHeight(Widgets.readingPane(list, language.bind("ui.home.title")));
-      pane.setMaxWidth(WIDTH);
-      Widgets.setChildren(Widgets.styled(this, "known"), pane, options);
-    }
-    first = explained ? exercises : clusters.getFirst().openButton();
+    getChildren().addAll(explained ? introduction() : list(clusters), options);
+    first = explained ? (Button) cards.lookup("#enter-today") : clusters.getFirst().openButton();
     makeDefault(Widgets.styled(first, "primary"));
     setAlignment(Pos.CENTER);
-    Widgets.styled(this, "welcome");
+    Widgets.toggleStyle(Widgets.styled(this, "welcome"), "known", !explained);
   }
 
   /// Focuses the default button.
@@ -107,17 +73,21 @@ public final class HomeView extends VBox {
     first.requestFocus();
   }
 
-  private Node introduction(Button... choices) {
+  private Node list(List<ClusterCard> clusters) {
+    var list = new VBox(10, Widgets.label(language.bind("ui.home.title"), "slide-title"));
+    list.getChildren().addAll(clusters);
+    ScrollPane pane = Widgets.readingPane(list, language.bind("ui.home.title"));
+    pane.setMaxWidth(WIDTH);
+    return Widgets.growHeight(pane);
+  }
+
+  private Node introduction() {
     var text =
         new VBox(
             8,
             Widgets.wrappingLabel(
                 language.bind("ui.welcome.title"), "#welcome-title", "welcome-title"),
             Widgets.wrappingLabel(language.bind("ui.welcome.text"), "welcome-text"));
-    for (Button choice : choices) {
-      choice.setMaxWidth(Double.MAX_VALUE);
-      text.getChildren().add(Widgets.styled(choice, "main-choice", "primary"));
-    }
     text.setAlignment(Pos.CENTER_LEFT);
     text.setMinWidth(TEXT_WIDTH);
     text.setMaxWidth(TEXT_WIDTH);
@@ -128,47 +98,23 @@ public final class HomeView extends VBox {
     return Widgets.growHeight(both);
   }
 
-  private static Node row(List<StartOption> options, Function<StartOption, Node> card) {
-    return new EqualColumns(GAP, options.stream().map(card).toArray(Node[]::new));
-  }
+  private Node card(MainChoice choice, boolean explained) {
 
-  private Node card(StartOption option, boolean explained) {
-    Button button = button(option);
+    Button button =
+        Widgets.button(
+            choice.icon().of(20),
+            language.bind(choice.title()),
+            choice.enter(),
+            "#enter-" + choice.id(),
+            "main-choice");
     button.setMaxWidth(Double.MAX_VALUE);
-    var links = new FlowPane(20, 0, option.links().toArray(Node[]::new));
-    VBox card =
-        Widgets.styled(
-            new VBox(4, text(option, explained), links, Widgets.spacer(), button),
-            "card",
-            "welcome-card");
+    Widgets.toggleStyle(button, "primary", explained);
+    Label text = Widgets.wrappingLabel(language.bind(choice.text()), "card-text");
+    Widgets.setShown(text, explained);
+    var card =
+        new VBox(8, button, text, new FlowPane(16, 2, choice.variants().toArray(Node[]::new)));
     card.setMinWidth(0);
-    return card;
-  }
-
-  private Node strip(StartOption option, boolean explained) {
-    VBox text = text(option, explained);
-    text.getChildren().addAll(option.links());
-    return Widgets.styled(
-        Widgets.row(12, Widgets.growWidth(text), button(option)), "card", "welcome-card");
-  }
-
-  private VBox text(StartOption option, boolean explained) {
-    var text =
-        new VBox(
-            4,
-            Widgets.row(
-                8,
-                option.icon().of(22),
-                Widgets.wrappingLabel(language.bind(option.title()), "card-title")));
-    text.setAlignment(Pos.CENTER_LEFT);
-    if (explained) {
-      text.getChildren().add(Widgets.wrappingLabel(language.bind(option.text()), "card-text"));
-    }
-    return text;
-  }
-
-  private Button button(StartOption option) {
-    return Widgets.button(language.bind(option.button()), option.enter(), "#enter-" + option.id());
+    return Widgets.styled(card, "card", "welcome-card");
   }
 
   private static void makeDefault(Button button) {

@@ -1,8 +1,10 @@
 package futago.ui.operations;
 
+import futago.text.Message;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.layout.VBox;
 
@@ -37,5 +39,27 @@ public final class NextStepsView extends VBox {
                         "#use-import",
                         "small")));
     OperationsView.protect(cluster, language).ifPresent(getChildren()::add);
+    if (cluster.spec().alerts().channels().isEmpty()) {
+      offerFirst(cluster, Icon.BELL, "ui.care.set-up.alerts", "ui.care.no-alerts", language);
+    }
+    if (cluster.spec().backup().isEmpty()) {
+      offerFirst(cluster, Icon.SAVE, "ui.care.set-up.backups", "ui.care.no-backup", language);
+    }
+  }
+
+  /// @param why the message key that leads to the subject's field in the wizard
+  private void offerFirst(
+      OperationsView.Context cluster, Icon icon, String title, String why, Language language) {
+    if (cluster.file().isPresent()) {
+      getChildren()
+          .add(
+              1,
+              Widgets.button(
+                  icon.of(18),
+                  language.bind(title),
+                  () -> cluster.form().accept(List.of(Message.of(why))),
+                  title.replace("ui.care.set-up.", "#set-up-"),
+                  "small"));
+    }
   }
 }

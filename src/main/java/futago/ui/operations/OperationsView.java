@@ -5,6 +5,7 @@ import futago.cluster.model.Finding;
 import futago.spec.Advice;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
+import futago.spec.SpecWriter;
 import futago.text.Message;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -131,29 +133,57 @@ public final class OperationsView extends StackPane {
                       upkeep.checkForUpdates();
                     })));
     rows.get("disk").with(upkeep.disk);
-    cluster
-        .file()
-        .ifPresent(
-            file ->
-                addTask(
-                        "upgrade",
-                        Icon.UP,
-                        "upgrade.card",
-                        Message.of("upgrade.card.line", cluster.spec().postgresql().version()))
-                    .with(
-                        note(Message.of("upgrade.card.state")),
-                        upkeep.upgrade(cluster.spec(), file)));
-    addTask("power", Icon.STOP, "power.card", Message.of("power.card.line"))
-        .with(note(Message.of("power.card.state")), upkeep.power);
-    addTask("replace", Icon.HOSTS, "operation.card.node", Message.of("checklist.replace"))
-        .with(note(Message.of("operation.card.node.state")), upkeep.replacement);
+    cluster.file().ifPresent(file -> addUpgradeRow().with(upkeep.upgrade(cluster.spec(), file)));
+    addPowerRow().with(upkeep.power);
+    addReplacementRow().with(upkeep.replacement);
     addTask("remove", Icon.POWER, "operation.card.remove", Message.of("checklist.remove"))
         .with(note(Message.of("operation.card.remove.state")), upkeep.removal);
   }
 
   public void addImport(ImportView view) {
-    addTask("import", Icon.DATABASE, "import.card", Message.of("checklist.import"))
-        .with(note(Message.of("import.card.state")), view);
+    addImportRow().with(view);
+  }
+
+  /// Adds the operations that a simulation cannot run, with their steps in place of their controls.
+  ///
+  /// @param referral creates the button that leads to where they can run
+  public void addOutlines(Supplier<Node> referral) {
+    addTask("restore", Icon.HISTORY, "stage.restore.title", Message.of("checklist.restore"));
+    addImportRow();
+    addUpgradeRow();
+    addPowerRow();
+    addReplacementRow();
+    StepOutline.STEPS
+        .keySet()
+        .forEach(
+            row ->
+                rows.get(row).with(new StepOutline(row, cluster.spec(), language), referral.get()));
+    rows.get("settings")
+        .with(Widgets.wrappingLabel(SpecWriter.writeForEditing(cluster.spec()), "md-block"));
+  }
+
+  private ChecklistRow addImportRow() {
+    return addTask("import", Icon.DATABASE, "import.card", Message.of("checklist.import"))
+        .with(note(Message.of("import.card.state")));
+  }
+
+  private ChecklistRow addUpgradeRow() {
+    return addTask(
+            "upgrade",
+            Icon.UP,
+            "upgrade.card",
+            Message.of("upgrade.card.line", cluster.spec().postgresql().version()))
+        .with(note(Message.of("upgrade.card.state")));
+  }
+
+  private ChecklistRow addPowerRow() {
+    return addTask("power", Icon.STOP, "power.card", Message.of("power.card.line"))
+        .with(note(Message.of("power.card.state")));
+  }
+
+  private ChecklistRow addReplacementRow() {
+    return addTask("replace", Icon.HOSTS, "operation.card.node", Message.of("checklist.replace"))
+        .with(note(Message.of("operation.card.node.state")));
   }
 
   private void addProtection() {

@@ -195,9 +195,13 @@ public class OperationPanel extends VBox {
                 PlanViews.commands(proposal.plan(), language),
                 "ui.cluster.action.details",
                 "block"));
-    // A second Enter must not start a long operation, such as a removal, before it has been read.
-    Button focused = detail == Detail.STEPS ? cancel : yes;
+    Button focused = runsOnEnter() ? yes : cancel;
     confirmation.ifPresentOrElse(question -> requireTyping(question, yes), focused::requestFocus);
+  }
+
+  /// Whether a confirmation focuses "Run". A second Enter must not disconnect real clients.
+  protected boolean runsOnEnter() {
+    return false;
   }
 
   private void requireTyping(TypedConfirmation confirmation, Button yes) {

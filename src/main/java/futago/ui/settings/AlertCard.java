@@ -1,6 +1,5 @@
 package futago.ui.settings;
 
-import futago.spec.AlertsSpec;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Segments;
 import futago.ui.theme.Value;
@@ -15,8 +14,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
 
-/// The alert section of the form, collapsed unless the spec configures alerts. It shows one type of
-/// channel at a time.
+/// The question of who is alerted. It shows one type of channel at a time.
 final class AlertCard {
   private static final List<ChannelType> TYPES = List.of(ChannelType.values());
 
@@ -30,21 +28,15 @@ final class AlertCard {
   }
 
   static VBox of(Form form, AlertTester tester) {
-    return Form.card(
-        new CollapsibleSection(
-                form,
-                "#more-alerts",
-                "stage.alert.title",
-                path -> path.startsWith("alerts") || path.startsWith("prometheus"),
-                new AlertCard(form).content(tester))
-            .openWhen(form.model().spec(), spec -> !spec.alerts().equals(AlertsSpec.NONE)));
+    return new Question<>(form.language(), "alerts", form.model().safeguards().alerts)
+        .answer(Safeguards.Alerts.SEND, new AlertCard(form).content(tester))
+        .answer(Safeguards.Alerts.NONE);
   }
 
   private VBox content(AlertTester tester) {
     var content =
         new VBox(
             10,
-            Widgets.wrappingLabel(form.language().bind("ui.alert.form"), "remedy"),
             new HBox(12, form.labeled("ui.alert.channel", types()), Widgets.spacer(), language()));
     TYPES.forEach(type -> content.getChildren().add(new ChannelPage(form, type, chosen, tester)));
     defaultToGuiLanguage(content);

@@ -11,14 +11,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
 
-/// The backup section of the form, collapsed unless the spec configures backups.
+/// The question of where the backups go, with the fields of each kind of repository.
 final class BackupCard {
   private static final List<Kind> KINDS = List.of(Kind.SFTP, Kind.S3, Kind.SHARE, Kind.HOST);
 
@@ -37,14 +40,55 @@ final class BackupCard {
   }
 
   static VBox of(Form form, BackupAssistant assistant) {
-    return Form.card(
+    ConnectModel model = form.model();
+    Language language = form.language();
+    Safeguards safeguards = model.safeguards();
+    Label obstacle =
+        Widgets.wrappingLabel(
+            language.bindText(
+                () -> safeguards.witnessObstacle().map(language::format).orElse(""),
+                model.draftJson(),
+                safeguards.protection,
+                model.check(0),
+                model.check(ConnectModel.WITNESS)),
+            "#backup-obstacle",
+            "check-bad");
+    var question =
+        new Question<>(language, "backups", safeguards.backups)
+            .answer(
+                Safeguards.Backups.WITNESS,
+                Widgets.showWhen(obstacle, obstacle.textProperty().isNotEmpty()))
+            .answer(Safeguards.Backups.ELSEWHERE, new BackupCard(form, assistant).fields())
+            .answer(Safeguards.Backups.NONE);
+    var schedule =
         new CollapsibleSection(
-                form,
-                "#more-backup",
-                "stage.backup.title",
-                path -> path.startsWith("backup"),
-                new BackupCard(form, assistant).fields())
-            .openWhen(form.model().spec(), spec -> spec.backup().isPresent()));
+            form,
+            "#more-schedule",
+            "wizard.more-schedule",
+            path -> path.matches("backup\\.(keepDays|at)"),
+            form.grid(List.of(50, 50), FormField.BACKUP_DAYS, FormField.BACKUP_AT));
+    question
+        .getChildren()
+        .add(Widgets.showWhen(schedule, safeguards.backups.isNotEqualTo(Safeguards.Backups.NONE)));
+    return question;
+  }
+
+  /// Warns of SFTP on hosts that cannot use it, and preselects a share for them.
+  private Label sftpWarning() {
+    ConnectModel model = form.model();
+    BooleanBinding lacksSftp =
+        Bindings.createBooleanBinding(
+            model.safeguards()::lacksSftp, model.check(0), model.text(FormField.VERSION));
+    lacksSftp.addListener(
+        (_, _, lacks) -> {
+          if (model.value(FormField.BACKUP).isEmpty()) {
+            input.kind().set(lacks ? Kind.SHARE : Kind.SFTP);
+          }
+        });
+    return Widgets.showWhen(
+        Widgets.wrappingLabel(
+            language.bind("wizard.backups.no-sftp"), "#backup-no-sftp", "check-bad"),
+        lacksSftp.and(input.kind().isEqualTo(Kind.SFTP)));
   }
 
   private VBox fields() {
@@ -68,6 +112,7 @@ final class BackupCard {
         10,
         kinds,
         Widgets.wrappingLabel(textOfKind("about"), "remedy"),
+        sftpWarning(),
         parts,
         Widgets.showWhen(
             new ShareMountView(form, input.path(), assistant), input.kind().isEqualTo(Kind.SHARE)),
@@ -75,8 +120,6 @@ final class BackupCard {
         Widgets.showWhen(
             form.field(FormField.BACKUP_REGION),
             isNeeded(FormField.BACKUP_REGION, kind -> kind == Kind.S3)),
-        form.grid(List.of(33, 33, 34), FormField.BACKUP_DAYS, FormField.BACKUP_AT),
-        Widgets.wrappingLabel(language.bind("ui.backup.form"), "remedy"),
         new CollapsibleSection(
             form,
             "#more-backup-url",

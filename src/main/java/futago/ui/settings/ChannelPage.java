@@ -23,9 +23,9 @@ final class ChannelPage extends VBox implements Hideable {
     this.tester = tester;
     getChildren()
         .addAll(
+            new ChannelFields(form).of(type),
             Widgets.wrappingLabel(
                 form.language().bind("ui.alert.type." + type.id() + ".about"), "remedy"),
-            new ChannelFields(form).of(type),
             new TestRow(form, "#alert-test-" + type.id(), "ui.alert.test", this::test));
     Widgets.showWhen(this, chosen.isEqualTo(type));
   }

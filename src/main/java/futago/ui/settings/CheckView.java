@@ -20,7 +20,7 @@ final class CheckView extends VBox {
     this.model = form.model();
     this.language = form.language();
     Widgets.styled(this, "#check-" + node, "check");
-    language.observe(this::update, model.check(node), model.diskKind());
+    language.observe(this::update, model.check(node), model.draftJson());
   }
 
   private void update() {
@@ -44,8 +44,11 @@ final class CheckView extends VBox {
         language.format(
             "ui.connect.found", report.system(), language.kib(report.memoryMib() * 1024)),
         report.supported() ? "check-good" : "check-warn");
-    warn(!report.supported(), "ui.connect.unsupported");
     warn(!report.root(), "ui.connect.not-root");
+    if (node == ConnectModel.WITNESS) {
+      return;
+    }
+    warn(!report.supported(), "ui.connect.unsupported");
     String typed = model.text(FormField.nodeName(node)).get().strip();
     warn(!report.hostName().equals(typed), "ui.connect.other-name", report.hostName(), typed);
     Duration off = report.clockAhead();
@@ -60,9 +63,6 @@ final class CheckView extends VBox {
         report.installed().isEmpty()
             ? language.format("ui.connect.nothing-installed")
             : language.format("ui.connect.installed", String.join(", ", report.installed())));
-    warn(
-        report.disks().isEmpty() && model.diskKind().get() == ConnectModel.DiskKind.DEVICE,
-        "ui.connect.no-disks");
   }
 
   private void warn(boolean holds, String key, Object... arguments) {

@@ -1,20 +1,26 @@
 package futago.ui.settings;
 
 import futago.operation.build.HostReport;
+import futago.platform.Platform;
+import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
-import futago.spec.FailureTimeouts;
 import futago.spec.NodeSpec;
+import futago.spec.Problem;
 import futago.spec.SshSpec;
+import futago.text.AsciiNormalizer;
 import futago.text.Message;
 import futago.ui.theme.Value;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -25,21 +31,26 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The form's input and its validation problems. Use on the JavaFX thread only.
 public final class ConnectModel {
+  /// The index of the third machine, after those of the two nodes.
+  static final int WITNESS = 2;
+
   private final Map<FormField, StringProperty> typed = new LinkedHashMap<>();
   private final ObjectProperty<DiskKind> diskKind =
       new SimpleObjectProperty<>(this, "diskKind", DiskKind.DEVICE);
   private final Value<Map<String, List<Message>>> problems = new Value<>(Map.of());
   private final Value<Optional<ClusterSpec>> spec = new Value<>(Optional.empty());
   private final List<Value<NodeCheck>> checks =
-      List.of(new Value<>(new NodeCheck.None()), new Value<>(new NodeCheck.None()));
+      Stream.generate(() -> new Value<NodeCheck>(new NodeCheck.None())).limit(WITNESS + 1).toList();
   private final List<FenceDeviceInput> fenceDevices;
   private final Set<FormField> touched = new HashSet<>();
   private final Set<String> deferred = new HashSet<>();
   private final Value<ObjectNode> draftJson = new Value<>(Draft.empty().withoutSecrets());
   private final AlertFields alerts = new AlertFields();
   private final SubnetCheck subnet = new SubnetCheck();
+  private final Safeguards safeguards = new Safeguards(this);
+  private final Proposals proposals = new Proposals(this);
   private Draft base = Draft.empty();
-  private boolean strict;
+  private Optional<ClusterSpec> saved = Optional.empty();
   private boolean loading;
 
   /// The type of DRBD's backing storage.
@@ -67,7 +78,14 @@ public final class ConnectModel {
     FormField.FENCING_FIELDS.forEach(this::add);
     fenceDevices =
         List.of(new FenceDeviceInput(0, typed::get), new FenceDeviceInput(1, typed::get));
-    diskKind.addListener((_, _, _) -> check());
+    Stream.of(diskKind, safeguards.protection, safeguards.backups, safeguards.alerts)
+        .forEach(choice -> choice.addListener((_, _, _) -> check()));
+    for (int host = 0; host <= WITNESS; host++) {
+      Value<NodeCheck> inspection = checks.get(host);
+      loginFields(host)
+          .forEach(
+              field -> text(field).addListener((_, _, _) -> inspection.set(new NodeCheck.None())));
+    }
     text(FormField.ADDRESS).addListener((_, _, _) -> subnet.overruled().set(false));
     subnet.overruled().addListener((_, _, _) -> check());
     check();
@@ -80,6 +98,7 @@ public final class ConnectModel {
         (_, _, _) -> {
           if (!loading) {
             touched.add(field);
+            proposals.edited(field);
             check();
           }
         });
@@ -87,6 +106,7 @@ public final class ConnectModel {
 
   /// Fills the form from a spec.
   public void load(ClusterSpec opened) {
+    saved = Optional.of(opened);
     load(Draft.of(opened));
   }
 
@@ -99,20 +119,33 @@ public final class ConnectModel {
     base = opened.withPerNodeDisks();
     loading = true;
     alerts.clear();
+    checks.forEach(check -> check.set(new NodeCheck.None()));
     Draft.FIELDS.forEach(field -> text(field).set(base.at(field).orElse("")));
     for (int node = 0; node < 2; node++) {
       fenceDevices.get(node).load(base.fenceDevice(node));
+    }
+    for (int host = 0; host <= WITNESS; host++) {
       // Clear a redundant SSH host, or it would still point to the old machine after the address
       // changes.
-      StringProperty host = text(FormField.login(node).host());
-      if (host.get().equals(text(FormField.nodeAddress(node)).get())) {
-        host.set("");
+      StringProperty sshHost = text(FormField.login(host).host());
+      if (sshHost.get().equals(text(FormField.hostAddress(host)).get())) {
+        sshHost.set("");
       }
     }
+    if (value(FormField.WITNESS).isEmpty()) {
+      Stream.<Function<FormField.Login, FormField>>of(
+              FormField.Login::user, FormField.Login::identity, FormField.Login::sudo)
+          .forEach(
+              part ->
+                  text(part.apply(FormField.login(WITNESS)))
+                      .set(text(part.apply(FormField.login(0))).get()));
+    }
+    safeguards.load(isSavedCluster());
+    proposals.reset(isSavedCluster());
     diskKind.set(base.at(FormField.IMAGE).isPresent() ? DiskKind.IMAGE : DiskKind.DEVICE);
     loading = false;
     touched.clear();
-    checks.forEach(check -> check.set(new NodeCheck.None()));
+
     check();
   }
 
@@ -123,6 +156,20 @@ public final class ConnectModel {
 
   ObjectProperty<DiskKind> diskKind() {
     return diskKind;
+  }
+
+  Safeguards safeguards() {
+    return safeguards;
+  }
+
+  /// Whether the form edits a cluster file, whose cluster might be running.
+  boolean isSavedCluster() {
+    return saved.isPresent();
+  }
+
+  /// Where the backups go according to the cluster file.
+  Optional<String> savedRepository() {
+    return saved.flatMap(ClusterSpec::backup).map(BackupSpec::to);
   }
 
   SubnetCheck subnet() {
@@ -169,22 +216,22 @@ public final class ConnectModel {
 
   void checked(int node, NodeCheck check) {
     checks.get(node).set(check);
-    if (check instanceof NodeCheck.Found(HostReport report)) {
-      proposePause(report);
+    if (node != WITNESS) {
+      report(node).ifPresent(report -> proposals.inspected(node, report));
     }
     check();
   }
 
-  /// Fills in the tolerated pause for a virtual machine without a cluster, unless the user has
-  /// decided.
-  private void proposePause(HostReport report) {
-    boolean isNew = report.installed().stream().noneMatch(each -> each.startsWith("pacemaker"));
-    if (report.virtual()
-        && isNew
-        && value(FormField.PAUSE).isEmpty()
-        && !touched.contains(FormField.PAUSE)) {
-      text(FormField.PAUSE).set(Integer.toString(FailureTimeouts.VIRTUAL_MACHINES.pauseSeconds()));
-    }
+  /// What the inspection of a machine has found.
+  Optional<HostReport> report(int host) {
+    return checks.get(host).get() instanceof NodeCheck.Found(HostReport report)
+        ? Optional.of(report)
+        : Optional.empty();
+  }
+
+  /// The platform of the nodes, once it is known.
+  Optional<Platform> platform() {
+    return report(0).flatMap(HostReport::platform);
   }
 
   /// Returns the text to display in a field, with any secret removed.
@@ -219,12 +266,22 @@ public final class ConnectModel {
   ///
   /// @return the first field with a problem
   Optional<FormField> validateAll() {
-    strict = true;
+    return validate(_ -> true);
+  }
+
+  /// Displays the problems of some fields from now on.
+  ///
+  /// @return the first of them with a problem, in the order of the pages
+  Optional<FormField> validate(Predicate<FormField> wanted) {
+    List<FormField> fields =
+        typed.keySet().stream()
+            .filter(wanted)
+            .sorted(Comparator.comparing(field -> WizardPage.of(field.path())))
+            .toList();
+    touched.addAll(fields);
     deferred.clear();
     check();
-    return typed.keySet().stream()
-        .filter(field -> problems.get().containsKey(field.path()))
-        .findFirst();
+    return fields.stream().filter(field -> problems.get().containsKey(field.path())).findFirst();
   }
 
   /// Returns the problems that belong to no field of the form.
@@ -239,32 +296,40 @@ public final class ConnectModel {
         .toList();
   }
 
-  /// Returns a node spec for logging in, if the fields needed for that are valid. The disk can
-  /// still be missing, because the user picks it from the test result.
-  Optional<NodeSpec> login(int node) {
-    Pattern needed =
-        Pattern.compile("nodes\\[" + node + "]\\.(name|address|ssh\\.(host|port|user|identity))");
-    if (draft().read().problems().stream().anyMatch(it -> needed.matcher(it.path()).matches())) {
-      return Optional.empty();
-    }
-    String address = value(FormField.nodeAddress(node)).orElseThrow();
-    FormField.Login login = FormField.login(node);
-    return Optional.of(
-        new NodeSpec(
-            value(FormField.nodeName(node)).orElseThrow(),
-            address,
-            value(FormField.nodeInterface(node)).orElse(""),
-            new SshSpec(
-                value(login.host()).orElse(address),
-                value(login.port()).map(Integer::valueOf),
-                value(login.user()),
-                value(login.identity()),
-                base.jump(node),
-                typed.get(login.sudo()).get().equals("true")),
-            Optional.empty()));
+  /// The fields that are needed to log in to a machine.
+  static List<FormField> loginFields(int host) {
+    return Stream.concat(Stream.of(FormField.hostAddress(host)), FormField.login(host).all())
+        .toList();
   }
 
-  private Optional<String> value(FormField field) {
+  /// Returns the login of a machine, if its fields are valid. Its address stands in for a name that
+  /// is not known yet.
+  Optional<NodeSpec> login(int host) {
+    List<String> needed = loginFields(host).stream().map(FormField::path).toList();
+    if (draft().read().problems().stream().map(Problem::path).anyMatch(needed::contains)) {
+      return Optional.empty();
+    }
+    FormField.Login login = FormField.login(host);
+    Optional<String> name = host == WITNESS ? Optional.empty() : value(FormField.nodeName(host));
+    return value(FormField.hostAddress(host))
+        .map(AsciiNormalizer::text)
+        .map(
+            address ->
+                new NodeSpec(
+                    name.orElse(address),
+                    address,
+                    "",
+                    new SshSpec(
+                        value(login.host()).map(AsciiNormalizer::text).orElse(address),
+                        value(login.port()).map(Integer::valueOf),
+                        value(login.user()).map(AsciiNormalizer::text),
+                        value(login.identity()),
+                        base.jump(host),
+                        text(login.sudo()).get().equals("true")),
+                    Optional.empty()));
+  }
+
+  Optional<String> value(FormField field) {
     return Optional.of(typed.get(field).get().strip()).filter(text -> !text.isEmpty());
   }
 
@@ -278,7 +343,12 @@ public final class ConnectModel {
             .filter(field -> !hidden.contains(field))
             .collect(
                 Collectors.toMap(field -> field, field -> alerts.unmask(field, text(field).get())));
-    return base.with(values, fenceDevices.stream().map(FenceDeviceInput::draft).toList());
+    safeguards.applyTo(values);
+    boolean isProtected = safeguards.protection.get() != Safeguards.Protection.NONE;
+    Draft kept = safeguards.alerts.get() == Safeguards.Alerts.NONE ? base.withoutAlerts() : base;
+    return kept.with(
+        values,
+        fenceDevices.stream().map(device -> device.draft().filter(_ -> isProtected)).toList());
   }
 
   private void check() {
@@ -293,19 +363,19 @@ public final class ConnectModel {
     boolean wellFormed = !shown.containsKey(FormField.ADDRESS.path());
     List<Message> outside =
         subnet.check(
-            text(FormField.ADDRESS).get(), checks.stream().filter(_ -> wellFormed).map(Value::get));
+            text(FormField.ADDRESS).get(),
+            checks.stream().limit(2).filter(_ -> wellFormed).map(Value::get));
     if (!outside.isEmpty()) {
       shown.put(FormField.ADDRESS.path(), outside);
     }
+    safeguards.problems().forEach(shown::putIfAbsent);
     shown.keySet().removeIf(path -> deferred.contains(path) || !shouldShow(path));
     problems.set(Map.copyOf(shown));
   }
 
   private boolean shouldShow(String path) {
-    return strict
-        || typed.entrySet().stream()
-            .filter(entry -> entry.getKey().path().equals(path))
-            .allMatch(
-                entry -> touched.contains(entry.getKey()) || !entry.getValue().get().isBlank());
+    return typed.entrySet().stream()
+        .filter(entry -> entry.getKey().path().equals(path))
+        .allMatch(entry -> touched.contains(entry.getKey()) || !entry.getValue().get().isBlank());
   }
 }

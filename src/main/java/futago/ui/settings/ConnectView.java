@@ -1,37 +1,33 @@
 package futago.ui.settings;
 
-import futago.spec.Advice;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
-import futago.ui.theme.Columns;
-import futago.ui.theme.EqualColumns;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
-import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The cluster form: both hosts side by side and their shared settings, with a network preview and
-/// the buttons in a side column.
-public final class ConnectView extends Columns {
+/// The wizard that describes a new cluster or edits an existing one, with a diagram beside its
+/// pages.
+public final class ConnectView extends VBox {
+  private static final double SIDE_WIDTH = 300;
+
   private final Form form;
+  private final Language language;
   private final Callbacks callbacks;
-  private final VBox otherProblems = new VBox(6);
-  private final Label count = Widgets.wrappingLabel("", "#connect-problems", "field-problem");
+  private final WizardModel wizard;
 
   /// The actions that the form delegates.
   ///
@@ -57,38 +53,77 @@ public final class ConnectView extends Columns {
     }
   }
 
-  /// @param tester tests the connection to both hosts
+  /// A page, which opens when one of its fields gets the focus.
+  private final class Page extends VBox implements Hideable {
+    private final WizardPage page;
+
+    Page(WizardPage page, Node... parts) {
+      super(14, Widgets.wrappingLabel(language.bind(page.titleKey() + ".text"), "slide-why"));
+      this.page = page;
+      getChildren().addAll(parts);
+      Widgets.showWhen(this, wizard.page().isEqualTo(page));
+    }
+
+    @Override
+    public void reveal() {
+      wizard.show(page);
+    }
+  }
+
   public ConnectView(
-      ConnectModel model,
-      Language language,
-      HostTester tester,
-      BackupAssistant backups,
-      AlertTester alerts,
-      Callbacks callbacks) {
-    super(282);
+      ConnectModel model, Language language, Assistants assistants, Callbacks callbacks) {
+    super(10);
     this.form = new Form(model, language);
+    this.language = language;
     this.callbacks = callbacks;
+    wizard = new WizardModel(model, new PageTests(model, assistants)::of);
     var all =
         new VBox(
-            14,
-            head(language),
-            new EqualColumns(14, HostCard.of(0, form), HostCard.of(1, form)),
-            SharedCard.of(form),
-            ProtectionCard.of(form),
-            BackupCard.of(form, backups),
-            AlertCard.of(form, alerts));
-    ScrollPane pane = Widgets.scroll(Widgets.styled(all, "form"));
-    pane.setMinWidth(0);
-    fill(pane, side(tester));
-    Widgets.styled(this, "connect-view");
-    language.observe(this::update, model.problems());
+            new Page(WizardPage.HOSTS, new HostsPage(form), recentFiles()),
+            new Page(WizardPage.DISK, new DiskPage(form)),
+            new Page(WizardPage.PROTECTION, new ProtectionPage(form)),
+            new Page(
+                WizardPage.BACKUPS,
+                BackupCard.of(form, assistants.backups()),
+                AlertCard.of(form, assistants.alerts())),
+            new Page(WizardPage.REVIEW, new ReviewPage(form, wizard)));
+    ScrollPane pane =
+        Widgets.readingPane(
+            Widgets.styled(all, "form"),
+            language.bindKey(() -> wizard.page().get().titleKey(), wizard.page()));
+    pane.setPrefSize(0, 0);
+    var footer = new WizardFooter(form, wizard, this::proceed, () -> submit(callbacks.preview()));
+    var main = new VBox(10, Widgets.growHeight(pane), footer);
+    main.setPrefWidth(0);
+    var columns = new HBox(16, Widgets.growWidth(main), side());
+    columns.setMinHeight(0);
+    getChildren().addAll(head(), Widgets.growHeight(columns));
+    Widgets.styled(this, "connect-view").setMinSize(0, 0);
+    wizard
+        .page()
+        .addListener(
+            (_, _, page) -> {
+              firstField(page).map(form::view).ifPresent(FieldView::focusInPlace);
+              pane.setVvalue(0);
+            });
   }
 
   /// Focuses the first field.
   public void focus() {
     // A ScrollPane's content joins the scene only after CSS is applied.
     applyCss();
-    form.focus(FormField.nodeName(0));
+    firstField(wizard.page().get()).ifPresent(form::focus);
+  }
+
+  /// Returns the field that a new user has to fill in.
+  private static Optional<FormField> firstField(WizardPage page) {
+    return switch (page) {
+      case HOSTS -> Optional.of(FormField.nodeAddress(0));
+      case DISK -> Optional.of(FormField.ADDRESS);
+      case PROTECTION -> Optional.of(FormField.WITNESS);
+      case BACKUPS -> Optional.of(AlertFields.MAIL);
+      case REVIEW -> Optional.empty();
+    };
   }
 
   /// Focuses the field that the messages refer to, if any.
@@ -98,166 +133,55 @@ public final class ConnectView extends Columns {
     messages.forEach(each -> form.focusFieldFor(node, each));
   }
 
-  private Node head(Language language) {
-    HBox row =
-        Widgets.row(
-            8,
-            Widgets.iconOnly(
-                Icon.PREVIOUS, language.bind("ui.connect.back"), callbacks.back(), "#connect-back"),
-            Widgets.label(language.bind("ui.connect.title"), "slide-title"),
-            Widgets.spacer(),
-            Widgets.button(
-                language.bind("ui.connect.open"), callbacks.open(), "#connect-open", "small"),
-            Widgets.button(
-                language.bind("ui.connect.save"),
-                () -> submit(callbacks.save()),
-                "#connect-save",
-                "small"));
-    var head =
-        new VBox(
-            6,
-            row,
-            Widgets.wrappingLabel(language.bind("ui.connect.text"), "slide-why"),
-            Widgets.wrappingLabel(
-                language.bindText(
-                    () -> language.format(callbacks.draftStatus().getValue()),
-                    callbacks.draftStatus()),
-                "#connect-kept",
-                "faint"));
-    if (!callbacks.recent().isEmpty()) {
-      HBox recent = Widgets.row(10, Widgets.label(language.bind("ui.connect.recent"), "faint"));
-      callbacks.recent().forEach(file -> recent.getChildren().add(link(file)));
-      head.getChildren().add(recent);
+  private Node head() {
+    return Widgets.row(
+        8,
+        Widgets.iconOnly(Icon.CLOSE, language.bind("ui.close"), callbacks.back(), "#connect-back"),
+        new PageBar(form, wizard),
+        Widgets.spacer());
+  }
+
+  private Node recentFiles() {
+    HBox recent = Widgets.row(10, Widgets.label(language.bind("ui.connect.recent"), "faint"));
+    for (Path file : callbacks.recent()) {
+      Hyperlink link =
+          Widgets.link(
+              file.getFileName().toString(), () -> callbacks.openRecent().accept(file), "recent");
+      link.setTooltip(new Tooltip(file.toString()));
+      recent.getChildren().add(link);
     }
-    return head;
+    Widgets.setShown(recent, !callbacks.recent().isEmpty());
+    return recent;
   }
 
-  private Hyperlink link(Path file) {
-    Hyperlink link =
-        Widgets.link(
-            file.getFileName().toString(), () -> callbacks.openRecent().accept(file), "recent");
-    link.setTooltip(new Tooltip(file.toString()));
-    return link;
-  }
-
-  private Region side(HostTester tester) {
-    Language language = form.language();
-    Button test =
-        Widgets.button(language.bind("ui.connect.test"), () -> test(tester), "#connect-test");
-    test.setMaxWidth(Double.MAX_VALUE);
-    Button go =
-        Widgets.button(language.bind("ui.connect.go"), this::proceed, "#connect-go", "primary");
-    go.setMaxWidth(Double.MAX_VALUE);
-    go.setDefaultButton(true);
-    Button preview =
-        Widgets.button(
-            language.bind("ui.connect.preview"),
-            () -> submit(callbacks.preview()),
-            "#connect-preview");
-    preview.setMaxWidth(Double.MAX_VALUE);
-    otherProblems.setMinWidth(0);
-    // In a small window the preview scrolls and the buttons stay in place.
+  private Region side() {
     ScrollPane picture =
         Widgets.readingPane(
             new VBox(
                 12,
                 Widgets.label(language.bind("ui.connect.network"), "section-title"),
                 new NetworkView(form),
-                clientsWarning(language),
-                advice(language)),
+                new SafeguardsView(form, wizard.page())),
             language.bind("ui.connect.network"));
-    VBox.setVgrow(picture, Priority.ALWAYS);
-    return Widgets.styled(
+    picture.setPrefHeight(0);
+    var side =
         new VBox(
-            12,
-            picture,
-            otherProblems,
-            count,
+            10,
+            Widgets.growHeight(picture),
             Widgets.wrappingLabel(
-                language.bindText(this::testSummary, form.model().check(0), form.model().check(1)),
-                "#connect-test-result",
-                "remedy"),
-            test,
-            preview,
-            go),
-        "card",
-        "connect-side");
-  }
-
-  /// Tests both hosts, or leads to the field that prevents the test of one.
-  private void test(HostTester tester) {
-    ConnectModel model = form.model();
-    if (model.login(0).isEmpty() && model.login(1).isEmpty()) {
-      model.validateAll().ifPresent(form::focus);
-    }
-    tester.test(model);
-  }
-
-  /// Repeats the result of the test beside its button, because the details can be out of view.
-  private String testSummary() {
-    ConnectModel model = form.model();
-    if (Stream.of(0, 1).allMatch(node -> model.check(node).get() instanceof NodeCheck.None)) {
-      return form.language().format("ui.connect.test.text");
-    }
-    return Stream.of(0, 1).map(this::testSummary).collect(Collectors.joining("\n"));
-  }
-
-  private String testSummary(int node) {
-    String typed = form.model().text(FormField.nodeName(node)).get().strip();
-    Object name =
-        typed.isEmpty() ? Message.of(node == 0 ? "ui.connect.first" : "ui.connect.second") : typed;
-    String key =
-        switch (form.model().check(node).get()) {
-          case NodeCheck.None _ -> "ui.connect.test.skipped";
-          case NodeCheck.Testing _ -> "ui.connect.test.running";
-          case NodeCheck.Failed _ -> "ui.connect.test.failed";
-          case NodeCheck.Found _ -> "ui.connect.test.passed";
-        };
-    return form.language().format(key, name);
-  }
-
-  private Label clientsWarning(Language language) {
-    var spec = form.model().spec();
-    Label label =
-        Widgets.wrappingLabel(
-            language.bindText(
-                () -> spec.get().flatMap(Advice::aboutClients).map(language::format).orElse(""),
-                spec),
-            "#connect-clients-warning",
-            "field-problem");
-    return Widgets.showWhen(label, label.textProperty().isNotEmpty());
-  }
-
-  /// Creates a label that says which failures the cluster will survive, once the spec is valid.
-  private Label advice(Language language) {
-    var spec = form.model().spec();
-    Label label =
-        Widgets.wrappingLabel(
-            language.bindText(
-                () ->
-                    spec.get()
-                        .map(Advice::of)
-                        .map(
-                            it ->
-                                language.format(it.survives()) + "\n" + language.format(it.next()))
-                        .orElse(""),
-                spec),
-            "#connect-advice",
-            "remedy");
-    return Widgets.showWhen(label, label.textProperty().isNotEmpty());
-  }
-
-  private void update() {
-    Language language = form.language();
-    otherProblems
-        .getChildren()
-        .setAll(
-            form.model().problemsWithoutField().stream()
-                .map(message -> Widgets.wrappingLabel(language.format(message), "field-problem"))
-                .toList());
-    int wrong = form.model().problems().get().size();
-    count.setText(wrong == 0 ? "" : language.format("ui.connect.problems", wrong));
-    Widgets.setShown(count, wrong > 0);
+                language.bindText(
+                    () -> language.format(callbacks.draftStatus().getValue()),
+                    callbacks.draftStatus()),
+                "#connect-kept",
+                "faint"),
+            Widgets.row(
+                8,
+                Widgets.button(
+                    language.bind("ui.connect.open"), callbacks.open(), "#connect-open", "small"),
+                Widgets.button(
+                    language.bind("ui.connect.save"), this::save, "#connect-save", "small")));
+    side.setPrefWidth(SIDE_WIDTH);
+    return Widgets.noShrink(Widgets.styled(side, "card", "connect-side"));
   }
 
   /// Continues only if no field is flagged. A valid spec can still contradict the tested hosts.
@@ -265,9 +189,20 @@ public final class ConnectView extends Columns {
     form.model().validateAll().ifPresentOrElse(form::focus, () -> submit(callbacks.proceed()));
   }
 
+  /// A file without a witness, backups or alerts means that they were declined, so the questions
+  /// must be answered first.
+  private void save() {
+    Set<String> unanswered = form.model().safeguards().problems().keySet();
+    form.model()
+        .validate(field -> unanswered.contains(field.path()))
+        .ifPresentOrElse(form::focus, () -> submit(callbacks.save()));
+  }
+
   /// Passes the spec on if it is valid; otherwise focuses the first invalid field.
   private void submit(Consumer<ClusterSpec> next) {
-    form.model().validateAll().ifPresent(form::focus);
-    form.model().spec().get().ifPresent(next);
+    form.model()
+        .spec()
+        .get()
+        .ifPresentOrElse(next, () -> form.model().validateAll().ifPresent(form::focus));
   }
 }

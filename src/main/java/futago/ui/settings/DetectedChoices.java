@@ -4,13 +4,13 @@ import futago.operation.build.HostReport;
 import futago.ui.theme.Language;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The disks and interfaces that the connection test found on a host, as choices for its fields.
 record DetectedChoices(int node, Form form) {
-  private static final long SMALLEST_DISK_BYTES = 256L * 1024 * 1024;
 
   /// Adds the drop-down list to a field.
   void offer(FormField field, Function<HostReport, Stream<Choice>> choices) {
@@ -64,12 +64,34 @@ record DetectedChoices(int node, Form form) {
     return report.disks().stream().map(this::choice);
   }
 
+  /// Describes the disk in the host's field, or says why none was proposed. Empty before the
+  /// inspection.
+  String describeChosenDisk() {
+    Optional<String> typed = form.model().value(FormField.nodeDisk(node));
+    if (typed.isPresent()) {
+      return of(this::disks).stream()
+          .filter(each -> each.value().equals(typed.get()))
+          .map(Choice::detail)
+          .findFirst()
+          .orElse("");
+    }
+    return form.model()
+        .report(node)
+        .map(
+            report ->
+                report.disks().stream().anyMatch(HostReport.Disk::isSpare)
+                    ? "wizard.disk.choose"
+                    : "wizard.disk.none")
+        .map(form.language()::format)
+        .orElse("");
+  }
+
   private Choice choice(HostReport.Disk disk) {
     Language language = form.language();
     return new Choice(
         disk.path(),
         language.format("ui.connect.disk-row", language.kib(disk.bytes() / 1024), content(disk)),
-        disk.mount().isEmpty() && !disk.partitioned() && disk.bytes() >= SMALLEST_DISK_BYTES,
+        disk.isUsable(),
         () -> set(FormField.nodeDisk(node), disk.path()));
   }
 

@@ -108,9 +108,11 @@ final class Draft {
     return node.isMissingNode() ? Optional.empty() : Optional.of(node.asString());
   }
 
-  /// Returns a node's SSH jump host, which has no form field.
-  Optional<String> jump(int node) {
-    JsonNode jump = root.path("nodes").path(node).path("ssh").path("jump");
+  /// Returns a machine's SSH jump host, which has no form field.
+  Optional<String> jump(int host) {
+    JsonNode owner =
+        host == ConnectModel.WITNESS ? root.path("witness") : root.path("nodes").path(host);
+    JsonNode jump = owner.path("ssh").path("jump");
     return jump.isMissingNode() ? Optional.empty() : Optional.of(jump.asString());
   }
 
@@ -127,6 +129,11 @@ final class Draft {
       }
     }
     return new Draft(copy);
+  }
+
+  /// Returns a copy without any alert channel, including those that have no form field.
+  Draft withoutAlerts() {
+    return new Draft(root.deepCopy().without("alerts"));
   }
 
   /// Returns a node's fence device.

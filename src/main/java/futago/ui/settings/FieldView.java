@@ -99,6 +99,11 @@ final class FieldView extends VBox {
     Scrolling.to(isVisible() ? this : getParent());
   }
 
+  /// Focuses the field if it is visible.
+  void focusInPlace() {
+    input.requestFocus();
+  }
+
   /// Focuses the field and shows why, until the user edits it.
   void focusWithHint(Message why) {
     hint = Optional.of(why);

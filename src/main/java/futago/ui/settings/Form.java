@@ -6,6 +6,7 @@ import futago.ui.theme.Widgets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.VPos;
@@ -68,13 +69,30 @@ record Form(ConnectModel model, Language language, List<FieldView> fields) {
     return box;
   }
 
-  /// Creates the SSH fields of a host.
-  VBox login(FormField.Login login) {
+  /// Creates the address and the SSH fields of a machine.
+  ///
+  /// @param more further controls for the collapsed section
+  VBox login(int host, Node... more) {
+    FormField.Login login = FormField.login(host);
+    var rare =
+        new VBox(
+            10,
+            field(login.identity()),
+            grid(List.of(70, 30), login.host(), login.port()),
+            flag(login.sudo()));
+    rare.getChildren().addAll(more);
+    List<String> paths =
+        Stream.of(login.identity(), login.host(), login.port()).map(FormField::path).toList();
     return new VBox(
-        10,
-        grid(List.of(50, 22, 28), login.host(), login.port(), login.user()),
-        field(login.identity()),
-        flag(login.sudo()));
+        6,
+        grid(List.of(56, 44), FormField.hostAddress(host), login.user()),
+        new CollapsibleSection(
+            this, "#more-login-" + host, "wizard.more-login", paths::contains, rare));
+  }
+
+  /// Creates an explanation in small print.
+  Label note(String key) {
+    return Widgets.wrappingLabel(language.bind(key), "remedy");
   }
 
   /// Creates a label that shows a host's name as it is typed.
@@ -145,6 +163,7 @@ record Form(ConnectModel model, Language language, List<FieldView> fields) {
     Optional<FormField> target =
         FieldLocator.fieldFor(
             message, place, model.diskKind().get() == ConnectModel.DiskKind.IMAGE);
+    target.ifPresent(model.safeguards()::enable);
     fields.stream()
         .filter(view -> target.equals(Optional.of(view.field())))
         .forEach(view -> view.focusWithHint(message));

@@ -27,7 +27,8 @@ record FormField(String path, Kind kind, String preset, String name, String prom
       text("virtualIp.address", "ui.connect.virtual-ip").withPrompt("ui.connect.virtual-ip.prompt");
   static final FormField PREFIX =
       number("virtualIp.prefix", "", "ui.connect.prefix").withPrompt("ui.connect.prefix.prompt");
-  static final FormField VERSION = text("postgresql.version", "15", "ui.connect.version");
+  static final FormField VERSION =
+      text("postgresql.version", "ui.connect.version").withPrompt("wizard.detected");
   static final FormField PORT = number("postgresql.port", "5432", "ui.connect.port");
   static final FormField DATABASE =
       text("postgresql.database", "app", "ui.connect.database")
@@ -74,7 +75,7 @@ record FormField(String path, Kind kind, String preset, String name, String prom
               Stream.of(DRBD_RESOURCE, DRBD_DEVICE, DRBD_PORT, DRBD_MOUNT, DRBD_RATE),
               ofBoth(node -> Stream.of(linkInterface(node), linkAddress(node))),
               Stream.of(WITNESS),
-              Login.at("witness").all(),
+              login(ConnectModel.WITNESS).all(),
               Stream.of(WITNESS_LOGIN, PAUSE),
               Stream.of(BACKUP, BACKUP_DAYS, BACKUP_AT, BACKUP_IDENTITY, BACKUP_REGION))
           .flatMap(fields -> fields)
@@ -105,21 +106,27 @@ record FormField(String path, Kind kind, String preset, String name, String prom
           new FormField(ssh + "sudo", Kind.FLAG, "false", "ui.connect.sudo", ""));
     }
 
-    private Stream<FormField> all() {
+    Stream<FormField> all() {
       return Stream.of(host, port, user, identity, sudo);
     }
   }
 
-  static Login login(int node) {
-    return Login.at("nodes[" + node + "]");
+  /// @param host the index of a node, or [ConnectModel#WITNESS]
+  static Login login(int host) {
+    return Login.at(host == ConnectModel.WITNESS ? "witness" : "nodes[" + host + "]");
+  }
+
+  /// @param host the index of a node, or [ConnectModel#WITNESS]
+  static FormField hostAddress(int host) {
+    return host == ConnectModel.WITNESS ? WITNESS : nodeAddress(host);
   }
 
   private static Stream<FormField> place(int node) {
-    return Stream.of(nodeName(node), nodeAddress(node), nodeInterface(node), nodeDisk(node));
+    return Stream.of(nodeAddress(node), nodeName(node), nodeInterface(node), nodeDisk(node));
   }
 
   static FormField nodeName(int node) {
-    return text(of(node, "name"), "ui.connect.name").withPrompt("ui.connect.name.prompt");
+    return text(of(node, "name"), "ui.connect.name").withPrompt("wizard.detected");
   }
 
   static FormField nodeAddress(int node) {
@@ -128,7 +135,7 @@ record FormField(String path, Kind kind, String preset, String name, String prom
   }
 
   static FormField nodeInterface(int node) {
-    return text(of(node, "interface"), "eth0", "ui.connect.interface");
+    return text(of(node, "interface"), "ui.connect.interface").withPrompt("wizard.detected");
   }
 
   static FormField nodeDisk(int node) {

@@ -1,9 +1,12 @@
 package futago.ui.settings;
 
+import futago.log.DebugLog;
 import futago.operation.build.HostReport;
 import futago.remote.RemoteException;
 import futago.spec.NodeSpec;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /// Tests the connection to each host on a separate thread.
@@ -22,21 +25,23 @@ public record HostTester(Inspector inspector, Executor fxExecutor) {
     HostReport inspect(NodeSpec node, int position) throws RemoteException, InterruptedException;
   }
 
-  /// Tests each node whose login fields are complete.
-  void test(ConnectModel model) {
-    List.of(0, 1).forEach(node -> model.login(node).ifPresent(login -> test(model, node, login)));
-  }
-
-  private void test(ConnectModel model, int node, NodeSpec login) {
-    model.checked(node, new NodeCheck.Testing());
-    Thread.ofPlatform()
-        .daemon()
-        .name("futago-test " + login.name())
-        .start(
-            () -> {
-              NodeCheck check = check(login, node);
-              fxExecutor.execute(() -> model.checked(node, check));
-            });
+  /// Inspects a machine whose login fields are valid.
+  ///
+  /// @return completes on the JavaFX thread
+  CompletableFuture<Void> test(ConnectModel model, int host) {
+    NodeSpec login = model.login(host).orElseThrow();
+    model.checked(host, new NodeCheck.Testing());
+    Thread.Builder threads = Thread.ofPlatform().daemon().name("futago-test " + login.name());
+    return CompletableFuture.supplyAsync(() -> check(login, host), threads::start)
+        .exceptionally(failure -> new NodeCheck.Failed(List.of(DebugLog.internalError(failure))))
+        .thenAcceptAsync(
+            check -> {
+              // The result says nothing about a login that was changed during the test.
+              if (model.login(host).map(NodeSpec::ssh).equals(Optional.of(login.ssh()))) {
+                model.checked(host, check);
+              }
+            },
+            fxExecutor);
   }
 
   private NodeCheck check(NodeSpec login, int node) {

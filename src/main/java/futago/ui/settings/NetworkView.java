@@ -20,7 +20,7 @@ final class NetworkView extends Region {
   private final Label address = Widgets.label("", "network-address");
   private final VBox first = new VBox(2);
   private final VBox second = new VBox(2);
-  private final Label link = Widgets.label("DRBD", "link-title");
+  private final Label link = Widgets.label("DRBD", "network-name");
   private final Line down = Widgets.styled(new Line(), "network-line");
   private final Line bus = Widgets.styled(new Line(), "network-line");
   private final Line toFirst = Widgets.styled(new Line(), "network-line");

@@ -47,9 +47,9 @@ final class TestRow extends HBox {
     if (running.get()) {
       return;
     }
-    form.model().validateAll();
     Optional<ClusterSpec> spec = form.model().spec().get();
     if (spec.isEmpty()) {
+      form.model().validateAll();
       show(TestResult.failed(Message.of("ui.connect.incomplete")));
       return;
     }

@@ -1,4 +1,4 @@
-package futago.ui.talk;
+package futago.ui.slide;
 
 import futago.ui.theme.Scaled;
 import futago.ui.theme.Widgets;
@@ -12,14 +12,14 @@ import javafx.scene.shape.Polygon;
 import javafx.scene.text.TextAlignment;
 
 /// A drawing of boxes and arrows with a fixed size, in the colors of the theme.
-final class Drawing {
+public final class Drawing {
   private static final double ARROW_HEAD = 14;
 
   private final Pane pane = Widgets.styled(new Pane(), "drawing");
   private final double width;
   private final double height;
 
-  Drawing(double width, double height) {
+  public Drawing(double width, double height) {
     this.width = width;
     this.height = height;
     pane.setMinSize(width, height);
@@ -27,7 +27,8 @@ final class Drawing {
   }
 
   /// Adds a box with centered text.
-  Label box(double x, double y, double boxWidth, double boxHeight, String text, String... names) {
+  public Label box(
+      double x, double y, double boxWidth, double boxHeight, String text, String... names) {
     Label box = Widgets.styled(Widgets.label(text, "drawn"), names);
     box.setWrapText(true);
     box.setTextAlignment(TextAlignment.CENTER);
@@ -38,11 +39,11 @@ final class Drawing {
     return box;
   }
 
-  void line(double fromX, double fromY, double toX, double toY) {
+  public void line(double fromX, double fromY, double toX, double toY) {
     pane.getChildren().add(Widgets.styled(new Line(fromX, fromY, toX, toY), "drawn-line"));
   }
 
-  void arrow(double fromX, double fromY, double toX, double toY) {
+  public void arrow(double fromX, double fromY, double toX, double toY) {
     Point2D along = new Point2D(toX - fromX, toY - fromY).normalize().multiply(ARROW_HEAD);
     double baseX = toX - along.getX();
     double baseY = toY - along.getY();
@@ -57,7 +58,7 @@ final class Drawing {
   }
 
   /// Returns the drawing, centered and scaled to the available space.
-  Region scaled() {
+  public Region scaled() {
     return new Scaled(
         new StackPane(pane), (across, down) -> Math.min(across / width, down / height));
   }

@@ -41,7 +41,9 @@ public final class SlideView extends VBox {
     this.language = language;
     this.turning = turning;
     this.fold = new ExpandButton(language, () -> show(model.current().get()));
-    scroll.setMinHeight(64);
+    scroll.setMinHeight(48);
+    // A scroll pane would measure its content without wrapping it.
+    scroll.prefHeightProperty().bind(blocks.heightProperty());
     scroll.setFocusTraversable(true);
     scroll.accessibleTextProperty().bind(language.bind("ui.slide.work"));
     getChildren().addAll(head(explain), title, scroll, fold);

@@ -2,6 +2,7 @@ package futago.ui.talk;
 
 import futago.slide.Slide;
 import futago.ui.build.WorkModel;
+import futago.ui.slide.StackDrawing;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.theme.Language;
 import futago.ui.theme.ShrinkToFit;
@@ -15,13 +16,18 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The content of a slide that runs steps: the commands, their output, and the growing stack.
-record BuildSlide(TalkModel model, Drawings drawings, Language language) {
+record BuildSlide(TalkModel model, Language language) {
   private static final double DRAWING_WIDTH = 300;
-  private static final double HEIGHT = 440;
+
   private static final int STEPS_SHOWN = 3;
 
   Region of(Build slide) {
-    Excerpt commands = Excerpt.ofCommands(slide, model.work().slides().slides(), language.texts());
+    Excerpt commands =
+        model
+            .progress()
+            .commandsOf(
+                slide,
+                () -> Excerpt.ofCommands(slide, model.work().slides().slides(), language.texts()));
     VBox commandBox = Widgets.styled(new VBox(2), "#talk-commands", "talk-commands");
     commands.lines().forEach(command -> commandBox.getChildren().add(line(command)));
     if (commands.omitted() > 0) {
@@ -34,11 +40,12 @@ record BuildSlide(TalkModel model, Drawings drawings, Language language) {
     } else if (model.progress().runningSince.isPresent() && model.work().isBusy()) {
       left.getChildren().add(progress(slide));
     }
-    Region stack = drawings.stack(slide.layer(), isLayerBuilt(slide));
+    Region stack =
+        new StackDrawing(model.work().slides().plan(), language)
+            .upTo(slide.layer(), isLayerBuilt(slide));
     stack.setMinWidth(DRAWING_WIDTH);
-    var both = new HBox(16, Widgets.growWidth(new ShrinkToFit(left)), stack);
-    both.setMaxHeight(HEIGHT);
-    return both;
+
+    return new HBox(16, Widgets.growWidth(new ShrinkToFit(left)), stack);
   }
 
   private boolean isLayerBuilt(Build slide) {
@@ -104,7 +111,8 @@ record BuildSlide(TalkModel model, Drawings drawings, Language language) {
   }
 
   private static Label line(String text) {
-    Label line = Widgets.wrappingLabel(text, "mono", "talk-line");
+    Label line = Widgets.noShrink(Widgets.label(Excerpt.wrapped(text), "mono", "talk-line"));
+    line.setMinHeight(Region.USE_PREF_SIZE);
     line.setMaxWidth(Double.MAX_VALUE);
     return line;
   }

@@ -19,7 +19,7 @@ record ConceptSlides(
 
   Region of(Concept slide) {
     return switch (slide) {
-      case TITLE -> new TitleSlide(model, credits, simulated, drawings, language);
+      case TITLE -> new TitleSlide(model, credits, simulated, language);
       case AVAILABILITY -> nines();
       case PACEMAKER -> drawings.failover();
       case DRBD -> drawings.replication();

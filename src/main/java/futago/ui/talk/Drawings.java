@@ -1,76 +1,17 @@
 package futago.ui.talk;
 
 import futago.spec.ClusterSpec;
-import futago.ui.talk.TalkPage.Layer;
+import futago.ui.slide.Drawing;
 import futago.ui.theme.Language;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import javafx.scene.layout.Region;
 
 /// The drawings of the talk. They are as wide as a slide, so that their text is never scaled down
 /// at 4:3.
-record Drawings(ClusterSpec spec, String membership, Language language) {
+record Drawings(ClusterSpec spec, Language language) {
   private static final double WIDTH = 880;
   private static final double HEIGHT = 440;
   private static final double SCENE_WIDTH = 390;
-  private static final double STACK_ROW = 44;
-  private static final double STACK_HEIGHT = 346;
-  private static final double HOST_WIDTH = 138;
-  private static final double STANDBY_X = 162;
-
-  /// Draws the stack up to a layer.
-  ///
-  /// @param built whether the top layer exists already; otherwise it is outlined
-  Region stack(Layer top, boolean built) {
-    var drawing = new Drawing(STANDBY_X + HOST_WIDTH, STACK_HEIGHT);
-    drawing.box(0, 0, HOST_WIDTH, STACK_HEIGHT, spec.act().name(), "host", "narrow");
-    drawing.box(STANDBY_X, 0, HOST_WIDTH, STACK_HEIGHT, spec.sby().name(), "host", "narrow");
-    List<Layer> layers = List.copyOf(EnumSet.range(Layer.HOSTS, top));
-    for (Layer layer : layers) {
-      String style = layer != top ? "part" : built ? "new" : "planned";
-      double y = STACK_HEIGHT - (layers.indexOf(layer) + 1) * (STACK_ROW + 6);
-      drawing.box(
-          6,
-          y,
-          HOST_WIDTH - 12,
-          STACK_ROW,
-          name(layer),
-          style,
-          "narrow",
-          "#layer-" + layer.name().toLowerCase(Locale.ROOT));
-      if (layer != Layer.POSTGRESQL) {
-        drawing.box(STANDBY_X + 6, y, HOST_WIDTH - 12, STACK_ROW, name(layer), style, "narrow");
-      }
-      double middle = y + STACK_ROW / 2;
-      switch (layer) {
-        case MEMBERSHIP -> drawing.line(HOST_WIDTH - 6, middle, STANDBY_X + 6, middle);
-        case DRBD -> drawing.arrow(HOST_WIDTH - 6, middle, STANDBY_X + 6, middle);
-        case PACEMAKER ->
-            drawing.box(
-                6,
-                y - STACK_ROW - 6,
-                HOST_WIDTH - 12,
-                STACK_ROW,
-                language.format("diagram.address"),
-                style,
-                "narrow");
-        case HOSTS, POSTGRESQL -> {}
-      }
-    }
-    return drawing.scaled();
-  }
-
-  private String name(Layer layer) {
-    return switch (layer) {
-      case HOSTS -> "Linux";
-      case MEMBERSHIP -> membership;
-      case DRBD -> "DRBD";
-      case POSTGRESQL -> "PostgreSQL";
-      case PACEMAKER -> "Pacemaker";
-    };
-  }
 
   /// What a node does in a scene.
   ///
@@ -128,7 +69,7 @@ record Drawings(ClusterSpec spec, String membership, Language language) {
     if (part.remark().isPresent()) {
       drawing.box(x + 10, 226, 160, 100, part.remark().get(), "remark");
     } else {
-      drawing.arrow(clientsX, 102, x + 90, 156);
+      drawing.arrow(clientsX, 102, x + 90, 150);
       drawing.box(x + 10, 212, 160, 62, language.format("diagram.address"), "new");
       drawing.box(x + 10, 284, 160, 62, "PostgreSQL", "new");
     }
@@ -151,8 +92,8 @@ record Drawings(ClusterSpec spec, String membership, Language language) {
       drawing.box(left, 346, 230, 72, language.format("talk.drawing.disk"), "part");
     }
     drawing.box(275, 170, 330, 38, language.format("talk.drawing.send"), "remark");
-    drawing.arrow(250, 216, 630, 216);
-    drawing.arrow(630, 258, 250, 258);
+    drawing.arrow(276, 216, 604, 216);
+    drawing.arrow(604, 258, 276, 258);
     drawing.box(275, 266, 330, 38, language.format("talk.drawing.confirm"), "remark");
     return drawing.scaled();
   }

@@ -3,13 +3,14 @@ package futago.ui.talk;
 import futago.slide.Gist;
 import futago.slide.Slide;
 import futago.text.Texts;
+import futago.ui.slide.Layer;
 import futago.ui.talk.TalkPage.Build;
-import futago.ui.talk.TalkPage.Layer;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -21,6 +22,11 @@ record Excerpt(List<String> lines, OptionalInt marked, int omitted) {
   static final int MOST_LINES = 6;
   private static final int MOST_COMMANDS = 3;
   private static final int LONGEST_LINE = 150;
+
+  /// A row of a wrapped line. A Pacemaker constraint breaks before its score, as in its file. An
+  /// option stays with its value, and the last row can be longer.
+  private static final Pattern ROW =
+      Pattern.compile(".{1,46} (?=inf:|Mandatory:)|.{1,45}$|.{1,40}(?<! -\\w) |.{40}");
 
   /// Which lines a chapter shows.
   ///
@@ -95,6 +101,14 @@ record Excerpt(List<String> lines, OptionalInt marked, int omitted) {
         shown,
         IntStream.range(0, shown.size()).filter(i -> matters.test(shown.get(i))).findFirst(),
         0);
+  }
+
+  /// Breaks a long line, at spaces if possible, and indents its continuations.
+  static String wrapped(String line) {
+    return ROW.matcher(line)
+        .results()
+        .map(row -> row.group().strip())
+        .collect(Collectors.joining("\n  "));
   }
 
   private static Stream<String> tidy(Stream<String> lines) {

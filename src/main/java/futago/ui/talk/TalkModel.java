@@ -24,6 +24,7 @@ public final class TalkModel {
   private final BuildDemo build;
   private final Optional<LiveDemo> live;
   private final TalkProgress progress;
+  private final Optional<Runnable> renewHosts;
   private final InstantSource clock;
   private final Value<Boolean> brief;
   private final Value<Long> changes = new Value<>(0L);
@@ -42,6 +43,7 @@ public final class TalkModel {
   }
 
   /// @param live the live demo of a practice cluster; empty for the user's own hosts
+  /// @param renewHosts starts to replace the hosts by fresh ones; present in a simulation
   /// @param clock the speaker's clock
   /// @param fxExecutor schedules a task on the JavaFX thread
   public TalkModel(
@@ -49,11 +51,13 @@ public final class TalkModel {
       ClusterNodes nodes,
       Optional<LiveDemo> live,
       TalkProgress progress,
+      Optional<Runnable> renewHosts,
       InstantSource clock,
       Executor fxExecutor) {
     this.work = work;
     this.live = live;
     this.progress = progress;
+    this.renewHosts = renewHosts;
     this.clock = clock;
     script =
         new TalkScript(
@@ -159,6 +163,10 @@ public final class TalkModel {
   }
 
   private void continueRunning(boolean mayApply) {
+    if (progress.awaitsHosts) {
+      changed();
+      return;
+    }
     switch (page()) {
       case Concept _ -> {}
       case Live slide ->
@@ -173,7 +181,7 @@ public final class TalkModel {
               build.run(
                   slide,
                   mayApply,
-                  output -> finish(() -> progress.outputs.put(slide, output)),
+                  output -> finish(() -> progress.finish(slide, output, live.isPresent())),
                   this::fail);
               changed();
             };
@@ -208,11 +216,16 @@ public final class TalkModel {
     }
   }
 
-  /// Returns to the title slide, and restores a practice cluster for the next pass.
+  /// Returns to the title slide, with a new simulation or a restored lab for the next pass.
   public void restart() {
     leaveSlide(false);
     progress.startPass(clock.instant());
-    live.ifPresent(LiveDemo::reset);
+    if (renewHosts.isEmpty() || !(work.isBusy() || work.run().position() > 0)) {
+      live.ifPresent(LiveDemo::reset);
+    } else if (!progress.awaitsHosts) {
+      progress.awaitsHosts = true;
+      renewHosts.get().run();
+    }
     changed();
   }
 

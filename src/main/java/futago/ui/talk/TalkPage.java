@@ -2,6 +2,7 @@ package futago.ui.talk;
 
 import futago.command.Run;
 import futago.engine.StepId;
+import futago.ui.slide.Layer;
 import java.util.Optional;
 
 /// A slide of the talk.
@@ -44,13 +45,4 @@ sealed interface TalkPage {
   ///
   /// @param display the command as a person would type it
   record Inspection(String display, Run command) {}
-
-  /// The parts of the stack, in the order in which they are built.
-  enum Layer {
-    HOSTS,
-    MEMBERSHIP,
-    DRBD,
-    POSTGRESQL,
-    PACEMAKER
-  }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// How far the talk has come in the current pass. On a practice cluster it outlives the talk's
 /// model, which is replaced when the protection changes.
@@ -29,6 +30,43 @@ public final class TalkProgress {
 
   /// The diagram of each finished slide at the moment that it was left.
   final Map<TalkPage.Live, Diagram> pictures = new EnumMap<>(TalkPage.Live.class);
+
+  /// Whether the hosts are being replaced by fresh ones, for which a running slide waits.
+  boolean awaitsHosts;
+
+  /// What each slide showed when it built its part. Real hosts cannot be built twice, so later
+  /// passes repeat it.
+  private final Map<List<Object>, Excerpt> firstCommands = new HashMap<>();
+
+  private final Map<List<Object>, BuildDemo.Output> firstOutputs = new HashMap<>();
+
+  /// Identifies a slide in every plan, although its last step depends on the protection.
+  private static List<Object> identityOf(TalkPage.Build slide) {
+    return List.of(slide.shown(), slide.chapter());
+  }
+
+  Excerpt commandsOf(TalkPage.Build slide, Supplier<Excerpt> planned) {
+    return slide.chapter()
+        ? firstCommands.computeIfAbsent(identityOf(slide), _ -> planned.get())
+        : planned.get();
+  }
+
+  /// @param repeats whether a slide that had nothing to do shows its first output
+  void finish(TalkPage.Build slide, BuildDemo.Output output, boolean repeats) {
+    if (output.applied()) {
+      firstOutputs.put(identityOf(slide), output);
+    }
+    outputs.put(slide, repeats ? firstOutputs.getOrDefault(identityOf(slide), output) : output);
+  }
+
+  /// Notes that the hosts have been replaced, or could not be.
+  public void stopAwaitingHosts() {
+    awaitsHosts = false;
+  }
+
+  public boolean hasBegun() {
+    return begun.isPresent();
+  }
 
   /// Whether the talk was started and has not reached its last slide.
   public boolean isInProgress() {

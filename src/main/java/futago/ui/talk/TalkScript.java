@@ -5,10 +5,10 @@ import futago.engine.Plan;
 import futago.engine.Step;
 import futago.engine.StepId;
 import futago.spec.PlatformName;
+import futago.ui.slide.Layer;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.talk.TalkPage.Concept;
 import futago.ui.talk.TalkPage.Inspection;
-import futago.ui.talk.TalkPage.Layer;
 import futago.ui.talk.TalkPage.Live;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -67,8 +67,8 @@ record TalkScript(Plan plan, boolean live, boolean protectable) {
   }
 
   private Build chapter(StepId key) {
-    Layer layer = layerOf(key);
-    StepId last = ids().filter(step -> layerOf(step) == layer).toList().getLast();
+    Layer layer = Layer.of(key);
+    StepId last = ids().filter(step -> Layer.of(step) == layer).toList().getLast();
     return new Build(key, last, layer, true, inspection(layer));
   }
 
@@ -86,24 +86,14 @@ record TalkScript(Plan plan, boolean live, boolean protectable) {
                 new Build(
                     step,
                     step,
-                    layerOf(step),
+                    Layer.of(step),
                     false,
-                    inspection(layerOf(step)).filter(_ -> inspected.contains(step))))
+                    inspection(Layer.of(step)).filter(_ -> inspected.contains(step))))
         .toList();
   }
 
   private Stream<StepId> ids() {
     return plan.steps().stream().map(Step::id);
-  }
-
-  private static Layer layerOf(StepId step) {
-    return switch (step.stage()) {
-      case "install", "ossettings" -> Layer.HOSTS;
-      case "messaging", "heartbeat" -> Layer.MEMBERSHIP;
-      case "drbd" -> Layer.DRBD;
-      case "postgresql" -> Layer.POSTGRESQL;
-      default -> Layer.PACEMAKER;
-    };
   }
 
   /// The 2014 talk shows `crm_mon` after starting Heartbeat and after loading the configuration.

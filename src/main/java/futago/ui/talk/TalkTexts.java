@@ -2,6 +2,7 @@ package futago.ui.talk;
 
 import futago.slide.Slide;
 import futago.spec.ClusterSpec;
+import futago.ui.slide.Layer;
 import futago.ui.slide.SlideModel;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.talk.TalkPage.Concept;
@@ -46,7 +47,8 @@ record TalkTexts(SlideModel slides, Language language) {
 
   private String format(TalkPage page, String part) {
     ClusterSpec spec = slides.plan().spec();
-    return language.format(key(page, part), spec.act().name(), spec.sby().name(), membership());
+    return language.format(
+        key(page, part), spec.act().name(), spec.sby().name(), Layer.membershipOf(slides.plan()));
   }
 
   /// Returns the message key of a part of a slide.
@@ -58,12 +60,5 @@ record TalkTexts(SlideModel slides, Language language) {
           case Build build -> "build." + build.layer().name();
         };
     return "talk.page." + name.toLowerCase(Locale.ROOT).replace('_', '-') + "." + part;
-  }
-
-  /// The name of the membership layer.
-  String membership() {
-    return slides.plan().stages().stream().anyMatch(stage -> stage.name().equals("heartbeat"))
-        ? "Heartbeat"
-        : "Corosync";
   }
 }

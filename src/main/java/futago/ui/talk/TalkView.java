@@ -45,9 +45,9 @@ public final class TalkView extends VBox {
     this.model = model;
     this.language = language;
     texts = new TalkTexts(model.work().slides(), language);
-    var drawings = new Drawings(model.work().slides().plan().spec(), texts.membership(), language);
+    var drawings = new Drawings(model.work().slides().plan().spec(), language);
     concepts = new ConceptSlides(model, credits, simulated, drawings, language);
-    builds = new BuildSlide(model, drawings, language);
+    builds = new BuildSlide(model, language);
     diagram =
         model.live().map(demo -> new DiagramView(language, demo.diagram().clock(), reducedMotion));
     model.live().map(LiveDemo::diagram).ifPresent(this::follow);

@@ -1,5 +1,7 @@
 package futago.ui.talk;
 
+import futago.ui.slide.Layer;
+import futago.ui.slide.StackDrawing;
 import futago.ui.theme.Language;
 import futago.ui.theme.Segments;
 import futago.ui.theme.Widgets;
@@ -18,12 +20,13 @@ import org.controlsfx.control.SegmentedButton;
 final class TitleSlide extends StackPane {
   private static final Duration CONTROLS_SHOWN = Duration.seconds(4);
 
-  TitleSlide(
-      TalkModel model, Credits credits, boolean simulated, Drawings drawings, Language language) {
+  TitleSlide(TalkModel model, Credits credits, boolean simulated, Language language) {
     var slide =
         new VBox(
             8,
-            Widgets.growHeight(drawings.stack(TalkPage.Layer.PACEMAKER, true)),
+            Widgets.growHeight(
+                new StackDrawing(model.work().slides().plan(), language)
+                    .upTo(Layer.PACEMAKER, true)),
             Widgets.showWhen(
                 Widgets.wrappingLabel(credits.speaker(), "#talk-speaker", "talk-point"),
                 credits.speaker().isNotEmpty()),

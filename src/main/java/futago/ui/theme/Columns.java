@@ -22,7 +22,7 @@ public abstract class Columns extends Pane {
   /// Sets the content of both columns.
   ///
   /// @param main the wide column, on the left
-  /// @param side the narrow column
+  /// @param side the narrow column; while it is unmanaged, the main column has the full width
   protected final void fill(Region main, Region side) {
     getChildren().setAll(main, side);
   }
@@ -37,7 +37,7 @@ public abstract class Columns extends Pane {
     double height = getHeight() - top - snappedBottomInset();
     double narrow = Math.rint(Math.clamp(width * SHARE, minSideWidth, MAX_SIDE_WIDTH));
     Widgets.toggleStyle(this, "compact", width < 1100 || height < 640);
-    main.resizeRelocate(left, top, width - narrow - GAP, height);
+    main.resizeRelocate(left, top, side.isManaged() ? width - narrow - GAP : width, height);
     side.resizeRelocate(left + width - narrow, top, narrow, height);
   }
 }

@@ -4,7 +4,7 @@ import javafx.geometry.Orientation;
 import javafx.scene.layout.Region;
 import javafx.scene.transform.Scale;
 
-/// Scales its content down until its wrapped height fits, because a slide cannot scroll.
+/// Scales its content down until it fits, because a slide cannot scroll.
 public final class ShrinkToFit extends Region {
   private static final double SMALLEST = 0.4;
   private static final double STEP = 0.96;
@@ -36,7 +36,7 @@ public final class ShrinkToFit extends Region {
 
   @Override
   protected void layoutChildren() {
-    double factor = 1;
+    double factor = Math.clamp(getWidth() / Math.max(1, content.minWidth(-1)), SMALLEST, 1);
     while (factor > SMALLEST
         && content.prefHeight(getWidth() / factor) > Math.ceil(getHeight() / factor)) {
       factor *= STEP;

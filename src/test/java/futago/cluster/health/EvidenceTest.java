@@ -279,7 +279,7 @@ class EvidenceTest {
 
     assertThat(headline(health)).doesNotContain("is back");
     assertThat(ENGLISH.format(health.headline().summary().remedy()))
-        .doesNotContain("Nothing to do");
+        .doesNotContain("Nothing to do", "Wait for the failover");
   }
 
   /// An authentication failure shows that the node is up.

@@ -99,6 +99,13 @@ public final class CapturedCluster {
     return this;
   }
 
+  /// Gives a node the `/proc/drbd` that some node had in a captured state.
+  public CapturedCluster hasDrbdOf(String node, String state, String capturedOn) {
+    node(node)
+        .says("proc.drbd", Captures.read(Captures.DEBIAN_12, state, capturedOn + ".proc-drbd.txt"));
+    return this;
+  }
+
   /// Puts differences between the disks on record.
   public CapturedCluster hasDifferences(int kib) {
     alice.says("data-disk", "space 4096 262144 200000\nverified\t1790000000\t" + kib);

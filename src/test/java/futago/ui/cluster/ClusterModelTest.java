@@ -9,8 +9,10 @@ import futago.cluster.model.Finding;
 import futago.cluster.model.OutageCause;
 import futago.cluster.model.Tone;
 import futago.cluster.reading.CapturedCluster;
+import futago.practice.workshop.NetworkCut;
 import futago.text.Message;
 import futago.text.Texts;
+import futago.ui.diagram.Faults;
 import futago.ui.diagram.Observation;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +21,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +33,51 @@ class ClusterModelTest {
   private final TurnedClock clock =
       new TurnedClock(Instant.parse("2026-11-23T05:51:10Z"), ZoneOffset.UTC);
   private final ClusterModel model = new ClusterModel(CapturedCluster.spec(), clock, 1);
+
+  private String banner() {
+    Finding summary = model.headline().get().orElseThrow().summary();
+    Texts texts = Texts.in(Locale.ENGLISH);
+    return texts.format(summary.what()) + " " + texts.format(summary.remedy());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "alice, NONE, BAD, The database is down",
+    "bob, NONE, WARN, bob is powered off",
+    ", ALL, WARN, can become a split brain",
+    ", NONE, GOOD, All is well"
+  })
+  void bannerAndTimelineFollowAFaultBeforeThePollsDo(
+      String off, NetworkCut cut, Tone tone, String text) {
+    model.update(CapturedCluster.status("healthy"));
+
+    model.setFaults(new Faults(Stream.ofNullable(off).toList(), cut));
+    model.update(CapturedCluster.status("healthy"));
+
+    assertThat(banner()).contains(text);
+    assertThat(model.tone().get()).isEqualTo(tone);
+    assertThat(model.outages().shown().get().down()).isEqualTo(tone == Tone.BAD);
+  }
+
+  @Test
+  void aRunningDowntimeCounterKeepsTheBannerRedWhileAPollHangs() {
+    model.update(CapturedCluster.status("healthy"));
+    clock.turn(12);
+
+    model.setClients(Verdict.Clients.BLOCKED);
+
+    assertThat(banner()).startsWith("Clients cannot write.");
+    assertThat(model.tone().get()).isEqualTo(Tone.BAD);
+  }
+
+  @Test
+  void aRealClusterWithoutBackupsIsNotWell() {
+    model.expectBackups();
+    model.update(CapturedCluster.status("healthy"));
+
+    assertThat(banner()).contains("no backups").doesNotContain("Nothing to do");
+    assertThat(model.tone().get()).isEqualTo(Tone.WARN);
+  }
 
   @Test
   void beforeTheFirstAnswerItIsLoading() {
@@ -126,10 +174,10 @@ class ClusterModelTest {
   void aFailoverIsRedAndItsEndIsNot() {
     model.update(CapturedCluster.status("healthy"));
     model.update(CapturedCluster.status("moving-demoted"));
-    assertThat(model.tone()).isEqualTo(Tone.BAD);
+    assertThat(model.tone().get()).isEqualTo(Tone.BAD);
 
     model.update(new CapturedCluster("offline-bob").dies("bob").status());
-    assertThat(model.tone()).isEqualTo(Tone.BUSY);
+    assertThat(model.tone().get()).isEqualTo(Tone.BUSY);
   }
 
   @Test
@@ -142,7 +190,7 @@ class ClusterModelTest {
 
     model.update(CapturedCluster.status("healthy"));
     model.update(CapturedCluster.status("moving-demoted"));
-    assertThat(model.tone()).isEqualTo(Tone.BAD);
+    assertThat(model.tone().get()).isEqualTo(Tone.BAD);
   }
 
   @ParameterizedTest

@@ -68,9 +68,12 @@ class AccessibilityTest extends WindowFixture {
         () -> window.click("#enter-hosts"),
         // Fired rather than clicked, because the lower buttons would need scrolling.
         () ->
-            Stream.of("#more-drbd", "#more-link", "#more-switch", "#more-witness", "#more-pause")
+            Stream.of("#more-drbd", "#more-link", "#more-switch", "#more-login-0", "#more-pause")
                 .forEach(window::fire),
-        () -> window.click("#connect-go"),
+        () -> window.fire("#wizard-disk"),
+        () -> window.fire("#wizard-protection"),
+        () -> window.fire("#wizard-backups"),
+        () -> window.finishWizard(),
         () -> {
           window.write("#field-nodes-0-name", "alice");
           window.click("#home");
@@ -199,10 +202,10 @@ class AccessibilityTest extends WindowFixture {
         .containsSubsequence(
             "action-switchover",
             "action-more",
+            "show-crm-mon",
             "cluster-report",
             "probe-begin",
             "connection-copy",
-            "crm-fold",
             "home",
             "bell",
             "present");
@@ -220,7 +223,8 @@ class AccessibilityTest extends WindowFixture {
   @Test
   void whatDoesNotFitIsScrolledByKeyboard() {
     watchUntil("#action-switchover");
-    window.click("#crm-fold");
+    window.click("#show-crm-mon");
+    window.layOut(1024, 480);
     ScrollPane text = window.ask(() -> paneOf("#crm-mon"));
     // The pane becomes focusable only after layout shows that its content overflows.
     window.await(text::isFocusTraversable);

@@ -71,7 +71,8 @@ class AlertSetupWindowTest extends WindowFixture {
   void fillIn() throws Exception {
     mail = new ScriptedMailServer();
     new Journey(window, home.resolve("pictures"), LONG, LONG).fillIn(hosts.simulation.spec());
-    window.fire("#more-alerts");
+    window.fire("#wizard-backups");
+    window.fire("#alerts-send");
     window.draw();
   }
 
@@ -156,7 +157,7 @@ class AlertSetupWindowTest extends WindowFixture {
     assertThat(window.has("#alert-type-ntfy .filled")).isTrue();
     assertThat(window.has("#alert-type-mail .wrong")).isTrue();
 
-    window.click("#connect-go");
+    window.finishWizard();
     assertThat(window.isFocused("#field-alerts-by")).isTrue();
     assertThat(window.text("#field-alerts-by-problem")).contains("65535").doesNotContain("smtp://");
     assertThat(window.place("#field-alerts-by").getMinY()).as("in view").isBetween(0.0, 800.0);

@@ -8,6 +8,7 @@ import futago.spec.SpecWriter;
 import futago.ui.home.DraftStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -39,23 +40,28 @@ class ConnectWindowTest extends WindowFixture {
     type("nodes-1-address", "192.168.137.102");
     type("nodes-1-disk-device", "/dev/sdb1");
     type("virtualIp-address", "192.168.137.201");
+    type("nodes-0-interface", "eth0");
+    type("nodes-1-interface", "eth0");
+    type("postgresql-version", "15");
+    List.of("#protection-none", "#backups-none", "#alerts-none").forEach(window::fire);
   }
 
   @Tag("slow")
   @Test
   void aPowerSwitchIsChosenByItsKindAndItsFieldsFollow() {
     fillIn();
-    assertThat(window.text("#connect-advice")).contains("split brain");
+    window.fire("#wizard-review");
+    assertThat(window.says("#review-failures", "both nodes might accept writes")).isTrue();
     assertThat(window.part(ToggleButton.class, "#more-switch").isSelected()).isFalse();
 
-    window.fire("#more-switch");
+    window.fire("#protection-fencing");
     window.on(() -> window.part(MenuButton.class, "#switch-0").getItems().get(1).fire());
     assertThat(isThere("nodes-1-fencing-options-ip")).isTrue();
     assertThat(isThere("nodes-1-fencing-agent")).isFalse();
     type("nodes-0-fencing-options-ip", "192.168.137.11");
     type("nodes-1-fencing-options-ip", "192.168.137.12");
 
-    assertThat(window.text("#connect-advice")).contains("powered off");
+    assertThat(window.says("#review-failures", "Fencing prevents")).isTrue();
   }
 
   @Tag("medium")
@@ -89,7 +95,7 @@ class ConnectWindowTest extends WindowFixture {
   }
 
   private void goOn() {
-    window.fire("#connect-go");
+    window.finishWizard();
     window.await(() -> window.has("#dialog"));
     window.press(KeyCode.ESCAPE);
   }

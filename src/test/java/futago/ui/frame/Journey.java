@@ -56,6 +56,13 @@ final class Journey {
     picture("welcome");
     window.click("#enter-hosts");
     type("", new JsonMapper().readTree(SpecWriter.write(spec)));
+    if (spec.witness().isEmpty()) {
+      window.fire("#protection-none");
+    }
+    window.fire(spec.backup().isPresent() ? "#backups-elsewhere" : "#backups-none");
+    if (spec.alerts().channels().isEmpty()) {
+      window.fire("#alerts-none");
+    }
     picture("form");
   }
 
@@ -87,7 +94,7 @@ final class Journey {
 
   /// Tests the connection to both hosts.
   void testConnection() throws Exception {
-    window.click("#connect-test");
+    window.click("#wizard-next");
     await(() -> isSeen("#check-0") && isSeen("#check-1"));
     picture("tested");
   }
@@ -99,7 +106,7 @@ final class Journey {
 
   /// Submits the form and waits for the plan.
   void toTheSlides() throws Exception {
-    window.click("#connect-go");
+    window.finishWizard();
     await(() -> window.isReady());
     picture("slides");
   }
@@ -263,7 +270,7 @@ final class Journey {
   }
 
   /// Waits for the condition, accepting unknown host keys as a user would on first connection.
-  private void await(BooleanSupplier condition) {
+  void await(BooleanSupplier condition) {
     window.await(
         soon,
         () -> {
@@ -274,7 +281,7 @@ final class Journey {
         });
   }
 
-  private void picture(String name) throws Exception {
+  void picture(String name) throws Exception {
     String file = "%02d-%s.png".formatted(taken.size() + 1, name);
     window.settle();
     PngFile.save(window.snapshot(), pictures.resolve(file));

@@ -65,7 +65,7 @@ class LayoutTest extends WindowFixture {
     window.on(window.frame().presentation()::toggle);
     window.settle();
     assertThat(titleAt(1920, 1080) / titleAt(1280, 720)).isBetween(1.49, 1.51);
-    assertThat(window.has("#stage-line")).isTrue();
+    assertThat(window.has("#stages")).isTrue();
     assertThat(window.has("#save-alice")).isFalse();
   }
 

@@ -25,6 +25,7 @@ class OfficeSetupTest extends WindowFixture {
   @Test
   void theStepsCanBePreviewedWithoutAnyHost() throws Exception {
     fillIn();
+    window.fire("#wizard-review");
     window.click("#connect-preview");
     assertThat(title()).isEqualTo("Run preflight checks");
     assertThat(window.exists("#run-all")).isFalse();
@@ -39,7 +40,8 @@ class OfficeSetupTest extends WindowFixture {
   void aNasGetsAKeyAndTheTestSaysWhyItFailed() throws Exception {
     fillIn();
     window.draw();
-    window.fire("#more-backup");
+    window.fire("#wizard-backups");
+    window.fire("#backups-elsewhere");
     window.write("#backup-server", "nas");
     window.write("#backup-user", "backup");
     window.write("#backup-path", "/srv/pg");
@@ -66,7 +68,8 @@ class OfficeSetupTest extends WindowFixture {
   @Test
   void theRepositoryUrlUnfoldsOnlyIfItsPartsAreLeftIncomplete() throws Exception {
     fillIn();
-    window.fire("#more-backup");
+    window.fire("#wizard-backups");
+    window.fire("#backups-elsewhere");
     window.on(window.part(Node.class, "#backup-server")::requestFocus);
     window.write("#backup-server", "nas");
     window.press(KeyCode.TAB);
@@ -80,7 +83,8 @@ class OfficeSetupTest extends WindowFixture {
   @Test
   void aShareCanBeMountedUnlessItWouldHideTheDataDisk() throws Exception {
     fillIn();
-    window.fire("#more-backup");
+    window.fire("#wizard-backups");
+    window.fire("#backups-elsewhere");
     window.draw();
     window.fire("#backup-kind-share");
     window.write("#backup-path", "/mnt/backup");
@@ -98,12 +102,17 @@ class OfficeSetupTest extends WindowFixture {
   }
 
   @Test
-  void theConnectionTestReportsBesideItsButton() throws Exception {
+  void aFailedTestCanBeSkippedAndTheReviewRepeatsIt() throws Exception {
     fillIn();
-    window.write("#field-nodes-1-address", "not an address");
-    window.click("#connect-test");
-    window.await(() -> window.text("#connect-test-result").startsWith("alice: failed"));
-    assertThat(window.text("#connect-test-result")).contains("bob: not tested");
+    window.click("#wizard-next");
+    window.await(() -> window.has("#wizard-result"));
+
+    window.click("#wizard-skip");
+    assertThat(window.isFocused("#field-virtualIp-address")).isTrue();
+    window.fire("#wizard-review");
+
+    assertThat(window.says("#review-tests", "192.168.137.102 cannot be used yet")).isTrue();
+    assertThat(window.says("#review-tests", "has not been tested")).isTrue();
   }
 
   @Test

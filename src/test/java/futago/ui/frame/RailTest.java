@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
@@ -24,9 +23,6 @@ import org.junit.jupiter.api.Test;
 class RailTest extends WindowFixture {
   private static final int WIDTH = 1024;
   private static final int HEIGHT = 700;
-
-  /// A height at which any one stage fits, but not all of them together.
-  private static final int MIDDLE = HEIGHT;
 
   private static final int LOW = 480;
 
@@ -92,24 +88,35 @@ class RailTest extends WindowFixture {
         check.accept(slide, language);
       }
     }
-    isTooLong();
   }
 
   @Test
-  void theStageThatIsOpenedIsInSightAsAWhole() {
+  void allStagesAreAlwaysInView() {
     allTheWay(
-        MIDDLE,
-        (slide, language) -> {
-          isInSight(head(slide), language);
-          all().stream()
-              .filter(step -> step.stageNumber() == slide.stageNumber())
-              .forEach(step -> isInSight(row(step), language));
+        HEIGHT,
+        (_, _) -> {
+          assertThat(window.place("#stages").getMaxX()).isLessThanOrEqualTo(WIDTH);
+          assertThat(all().stream().map(RailTest::head).distinct())
+              .hasSize(7)
+              .allMatch(stage -> window.isInside(stage, "#stages"));
         });
+  }
+
+  @Test
+  void theStackGrowsWithTheStages() {
+    assertThat(window.has("#layer-hosts.planned")).isTrue();
+    assertThat(window.has("#layer-drbd")).isFalse();
+
+    window.select("drbd.disk");
+    window.fire("#run-stage");
+
+    window.await(() -> window.has("#layer-drbd.part") && window.has("#layer-postgresql.planned"));
   }
 
   @Test
   void ofAStageThatIsLongerThanTheRailTheStepThatIsLookedAtIsInSight() {
     allTheWay(LOW, (slide, language) -> isInSight(row(slide), language));
+    isTooLong();
   }
 
   @Test
@@ -135,8 +142,7 @@ class RailTest extends WindowFixture {
       var heights = new TreeSet<Double>();
       for (Slide slide : all()) {
         lookAt(slide);
-        Node head = window.part(Node.class, head(slide));
-        Labeled title = window.ask(() -> (Labeled) head.lookup(".stage-title"));
+        Labeled title = window.part(Labeled.class, head(slide));
         assertThat(title.isTextTruncated()).as(slide.stageTitle()).isFalse();
         Button row = window.part(Button.class, row(slide));
         assertThat(row.isTextTruncated()).as("%s: %s", language, row.getText()).isFalse();

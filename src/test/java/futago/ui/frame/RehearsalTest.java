@@ -73,6 +73,9 @@ class RehearsalTest extends WindowFixture {
       talk.toTheEnd();
 
       misbehave(random);
+      // Home may have started a new simulation, which the talk builds again.
+      resumeTheTalk();
+      talk.toTheEnd();
       window.on(() -> window.frame().presenting().set(false));
       for (Exercise exercise : Exercise.values()) {
         participant.select(exercise);

@@ -26,8 +26,8 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Saves screenshots of every view to `target/screenshots`, in both languages, both themes and
-/// three sizes: `mvn test -Dtest=Screenshots`. `-Dfutago.views=PATTERN` selects views.
+/// Saves screenshots of every view to `target/screenshots`, in both languages, both themes and four
+/// sizes: `mvn test -Dtest=Screenshots`. `-Dfutago.views=PATTERN` selects views.
 class Screenshots {
   @TempDir private Path home;
 
@@ -149,6 +149,13 @@ class Screenshots {
               scene.runUntil(() -> scene.window().has("#conflict-card"));
             }));
     views.put("built", new View(Scene::build));
+    views.put(
+        "crm-mon",
+        new View(
+            scene -> {
+              scene.build();
+              scene.window().fire("#show-crm-mon");
+            }));
     views.put(
         "home",
         new View(

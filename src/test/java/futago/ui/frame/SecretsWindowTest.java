@@ -66,7 +66,7 @@ class SecretsWindowTest {
         var journey = new Journey(window, home.resolve("pictures"), LONG, LONG);
         journey.fillIn(simulation.spec());
         window.click("#connect-save");
-        window.click("#connect-go");
+        window.finishWizard();
         await(() -> window.isReady());
         buildWithAFailure(simulation);
         for (ClusterPage side : ClusterPage.values()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.simulator.machine.Faults;
 import futago.spec.PlatformName;
+import futago.ui.Picturing;
 import futago.ui.PngFile;
 import futago.ui.theme.Theme;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ class SimulatedScreenshots extends WindowFixture {
   @Test
   void fromTheWelcomeToTheCluster() throws Exception {
     picture("real-welcome", Locale.ENGLISH, Theme.LIGHT);
-    SimulatedPair.open(window, PlatformName.EL6_HEARTBEAT, SPEED);
+    SimulatedPair.open(window, PlatformName.DEBIAN_COROSYNC, SPEED);
     window.select("drbd.initial-sync");
     window.fire("#run-step");
 
@@ -49,11 +50,18 @@ class SimulatedScreenshots extends WindowFixture {
     window.click("#tab-sql");
     new WorkshopSteps(window, LONG, _ -> {}).insert("Hello, audience!");
     switchOver();
+    inAllLooks("switched");
     window.click("#action-close");
     window.click("#tab-events");
     // The status from before the switchover might still be displayed.
     window.await(LONG, () -> window.says("#now", "All is well: the database is running on bob"));
     picture("real-cluster", Locale.ENGLISH, Theme.LIGHT);
+    window.turnTo(ClusterPage.CARE);
+    window.fire("#care-backups");
+    inAllLooks("outline");
+    window.turnTo(ClusterPage.CLUSTER);
+    window.fire("#power-line");
+    inAllLooks("cut");
   }
 
   @Test
@@ -113,6 +121,23 @@ class SimulatedScreenshots extends WindowFixture {
       window.await(LONG, () -> !sentence().equals(before));
       picture("real-row-%s-%02d".formatted(name, number), Locale.ENGLISH, Theme.LIGHT);
     }
+  }
+
+  private void inAllLooks(String name) throws Exception {
+    for (int[] size : Picturing.SIZES) {
+      window.layOut(size[0], size[1]);
+      Picturing.inAllLooks(
+          name,
+          size,
+          (language, theme) -> {
+            window.speak(language);
+            window.on(() -> window.frame().theme().set(theme));
+            window.settle();
+            return window.snapshot();
+          });
+    }
+    window.layOut(1280, 800);
+    window.speak(Locale.ENGLISH);
   }
 
   private String sentence() {

@@ -48,7 +48,7 @@ class SimulatedWindowTest {
         window.await(LONG, () -> window.says("#node-bob", "No response"));
         window.await(LONG, () -> journey.isOn("alice"));
         cluster.simulation.powerOn("bob");
-        window.await(LONG, () -> window.says("#now", "All is well"));
+        window.await(LONG, () -> window.says("#now", "would take over"));
       }
       // After a restart, the cluster opens without any further input.
       try (var window = TestWindow.open(context, 1280, 800)) {
@@ -57,7 +57,8 @@ class SimulatedWindowTest {
             () ->
                 window.has(".cluster-card")
                     && window.says(
-                        ".cluster-card", "All is well: the database is running on alice"));
+                        ".cluster-card",
+                        "The database is running on alice, and bob would take over"));
         window.click(".card-open");
         window.await(LONG, () -> window.has("#node-alice"));
       }
@@ -69,6 +70,7 @@ class SimulatedWindowTest {
     window.write("#field-nodes-0-interface", "x");
     window.choose("#field-nodes-0-interface-choices", "#choice-eth0");
     assertThat(window.text("#field-nodes-0-interface")).isEqualTo("eth0");
+    window.click("#wizard-next");
     window.write("#field-nodes-0-disk-device", "/dev/x");
     window.choose("#field-nodes-0-disk-device-choices", "#choice-dev-sdb1");
     assertThat(window.text("#field-nodes-0-disk-device")).isEqualTo("/dev/sdb1");

@@ -127,6 +127,18 @@ class TalkTest extends WindowFixture {
     assertThat(steps.screen())
         .contains("bob took over", "Powered off", "0 rows lost")
         .doesNotContain("An order");
+
+    window.press(KeyCode.HOME);
+    List<String> buildSlides =
+        screens.stream().filter(screen -> screen.matches("(?s)[1-4]\\. .*")).toList();
+    assertThat(buildSlides).hasSize(8);
+    while (!window.has("#talk-commands")) {
+      click();
+    }
+    for (String firstPass : buildSlides) {
+      assertThat(steps.screen()).as("the second pass").isEqualTo(firstPass);
+      click();
+    }
   }
 
   @Test

@@ -156,6 +156,12 @@ final class TestWindow extends WindowParts implements AutoCloseable {
     return frame.session().orElseThrow().work();
   }
 
+  /// Skips to the wizard's review, and continues from there.
+  void finishWizard() {
+    fire("#wizard-review");
+    click("#wizard-next");
+  }
+
   /// Runs all remaining steps.
   void runAll() {
     on(() -> work().runAll());

@@ -35,6 +35,7 @@ class TestedHostsWindowTest extends WindowFixture {
     journey.fillIn(hosts.simulation.spec());
     assertThat(window.has("#field-nodes-0-disk-device-choices")).isFalse();
     journey.testConnection();
+    window.click("#wizard-next");
   }
 
   @AfterEach
@@ -42,6 +43,19 @@ class TestedHostsWindowTest extends WindowFixture {
   void close() throws Exception {
     super.close();
     hosts.close();
+  }
+
+  @Test
+  void theSystemDiskFailsThePagesTestAndTheSpareOnePasses() {
+    window.write("#field-nodes-1-disk-device", "/dev/sda1");
+    window.click("#wizard-next");
+    window.await(LONG, () -> window.has("#wizard-result"));
+    assertThat(window.text("#wizard-result")).contains("bob", "/dev/sda1");
+    new PictureSeries(window, "form").accept("refused");
+
+    window.write("#field-nodes-1-disk-device", "/dev/sdb1");
+    window.click("#wizard-next");
+    window.await(LONG, () -> window.has("#protection-witness"));
   }
 
   @Test
@@ -59,8 +73,9 @@ class TestedHostsWindowTest extends WindowFixture {
 
   @Test
   void aRepositoryThatDoesNotWorkIsAnnouncedByTheDialogsTitle() {
+    window.fire("#backups-elsewhere");
     window.write("#field-backup-to", "/mnt/missing");
-    window.click("#connect-go");
+    window.finishWizard();
     window.await(LONG, () -> window.has("#dialog-secret"));
     window.on(
         () ->
@@ -77,7 +92,7 @@ class TestedHostsWindowTest extends WindowFixture {
   @Test
   void aVirtualIpInAnotherSubnetStopsContinueUntilItIsConfirmed() throws Exception {
     window.write("#field-virtualIp-address", "192.168.140.201");
-    window.click("#connect-go");
+    window.finishWizard();
     assertThat(window.isFocused("#field-virtualIp-address")).isTrue();
     assertThat(window.text("#field-virtualIp-address-problem")).contains("alice", "bob");
     new PictureSeries(window, "form").accept("subnet");
@@ -85,14 +100,16 @@ class TestedHostsWindowTest extends WindowFixture {
     window.fire("#connect-save");
     assertThat(SpecReader.read(home.resolve("cluster.json")).virtualIp().address())
         .isEqualTo("192.168.140.201");
+    window.fire("#wizard-review");
     window.click("#connect-preview");
     window.click("#preview-back");
+    window.fire("#wizard-disk");
 
     window.fire("#virtual-ip-anyway");
     window.write("#field-virtualIp-address", "192.168.141.201");
     assertThat(window.has("#field-virtualIp-address-problem")).isTrue();
     window.fire("#virtual-ip-anyway");
-    window.click("#connect-go");
+    window.finishWizard();
     window.await(LONG, () -> window.has("#dialog-secret"));
   }
 }

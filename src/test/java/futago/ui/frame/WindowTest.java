@@ -41,7 +41,7 @@ class WindowTest extends WindowFixture {
     window.settle();
     assertThat(root.getChildrenUnmodifiable()).hasSize(children);
     assertThat(window.exists("#run-all")).isFalse();
-    assertThat(window.isFocused("#enter-exercises")).isTrue();
+    assertThat(window.isFocused("#enter-today")).isTrue();
   }
 
   @Test

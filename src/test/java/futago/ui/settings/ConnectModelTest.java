@@ -24,9 +24,11 @@ class ConnectModelTest {
     for (int node = 0; node < 2; node++) {
       type(FormField.nodeName(node), node == 0 ? "alice" : "bob");
       type(FormField.nodeAddress(node), "192.168.137.10" + (node + 1));
+      type(FormField.nodeInterface(node), "eth0");
       type(FormField.nodeDisk(node), node == 0 ? "/dev/sdb1" : "/dev/vdb");
     }
     type(FormField.ADDRESS, "192.168.137.201");
+    type(FormField.VERSION, "15");
   }
 
   private ClusterSpec spec() {
@@ -45,7 +47,7 @@ class ConnectModelTest {
     model.visited(FormField.ADDRESS);
     assertThat(wrong()).as("where the person has been").containsExactly("virtualIp.address");
 
-    assertThat(model.validateAll()).contains(FormField.nodeName(0));
+    assertThat(model.validateAll()).contains(FormField.nodeAddress(0));
 
     assertThat(wrong())
         .containsExactlyInAnyOrder(
@@ -55,7 +57,12 @@ class ConnectModelTest {
             "nodes[1].name",
             "nodes[1].address",
             "nodes[1].disk.device",
-            "virtualIp.address");
+            "nodes[0].interface",
+            "nodes[1].interface",
+            "postgresql.version",
+            "virtualIp.address",
+            "witness.address",
+            "alerts.mail");
   }
 
   @Test

@@ -37,6 +37,7 @@ class ProtectionModelTest {
   @BeforeEach
   void example() {
     model.load(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
+    model.safeguards().protection.set(Safeguards.Protection.WITNESS);
   }
 
   private void type(FormField field, String text) {
@@ -156,6 +157,7 @@ class ProtectionModelTest {
 
   @Test
   void whatASwitchNeedsIsMissedAtItsField() {
+    model.safeguards().protection.set(Safeguards.Protection.FENCING);
     model.choose(0, kind("fence_virsh"));
     assertThat(model.problems().get()).isEmpty();
     assertThat(model.spec().get()).isEmpty();
@@ -270,7 +272,7 @@ class ProtectionModelTest {
             "alice",
             "alice",
             "Debian",
-            true,
+            Reports.debian(12),
             true,
             1994,
             List.of(),
@@ -285,7 +287,7 @@ class ProtectionModelTest {
         "alice",
         "alice",
         "Debian GNU/Linux 12 (bookworm)",
-        true,
+        Reports.debian(12),
         true,
         1994,
         List.of(),

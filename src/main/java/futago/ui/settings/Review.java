@@ -1,0 +1,124 @@
+package futago.ui.settings;
+
+import futago.cluster.health.StorageMessages;
+import futago.operation.build.HostReport;
+import futago.spec.Advice;
+import futago.spec.AlertChannel;
+import futago.spec.ClusterSpec;
+import futago.spec.DiskSpec;
+import futago.spec.NodeSpec;
+import futago.text.Message;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What the build will do with a spec, as far as the inspections show.
+record Review(ClusterSpec spec, ConnectModel model) {
+  /// Packages, configuration and the final tests.
+  private static final Duration STEPS = Duration.ofMinutes(10);
+
+  /// What gigabit Ethernet carries.
+  private static final long SYNC_BYTES_PER_SECOND = 100L << 20;
+
+  /// @param isGood whether it is reassuring, rather than a warning
+  record Line(boolean isGood, Message text) {}
+
+  List<Line> erased() {
+    return Stream.of(0, 1).map(this::erasedOn).toList();
+  }
+
+  private Line erasedOn(int node) {
+    NodeSpec host = spec.nodes().get(node);
+    if (spec.diskOf(host) instanceof DiskSpec.Image(String path, _)) {
+      return new Line(true, Message.of("wizard.review.image", host.name(), path));
+    }
+    String path = model.text(FormField.nodeDisk(node)).get().strip();
+    Optional<HostReport.Disk> disk = disk(node);
+    if (mightBeBuilt(node)) {
+      return new Line(false, Message.of("wizard.review.erased-if-new", host.name(), path));
+    }
+    Message content =
+        disk.map(
+                each ->
+                    each.isSpare()
+                        ? Message.of("wizard.review.empty", StorageMessages.size(each.bytes()))
+                        : Message.of("wizard.review.not-empty"))
+            .orElse(Message.of("wizard.review.uninspected"));
+    return new Line(false, Message.of("wizard.review.erased", host.name(), path, content));
+  }
+
+  private boolean mightBeBuilt(int node) {
+    return model.report(node).map(HostReport::hasPacemaker).orElse(model.isSavedCluster());
+  }
+
+  private Optional<HostReport.Disk> disk(int node) {
+    return model.report(node).stream()
+        .flatMap(report -> report.disks().stream())
+        .filter(
+            disk -> spec.diskOf(spec.nodes().get(node)).equals(new DiskSpec.Device(disk.path())))
+        .findFirst();
+  }
+
+  List<Line> failures() {
+    Advice advice = Advice.of(spec);
+    var lines = new ArrayList<Line>();
+    lines.add(new Line(advice.isSafe() && !spec.hasFenceDevices(), advice.survives()));
+    lines.add(
+        spec.backup()
+            .map(backup -> new Line(true, Message.of("wizard.review.backups", backup.keepDays())))
+            .orElse(new Line(false, Message.of("wizard.question.backups.none.text"))));
+    model
+        .savedRepository()
+        .filter(old -> spec.backup().isPresent() && !spec.backup().get().to().equals(old))
+        .ifPresent(old -> lines.add(new Line(false, Message.of("wizard.review.moved", old))));
+    lines.add(alerts());
+    spec.failover()
+        .toleratedPauseSeconds()
+        .ifPresent(
+            seconds -> lines.add(new Line(true, Message.of("wizard.review.pause", seconds))));
+    Advice.aboutClients(spec).ifPresent(warning -> lines.add(new Line(false, warning)));
+    return lines;
+  }
+
+  private Line alerts() {
+    if (spec.alerts().channels().stream().anyMatch(AlertChannel::notifiesPeople)) {
+      return new Line(true, Message.of("wizard.review.alerts"));
+    }
+    boolean declined = model.safeguards().alerts.get() == Safeguards.Alerts.NONE;
+    return new Line(
+        false,
+        Message.of(declined ? "wizard.question.alerts.none.text" : "wizard.review.monitoring"));
+  }
+
+  Message duration() {
+    if (mightBeBuilt(0)) {
+      return Message.of("wizard.review.time.changes");
+    }
+    Optional<Long> bytes =
+        spec.diskOf(spec.act()) instanceof DiskSpec.Image(_, int mib)
+            ? Optional.of((long) mib << 20)
+            : disk(0).map(HostReport.Disk::bytes);
+    return bytes
+        .map(
+            size ->
+                Message.of(
+                    "wizard.review.time",
+                    roughly(STEPS.plus(syncTime(size))),
+                    StorageMessages.size(size)))
+        .orElse(
+            Message.of(
+                "wizard.review.time.unknown", roughly(STEPS), roughly(syncTime(100L << 30))));
+  }
+
+  private static Duration syncTime(long bytes) {
+    return Duration.ofSeconds(bytes / SYNC_BYTES_PER_SECOND);
+  }
+
+  private static Message roughly(Duration time) {
+    return time.toHours() < 2
+        ? Message.of("slide.minutes", Math.ceilDiv(time.toMinutes(), 5) * 5)
+        : Message.of("slide.hours", Math.round(time.toMinutes() / 60.0));
+  }
+}

@@ -1,0 +1,68 @@
+package futago.ui.slide;
+
+import futago.engine.Plan;
+import futago.ui.theme.Language;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import javafx.scene.layout.Region;
+
+/// The software on both nodes, which grows with the build.
+public record StackDrawing(Plan plan, Language language) {
+  private static final double STACK_ROW = 44;
+  private static final double STACK_HEIGHT = 346;
+  private static final double HOST_WIDTH = 138;
+  private static final double STANDBY_X = 162;
+
+  /// Draws the stack up to a layer.
+  ///
+  /// @param built whether the top layer exists already; otherwise it is outlined
+  public Region upTo(Layer top, boolean built) {
+    var drawing = new Drawing(STANDBY_X + HOST_WIDTH, STACK_HEIGHT);
+    drawing.box(0, 0, HOST_WIDTH, STACK_HEIGHT, plan.spec().act().name(), "host", "narrow");
+    drawing.box(STANDBY_X, 0, HOST_WIDTH, STACK_HEIGHT, plan.spec().sby().name(), "host", "narrow");
+    List<Layer> layers = List.copyOf(EnumSet.range(Layer.HOSTS, top));
+    for (Layer layer : layers) {
+      String style = layer != top ? "part" : built ? "new" : "planned";
+      double y = STACK_HEIGHT - (layers.indexOf(layer) + 1) * (STACK_ROW + 6);
+      drawing.box(
+          6,
+          y,
+          HOST_WIDTH - 12,
+          STACK_ROW,
+          name(layer),
+          style,
+          "narrow",
+          "#layer-" + layer.name().toLowerCase(Locale.ROOT));
+      if (layer != Layer.POSTGRESQL) {
+        drawing.box(STANDBY_X + 6, y, HOST_WIDTH - 12, STACK_ROW, name(layer), style, "narrow");
+      }
+      double middle = y + STACK_ROW / 2;
+      switch (layer) {
+        case MEMBERSHIP -> drawing.line(HOST_WIDTH + 2, middle, STANDBY_X - 2, middle);
+        case DRBD -> drawing.arrow(HOST_WIDTH + 2, middle, STANDBY_X - 2, middle);
+        case PACEMAKER ->
+            drawing.box(
+                6,
+                y - STACK_ROW - 6,
+                HOST_WIDTH - 12,
+                STACK_ROW,
+                language.format("diagram.address"),
+                style,
+                "narrow");
+        case HOSTS, POSTGRESQL -> {}
+      }
+    }
+    return drawing.scaled();
+  }
+
+  private String name(Layer layer) {
+    return switch (layer) {
+      case HOSTS -> "Linux";
+      case MEMBERSHIP -> Layer.membershipOf(plan);
+      case DRBD -> "DRBD";
+      case POSTGRESQL -> "PostgreSQL";
+      case PACEMAKER -> "Pacemaker";
+    };
+  }
+}

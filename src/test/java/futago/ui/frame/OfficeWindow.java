@@ -1,0 +1,157 @@
+package futago.ui.frame;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.practice.lab.Lab;
+import futago.remote.ssh.SshConnector;
+import futago.remote.ssh.SshFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javafx.scene.control.PasswordField;
+
+/// Uses the real window on the lab's machines, as the owner of a small office would.
+public final class OfficeWindow implements AutoCloseable {
+  private static final Duration SOON = Duration.ofMinutes(5);
+  private static final Duration LONG = Duration.ofMinutes(30);
+
+  private final TestWindow window;
+  private final Journey journey;
+  private final Set<String> typedFields = new HashSet<>();
+
+  /// @param home the user's home directory, which gets the lab's SSH key and the screenshots
+  public OfficeWindow(Lab lab, Path home) throws Exception {
+    Path ssh = Files.createDirectories(home.resolve(".ssh"));
+    Files.copy(
+        lab.files().directory().resolve("id_ed25519"),
+        ssh.resolve("id_ed25519"),
+        StandardCopyOption.REPLACE_EXISTING);
+    var connector =
+        new SshConnector(
+            new SshFiles(
+                home,
+                lab.writeSshConfig(),
+                List.of(ssh.resolve("known_hosts")),
+                Optional.empty(),
+                "owner"));
+    window = TestWindow.open(TestWindow.context(home, Map.of(), connector::connect), 1280, 800);
+    journey = new Journey(window, home.resolve("pictures"), SOON, LONG);
+  }
+
+  public void startWizard() {
+    window.click("#enter-hosts");
+  }
+
+  /// Types into a field that is on the screen.
+  public void type(String field, String text) {
+    assertThat(window.has(field)).as(() -> field + " in " + screen()).isTrue();
+    window.write(field, text);
+    typedFields.add(field);
+  }
+
+  public int typedValues() {
+    return typedFields.size();
+  }
+
+  /// Clicks the wizard's main button, and returns the screen after the page's test.
+  public String next() throws Exception {
+    window.fire("#wizard-next");
+    journey.await(() -> window.text("#wizard-status").isEmpty());
+    journey.picture("wizard");
+    return screen();
+  }
+
+  /// Leaves the review, chooses the application's login, types the encryption key back, and builds.
+  public void build(String password) throws Exception {
+    window.fire("#wizard-next");
+    journey.await(() -> window.has("#dialog-secret"));
+    window.on(
+        () ->
+            window
+                .frame()
+                .node()
+                .lookupAll("#dialog .password-field")
+                .forEach(field -> ((PasswordField) field).setText(password)));
+    window.fire("#secrets-ok");
+    journey.await(() -> window.has("#backup-key-show"));
+    window.fire("#backup-key-show");
+    type("#dialog-typed", window.text("#backup-key"));
+    window.fire("#dialog-yes");
+    journey.await(window::isReady);
+    journey.build();
+  }
+
+  /// Opens the cluster from Home unless it is open, and waits until it needs no attention.
+  public void awaitAllIsWell() throws Exception {
+    if (window.has(".card-open")) {
+      window.fire(".card-open");
+      journey.await(() -> window.has("#node-alice") || window.isReady());
+    }
+    awaitHeadline("All is well");
+  }
+
+  public void awaitHeadline(String text) throws Exception {
+    window.turnTo(ClusterPage.CLUSTER);
+    journey.await(() -> window.says("#now", text));
+    journey.picture("cluster");
+  }
+
+  /// Opens a row of the Operations page, and waits for one of its controls.
+  public void openRow(String row, String control) {
+    window.turnTo(ClusterPage.CARE);
+    window.fire("#care-" + row);
+    journey.await(() -> window.has(control) && window.isOn(control));
+  }
+
+  /// Starts an operation, confirms it, and returns what its panel says after its success.
+  public String operate(String button, String panel) throws Exception {
+    String id = "#" + panel;
+    window.fire(button);
+    window.await(LONG, () -> window.has(id + "-yes") || window.has(id + "-close"));
+    journey.picture(panel + "-asked");
+    if (window.has(id + "-yes")) {
+      if (window.has(id + "-typed")) {
+        type(id + "-typed", "pgha");
+      }
+      assertThat(window.isOn(id + "-yes")).as(this::screen).isTrue();
+      window.fire(id + "-yes");
+      window.await(LONG, () -> window.has(id + "-close"));
+    }
+    journey.picture(panel + "-outcome");
+    String said = String.join("\n", window.words(id + "-panel"));
+    assertThat(window.exists(id + "-panel.good")).as(said).isTrue();
+    window.fire(id + "-close");
+    return said;
+  }
+
+  /// Opens the wizard for the running cluster.
+  public void edit() {
+    openRow("settings", "#care-form");
+    window.fire("#care-form");
+  }
+
+  /// The cluster file that the wizard has saved.
+  public Path file() {
+    return window.ask(() -> window.frame().settings().files().findFirst().orElseThrow());
+  }
+
+  public String screen() {
+    window.draw();
+    return String.join("\n", window.visibleWords(".futago"));
+  }
+
+  @Override
+  public void close() {
+    try {
+      System.out.println("[lab window] last screen: " + screen());
+    } finally {
+      window.close();
+    }
+  }
+}
