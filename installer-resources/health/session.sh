@@ -70,14 +70,30 @@ finish_query() {
   return "$ANSWERED"
 }
 
+# Waits a second for output, sets part to its line, and returns as read does. If a timeout of read coincides with the
+# end of the line, the line break is lost. Only the first character is therefore read against the short timeout.
+read_part() {
+  local status rest
+  IFS= read -r -N 1 -t 1 -u "$session_output" part
+  status=$?
+  case $part in
+    '') return "$status" ;;
+    $'\n') part='' && return 0 ;;
+  esac
+  IFS= read -r -t 5 -u "$session_output" rest
+  status=$?
+  part+=$rest
+  return "$status"
+}
+
 # Waits up to $1 seconds. The wait ends early if this node has just become, or stopped being, the active one.
 await_answer() {
   local deadline=$((uptime + $1)) was_active=$active part status line
   while true; do
-    IFS= read -r -t 1 -u "$session_output" part
+    read_part
     status=$?
     observe_node
-    # The second can end in the middle of a line.
+    # The wait can end in the middle of a line.
     pending_line+=$part
     if ((status <= 128)); then
       line=$pending_line pending_line=
