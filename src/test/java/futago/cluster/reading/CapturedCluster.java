@@ -106,6 +106,12 @@ public final class CapturedCluster {
     return this;
   }
 
+  /// Gives a node the view of Pacemaker that it had in another captured state.
+  public CapturedCluster hasViewOf(String node, String state) {
+    node(node).says("crm_mon.xml", Captures.read(Captures.DEBIAN_12, state, node + ".crm_mon.xml"));
+    return this;
+  }
+
   /// Puts differences between the disks on record.
   public CapturedCluster hasDifferences(int kib) {
     alice.says("data-disk", "space 4096 262144 200000\nverified\t1790000000\t" + kib);

@@ -198,6 +198,7 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
     window.click("#action-repair");
     window.write("#repair-name", "bob");
     await(() -> window.isOn("#action-yes") && window.says("#repair-sides", "only on bob"));
+    assertThat(window.words("#repair-sides")).contains("Still being written").doesNotContain("–");
     assertThat(window.text("#side-reminder")).contains("Repair split brain");
     picture.accept("repair");
     confirm();
