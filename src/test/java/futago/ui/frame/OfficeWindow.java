@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import javafx.scene.control.PasswordField;
 
 /// Uses the real window on the lab's machines, as the owner of a small office would.
@@ -113,7 +115,7 @@ public final class OfficeWindow implements AutoCloseable {
   public String operate(String button, String panel) throws Exception {
     String id = "#" + panel;
     window.fire(button);
-    window.await(LONG, () -> window.has(id + "-yes") || window.has(id + "-close"));
+    awaitSlowly(() -> window.has(id + "-yes") || window.has(id + "-close"));
     journey.picture(panel + "-asked");
     if (window.has(id + "-yes")) {
       if (window.has(id + "-typed")) {
@@ -121,13 +123,22 @@ public final class OfficeWindow implements AutoCloseable {
       }
       assertThat(window.isOn(id + "-yes")).as(this::screen).isTrue();
       window.fire(id + "-yes");
-      window.await(LONG, () -> window.has(id + "-close"));
+      awaitSlowly(() -> window.has(id + "-close"));
     }
     journey.picture(panel + "-outcome");
     String said = String.join("\n", window.words(id + "-panel"));
     assertThat(window.exists(id + "-panel.good")).as(said).isTrue();
     window.fire(id + "-close");
     return said;
+  }
+
+  /// Searching the page without a pause would take half a core from the lab.
+  private void awaitSlowly(BooleanSupplier condition) throws InterruptedException {
+    Instant deadline = Instant.now().plus(LONG);
+    while (!window.ask(condition::getAsBoolean)) {
+      assertThat(Instant.now()).as(this::screen).isBefore(deadline);
+      Thread.sleep(Duration.ofSeconds(1));
+    }
   }
 
   /// Opens the wizard for the running cluster.
