@@ -145,7 +145,7 @@ class WizardLabTest {
 
     assertThat(
             machines.run(
-                client.servingHost(),
+                "bob",
                 "cd /; runuser -u postgres -- psql -XAt -d shop -c 'SELECT count(*) FROM orders'"))
         .isEqualTo("20000");
   }

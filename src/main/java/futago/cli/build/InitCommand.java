@@ -46,9 +46,7 @@ public final class InitCommand implements Callable<Integer> {
       return writeVagrantRecipe(vagrant.get());
     }
     cli.context().out().print(SpecWriter.write(ExampleSpec.template(wanted)));
-    if (wanted.hasCorosync()) {
-      cli.err(cli.text("cli.init.unprotected"));
-    }
+
     return ExitStatus.DONE;
   }
 

@@ -30,11 +30,11 @@ class InitTest {
 
   /// Scripts edit the plain template, and expect nothing in it that needs a third machine.
   @Test
-  void thePlainTemplateOnlyPointsToIt() throws Exception {
+  void thePlainTemplateHasOnlyTwoHosts() throws Exception {
     var result = new TestCli(home).run("init");
 
     assertThat(result.out()).doesNotContain("witness", "backup");
-    assertThat(result.err()).contains("--witness");
+    assertThat(result.err()).isEmpty();
   }
 
   @Test
