@@ -11,7 +11,8 @@ import futago.ui.theme.Widgets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -79,11 +80,7 @@ public final class WorkView extends BorderPane {
     VBox centre =
         Widgets.styled(new VBox(10, outdated, slide, Widgets.growHeight(panes), buttons), "work");
     centre.setMinSize(0, 0);
-    Stream.of(centre.heightProperty(), run.outcome(), run.phase(), presenting)
-        .forEach(
-            source ->
-                source.addListener(
-                    (_, _, _) -> sizeSlide(slide, centre.getHeight(), presenting.getValue())));
+    sizeSlide(slide, centre.heightProperty(), presenting);
     setCenter(centre);
     var stack = new StackView(model.slides().plan(), run, language);
     stack.prefHeightProperty().bind(heightProperty().multiply(STACK_SHARE));
@@ -102,10 +99,23 @@ public final class WorkView extends BorderPane {
   }
 
   /// The panes get all of the height that the slide does not need.
-  private void sizeSlide(SlideView slide, double height, boolean presented) {
-    boolean running = model.isBusy() && model.run().phase().get() != RunModel.Phase.LOOKING;
-    slide.setPrefHeight(running ? height * RUNNING_SHARE : USE_COMPUTED_SIZE);
-    slide.setMaxHeight(height * share(presented));
+  private void sizeSlide(
+      SlideView slide, ReadOnlyDoubleProperty height, ObservableValue<Boolean> presenting) {
+    RunModel run = model.run();
+    slide
+        .prefHeightProperty()
+        .bind(
+            Bindings.when(run.phase().isEqualTo(RunModel.Phase.RUNNING))
+                .then(height.multiply(RUNNING_SHARE))
+                .otherwise(USE_COMPUTED_SIZE));
+    slide
+        .maxHeightProperty()
+        .bind(
+            Bindings.createDoubleBinding(
+                () -> height.get() * share(presenting.getValue()),
+                height,
+                run.outcome(),
+                presenting));
   }
 
   private double share(boolean presented) {
