@@ -53,6 +53,7 @@ class WorkshopTest extends WindowFixture {
     assertThat(window.says("#guest-book", "select *")).isFalse();
 
     window.click("#tab-exercises");
+    window.draw();
     for (int skipped = 1; skipped < Exercise.values().length; skipped++) {
       window.fire("#exercise-skip");
     }
@@ -83,6 +84,7 @@ class WorkshopTest extends WindowFixture {
     window.click("#power-line");
 
     window.click("#tab-exercises");
+    window.draw();
     for (int skipped = 1; skipped < Exercise.values().length; skipped++) {
       window.fire("#exercise-skip");
     }
