@@ -24,7 +24,7 @@ public record Finding(Message what, @JsonProperty("cure") Message remedy, @JsonI
     ALL_WELL,
     /// The summary of a current or imminent outage, from which the cluster recovers automatically.
     OUTAGE,
-    /// The summary while one node serves and its peer is away.
+    /// The summary while one node serves and its peer is offline.
     WITHOUT_STANDBY,
     /// The summary while one node serves and its peer catches up.
     REJOINING
