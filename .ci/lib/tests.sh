@@ -90,3 +90,18 @@ test_deb() {
   DPKG_DEB_COMPRESSOR_TYPE=none jpackage/packages.sh deb
   .ci/bare-debian target/packages/futago_*.deb "$1"
 }
+
+# PostGIS and pgvector, for Debian's PostgreSQL 15 and conda-forge's 18. Debian 12 has no pgvector.
+install_extensions() {
+  local cache=/var/cache/futago
+  install_packages postgresql-15-postgis-3
+  install_old_postgresql 18
+  (
+    umask 022
+    [ -e $cache/postgresql/18/lib/vector.so ] ||
+      micromamba install -q -y -p $cache/postgresql/18 -c conda-forge postgresql=18 postgis pgvector >/dev/null
+    [ -e $cache/pgvector/lib/vector.so ] || micromamba create -q -y -p $cache/pgvector -c conda-forge libpq=15 pgvector >/dev/null
+    cp $cache/pgvector/lib/vector.so /usr/lib/postgresql/15/lib
+    cp $cache/pgvector/share/extension/vector* /usr/share/postgresql/15/extension
+  )
+}

@@ -17,6 +17,10 @@ export -n TMPDIR
 
 # shellcheck source=../postgresql/superuser.sh
 . "$PARTS/superuser.sh"
+# shellcheck source=../library/private-server.sh
+. "$PARTS/private-server.sh"
+# shellcheck source=../library/scratch.sh
+. "$PARTS/scratch.sh"
 # shellcheck source=processes.sh
 . "$PARTS/processes.sh"
 # shellcheck source=observe.sh

@@ -27,15 +27,15 @@ readonly INVALIDATE_REMAINING="UPDATE pg_index SET indisvalid = false FROM pg_cl
   WHERE c.oid = indexrelid AND relfilenode = ANY (:'files'::oid[]) AND relfilenode <> ALL (:'sound'::oid[])
   RETURNING format('%s in the database %s was not rebuilt, and is now invalid', indexrelid::regclass, current_database())"
 
-# WAL archiving stays on. Without worker processes, the jobs of extensions do not run.
-start_private_server() {
+# WAL archiving stays on.
+start_reindexing_server() {
   local options
-  printf -v options -- '-c %s ' "unix_socket_directories=$REINDEX_DIRECTORY" "hba_file=$REINDEX_DIRECTORY/hba" \
-    listen_addresses= ssl=off autovacuum=off max_worker_processes=0 max_logical_replication_workers=0 synchronous_standby_names=
+  options=$(private_server_options "$(<"$DATA/PG_VERSION")" "$REINDEX_DIRECTORY" "$PRIVATE_PORT" \
+    "hba_file=$REINDEX_DIRECTORY/hba" ssl=off)
   rm -f "$START_LOG"
   as_postgres 60 install -d -m 700 "$REINDEX_DIRECTORY" &&
     as_postgres 60 tee "$REINDEX_DIRECTORY/hba" <<<'local all postgres trust' >/dev/null &&
-    server_options="-p $PRIVATE_PORT $options" launch "$START_LOG" "${WITHOUT_PAM[@]}"
+    server_options=$options launch "$START_LOG" "${WITHOUT_PAM[@]}"
 }
 
 stop_private_server() {
@@ -83,7 +83,7 @@ plan_reindexing() {
 # Ends a statement that has outlived its time limit, and recovers from a crash.
 reset_private_server() {
   private_sql 60 -c "SELECT pg_terminate_backend(pid) FROM pg_stat_activity
-    WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()" >/dev/null || start_private_server
+    WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()" >/dev/null || start_reindexing_server
 }
 
 # reindex_database STATEMENTS: an index's function can depend on the settings that clients get.
@@ -127,7 +127,7 @@ rebuild_collated_indexes() {
   current=$(collation_versions "$PROGRAMS") || return
   unchanged=$(as_postgres 60 grep -sxF -e "$current" "$DATA/$COLLATION_RECORD")
   [ "$unchanged" != "$current" ] || return 0
-  start_private_server && reindex_all "$current" "$unchanged"
+  start_reindexing_server && reindex_all "$current" "$unchanged"
   status=$?
   stop_private_server && return "$status"
 }

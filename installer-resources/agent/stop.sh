@@ -17,6 +17,19 @@ checkpoint() {
   run_client "$PREPARE_SECONDS" psql -XAqw -c CHECKPOINT
 }
 
+# Ends the work on temporary copies, which would keep the data disk busy. Their newest files are deleted, so that the
+# unmount need not write them. A restore of everything continues if the server is down, because it might be the cure.
+evict_temporary_copies() {
+  local disk directory names=(futago-scratch futago-split-brain)
+  ! postmaster_is_alive || names+=(futago-backup/next)
+  disk=$(cd "${DATA%/*}" && pwd -P) || return 0
+  for directory in "${names[@]/#/$disk/}"; do
+    compgen -G "$directory/*" >/dev/null && [ ! -e "$directory/ready" ] || continue
+    kill_processes_in "$directory" 3
+    [ -e "$directory/ready" ] || as_postgres "$PREPARE_SECONDS" find "$directory" -xdev -type f -mmin -1 -size +1M -delete
+  done
+}
+
 # Does the slow parts of a shutdown and an unmount while clients are still served: writing dirty buffers, and freeing
 # the page cache of large files.
 prepare_shutdown() {
@@ -77,6 +90,7 @@ stop() {
   read_uptime
   began=$now
   break_hold || fail "$OCF_ERR_GENERIC" "The job of futago upgrade survived SIGKILL"
+  evict_temporary_copies 2>/dev/null
   case $observation in
     hung) patience=1 ;;
     busy-* | refused-* | dead) ;;

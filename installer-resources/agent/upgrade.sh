@@ -36,13 +36,11 @@ follow_hold() {
 
 # Ends the job and whatever it has started, so that nothing of it touches a server that Pacemaker starts later.
 break_hold() {
-  local job process
+  local job
   { read -r job <"$HOLD"; } 2>/dev/null || return 0
   ! is_held || kill -KILL -- "-$job"
   pkill -KILL -g "$job" -u postgres
-  for process in $(pgrep -u postgres); do
-    [[ $(readlink "/proc/$process/cwd")/ != "$UPGRADE_DIRECTORY"/work/* ]] || kill -KILL "$process"
-  done
+  kill_processes_in "$(realpath -m "$UPGRADE_DIRECTORY")/work" 10
   flock --timeout 60 "$HOLD" rm -f "$HOLD"
 }
 

@@ -4,6 +4,8 @@
 
 readonly TIME_PATTERN='([0-9]{1,11})' LINE_START=$'\n' REST_OF_LINE=$'([^\n]*)'
 readonly REPOSITORY_TIMEOUT_SECONDS=40 LOCK_HELD_STATUS=100
+# Exists while the active node runs the test restores; see backup/cluster.sh.
+readonly DRILL_DELEGATED=/run/futago-backup.delegated
 declare -grA BACKUP_FAILURES=([archive]="backups.fails.archive" [list]="backups.fails.list"
   [backup]="backups.fails.backup")
 
@@ -76,15 +78,25 @@ check_backup_contents() {
   fi
 }
 
+check_restore_room() {
+  if [[ $1 =~ ${LINE_START}copy-size\ ([0-9]{1,18})${LINE_START}tight\ ([0-9]{1,18}) ]]; then
+    report backup:room "$THIS_WEEK" "backups.tight" "$((10#${BASH_REMATCH[1]} >> 20)) MiB" "$((10#${BASH_REMATCH[2]} >> 20)) MiB"
+  elif [[ $1 == *"${LINE_START}ample"* ]]; then
+    report_ok backup:room
+  fi
+}
+
 # The active node has the state of the archive, and the standby that of the test restore.
 check_backups() {
   local state archived=0
-  [ -x "$BACKUP_PROGRAM" ] && state=$("$BACKUP_PROGRAM" state) || return 0
+  [ -x "$BACKUP_PROGRAM" ] && state=$("$BACKUP_PROGRAM" state room) || return 0
   [[ ! $state =~ ${LINE_START}archived\ $TIME_PATTERN ]] || archived=$((10#${BASH_REMATCH[1]}))
   if [[ $state == *"${LINE_START}waiting "* ]]; then
     check_archive "$state"
     check_backup_contents "$state"
-  else
+    check_restore_room "$state"
+    [ ! -e "$DRILL_DELEGATED" ] || check_test_restore "$state"
+  elif [ ! -e "$DRILL_DELEGATED" ]; then
     check_test_restore "$state"
   fi
 }

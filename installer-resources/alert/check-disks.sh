@@ -35,7 +35,7 @@ check_space() {
     report "$problem" "$URGENT" "alerts.disk" "$NODE" "$directory" "$percent"
     return
   fi
-  [ "$directory" = "$MOUNT" ] || ! test_restore_is_running || return 0
+  [[ $directory == "$MOUNT" && ! -d $MOUNT/futago-scratch/drill ]] || ! test_restore_is_running || return 0
   sample_usage "$samples" "$used" 2>/dev/null
   growth=$(daily_growth "$samples" "$used")
   days=$((growth > 0 ? available / growth : FORECAST_DAYS))

@@ -16,7 +16,7 @@ known_gaps() {
     $1 == "gap" && first && $3 > first { printf "%s%s %s %s", count++ ? "+" : "", $2, $3, $4 }' "$notes/list" "$notes"/gap-*
 }
 
-# All that is known, without a word to the repository.
+# state [room]: all that is known, without contacting the repository. Earlier releases cannot read the lines of "room".
 do_state() {
   local file files=("$proof") waiting
   printf 'now %(%s)T\n' -1
@@ -31,6 +31,7 @@ do_state() {
   fi
   [ ! -d "$own/copy" ] || echo "copy $own/copy"
   for file in "${files[@]}"; do [ ! -s "$file" ] || echo "$(<"$file")"; done
+  [ "${1:-}" != room ] || print_room
   echo end
 }
 
@@ -87,7 +88,7 @@ refuse_multiline_names() {
 
 # take_backup DAMAGED [full]: a full one each week, else what differs from that.
 take_backup() {
-  local type=${2:-diff} said gaps exclusions
+  local type=${2:-diff} said gaps exclusions blocks=
   need_login
   refuse_multiline_names
   # Expiry comes first as well, because a full repository accepts nothing.
@@ -101,7 +102,9 @@ take_backup() {
   renice -n 10 "$BASHPID" >/dev/null
   gaps=$(known_gaps) || exit
   exclude_unusable_files
-  with_progress backup "--type=$type" "--pg1-database=$PGDATABASE" ${gaps:+"--annotation=gaps=$gaps"} "${exclusions[@]}" ||
+  ! uses_block_increments || blocks=--repo1-block
+  transfer backup "--type=$type" "--process-max=$(process_count)" $blocks \
+    "--pg1-database=$PGDATABASE" ${gaps:+"--annotation=gaps=$gaps"} "${exclusions[@]}" ||
     fail_backup "$said"
   do_flush && do_list && read_list && note "$notes/made" "$label" || exit
   expire_backups || fail "$(gist "$said")"

@@ -23,24 +23,45 @@ root_mark() { "$self" check_archive && mark; }
 # backup [full]
 root_backup() { "$self" make "$(told damaged)" "$@" && mark; }
 
+# Exists on both nodes while the standby lacks the room for a drill, so that the active node runs it on the data disk.
+readonly DELEGATED=/run/futago-backup.delegated
+
 root_prove() {
   local row
   row=$(newest_marker) || fail_with no-backup last
-  "$self" drill "$row" && return
+  is_here || rm -f "$DELEGATED"
+  "$self" drill "$row"
+  case $? in
+    0) return ;;
+    "$NO_ROOM_STATUS") touch "$DELEGATED" && tell delegated "$row" && result drill-delegated; return ;;
+  esac
   [[ $("$self" state) != *"[damaged]"* ]] || tell damaged "${row##*.}"
   return 1
+}
+
+# A drill is a job, so that no backup waits for it.
+start_drill_if_due() {
+  local marker job=/run/futago-backup.drill
+  marker=$(newest_marker) || return 0
+  if [ "$(told delegated)" = "$marker" ]; then
+    touch "$DELEGATED" && is_here || return 0
+  else
+    rm -f "$DELEGATED" && ! is_here || return 0
+  fi
+  is_job_running "$job" || ! "$self" unproven "$marker" || start_job "$job" "$self" prove </dev/null
 }
 
 # What the timer calls. A node tries a backup once in half an hour at most, and makes up for a damaged one only at the
 # next appointment: where every drill fails, full backups would fill the repository.
 root_tick() {
-  local row tried=/run/futago-backup.tried
+  local tried=/run/futago-backup.tried
+  start_drill_if_due
   if ! is_here; then
     rm -f "$tried"
-    if row=$(newest_marker) && "$self" unproven "$row"; then root_prove; fi
     return
   fi
   [ ! -e "$stopped" ] || flock /run/futago-backup.lock "$self" resume || exit
+  [ ! -e "$notes/loading" ] || timeout 3600 "$self" drop_abandoned
   # The node that switched the version might have lost power before it could do this.
   ! cmp -s "$mount/futago-upgrade/unfinished" "$data/PG_VERSION" || "$self" follow_upgrade
   if "$self" due "$(drbdadm cstate "$resource")" && [ -z "$(find "$tried" -mmin -30 ! -newermt now 2>/dev/null)" ]; then
@@ -85,14 +106,12 @@ root_stopped() {
   root_resume && return $status
 }
 
-# As a service of its own, which comes to its end whatever becomes of the connection.
+# As a job, which finishes even if the connection is lost.
 root_restart() {
-  local log=/run/futago-backup.said status
-  : >"$log"
-  systemd-run --quiet --wait --collect -p "StandardOutput=append:$log" flock /run/futago-backup.lock "$self" stopped "$@"
-  status=$?
-  cat "$log" >&$((status ? 2 : 1))
-  return $status
+  local job=/run/futago-backup.restart
+  await_job "$job" && start_job "$job" flock /run/futago-backup.lock "$self" stopped "$@" </dev/null && await_job "$job" || exit
+  has_job_succeeded "$job" || { cat "$job/log" >&2; return 1; }
+  cat "$job/log"
 }
 
 # replace LABEL MOMENT

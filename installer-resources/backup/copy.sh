@@ -4,33 +4,48 @@
 
 readonly WAL_ALLOWANCE_BYTES=$((192 * 1024 * 1024))
 
-# Removes a copy once no server runs in it.
-remove_copy() {
-  local pid
-  [ -d "$1" ] || return 0
-  if [ -e "$1/data/postmaster.pid" ]; then
-    pid=$(head -n 1 "$1/data/postmaster.pid")
-    # After a reboot, the process ID may be another program's.
-    if [ "/proc/$pid/cwd" -ef "$1/data" ]; then
-      pg_ctl stop -s -m immediate -D "$1/data" || fail "the server in $1 does not stop"
-    fi
-  fi
-  rm -f "$1/ready" && rm -rf --one-file-system "$1"
+# copy_bytes BYTES: the room that the copy of a backup of that size needs.
+copy_bytes() {
+  echo $(($1 * 11 / 10 + WAL_ALLOWANCE_BYTES))
+}
+
+# Prints the room on the system disk and, on the active node, what a copy of the last backup needs. "tight" comes while
+# the database can still grow by about a tenth. A disk is not judged while it holds a copy.
+print_room() {
+  local kind bytes size='' room copies=("$mount"/futago-scratch/* "$notes"/nex[t] "$mount"/futago-upgrade/work/*)
+  [ -d "$own/copy" ] || [ -d "$own/drill" ] || echo "room $(room_bytes "$own" || echo 0)"
+  is_here && [ -s "$notes/list" ] || return 0
+  while read -r kind _ _ _ bytes _; do
+    [[ $kind != backup || ! $bytes =~ ^[0-9]+$ ]] || size=$bytes
+  done <"$notes/list"
+  [ -n "$size" ] || return 0
+  bytes=$(copy_bytes "$size")
+  echo "copy-size $bytes"
+  ((${#copies[@]} == 0)) && room=$(room_bytes "$mount") || return 0
+  if ((room < bytes + size / 4)); then echo "tight $room"; else echo ample; fi
+}
+
+# create_copy_directory BYTES: sets into, and enters it. A copy that will go into service must be on the data disk.
+create_copy_directory() {
+  local room
+  remove_copy "$copy_path" || exit
+  if [[ $copy_path == "$mount"/* ]]; then mkdir "$into"; else into=$(create_scratch "$copy_path" "$mount" "$1"); fi ||
+    fail_with no-room "$copy_path"
+  room=$(room_bytes "$into") || exit
+  ((room > $1)) || fail_with no-room "$into: $(($1 >> 20)) MiB needed, $((room >> 20)) MiB available"
+  cd "$into" || exit
 }
 
 # restore_files LABEL [OPTION...]: fails, with pgBackRest's error in $said, if the backup cannot be read.
 restore_files() {
-  local size free needed timeline=(--target-timeline=current)
+  local oid options=(--target-timeline=current)
   # pgBackRest refuses the option here, and sets it itself.
-  [ "${2:-}" != --type=immediate ] || timeline=()
-  remove_copy "$into" && mkdir "$into" || exit
-  trap '[ -e "$into/ready" ] || remove_copy "$into"' EXIT
-  size=$(catalog_field backup "$1" 5)
-  free=$(free_bytes "$into") || exit
-  needed=$((size * 11 / 10 + WAL_ALLOWANCE_BYTES + $(copy_floor)))
-  ((free > needed)) || fail_with no-room "$into: $((needed >> 20)) MiB needed, $((free >> 20)) MiB free"
-  with_progress restore "--set=$1" "--pg1-path=$into/data" "--tablespace-map-all=$into/tablespaces" \
-    "--recovery-option=restore_command=$self fetch $into %f %p" "${timeline[@]}" "${@:2}" && return
+  [ "${2:-}" != --type=immediate ] || options=()
+  choose_databases "$1"
+  for oid in $excluded_oids; do options+=("--db-exclude=$oid"); done
+  create_copy_directory "$(copy_bytes $(($(catalog_field backup "$1" 5) - excluded_bytes)))"
+  transfer restore "--process-max=$(process_count)" "--set=$1" "--pg1-path=$into/data" "--tablespace-map-all=$into/tablespaces" \
+    "--recovery-option=restore_command=$self fetch $into %f %p" "${options[@]}" "${@:2}" && return
   [[ $said != *'No space left'* ]] || fail_with no-room "$into"
   return 1
 }
@@ -58,12 +73,10 @@ restore_to_last_commit() {
   local position
   position=$(last_replayed_commit) || fail "$label: its WAL cannot be read a second time"
   if [ -n "$position" ]; then
-    restore_first_readable "$label" --type=lsn "--target=$position" --target-action=promote
-    replay_wal && return
+    recover "$label" --type=lsn "--target=$position" --target-action=promote && return
     grep -q 'stop point is before consistent recovery point' "$into/log" || replay_failed "$label"
   fi
-  restore_first_readable "$label" --type=immediate --target-action=promote
-  replay_wal || replay_failed "$label"
+  recover "$label" --type=immediate --target-action=promote || replay_failed "$label"
 }
 
 report_last_transaction() {
@@ -83,19 +96,16 @@ report_incomplete_archive() {
   grep -q "restored log file \"$newest" "$into/log" || result short "$newest"
 }
 
-# restore_to DIRECTORY LABEL TIME: leaves a running server. LABEL and TIME may be "last".
+# restore_to LABEL TIME: leaves a running server. LABEL and TIME may be "last".
 restore_to() {
   local labels dropped
-  into=$1
   read_catalog || fail "$catalog"
-  labels=$(usable_backups "$2" "$3" | intact_first) || exit
-  if [ "$3" = last ]; then
-    restore_first_readable "$labels"
-    replay_wal || replay_failed "$label"
+  labels=$(usable_backups "$1" "$2" | intact_first) || exit
+  if [ "$2" = last ]; then
+    recover "$labels" || replay_failed "$label"
     report_incomplete_archive
   else
-    restore_first_readable "$labels" --type=time "--target=$3" --target-action=promote
-    replay_wal || replay_failed "$label"
+    recover "$labels" --type=time "--target=$2" --target-action=promote || replay_failed "$label"
     dropped=$(half_dropped_databases 2>/dev/null)
     [ -z "$dropped" ] || restore_to_last_commit
   fi
@@ -107,16 +117,21 @@ root_copy() {
   with_sandbox "$own/copy" off copy "$@"
 }
 
-# copy LABEL TIME: a copy that is already there for the same time is reused.
+# copy LABEL TIME [DATABASE]: a copy that is already there for the same time is reused.
 do_copy() {
-  alone restore
+  lock_for_restore
   into=$own/copy
   if [ "$2" != last ] && [ "$(cat "$into/ready" 2>&1)" = "$*" ] && pg_isready -q -h "$into"; then
     report_last_transaction
     return
   fi
   do_catch_up
-  restore_to "$into" "$1" "$2"
+  remove_copy "$into" && make_copy "$into" restore_copy "$@"
+}
+
+restore_copy() {
+  wanted_database=${3:-}
+  restore_to "$1" "$2"
   note "$into/ready" "$@"
 }
 
@@ -126,7 +141,7 @@ do_catch_up() {
 }
 
 do_discard() {
-  alone restore
+  lock_for_restore
   remove_copy "$own/copy" && remove_copy "$own/drill" && remove_copy "$notes/next" || exit
   if is_here && pg_isready -q; then
     drop_unfinished_databases

@@ -16,7 +16,12 @@ drop_unfinished_databases() {
     PGDATABASE=$(maintenance_database "$name") sql "DROP DATABASE $name WITH (FORCE)" || return
     result unfinished-dropped "$name"
   done
-  server_sql "DROP ROLE IF EXISTS $FUNCTION_RUNNER"
+  server_sql "DROP ROLE IF EXISTS $FUNCTION_RUNNER" && rm -f "$notes/loading"
+}
+
+# The timer calls this, because a failover can have interrupted a load.
+do_drop_abandoned() {
+  exec 9>"$own/restore.lock" && flock --nonblock 9 && drop_unfinished_databases
 }
 
 # need_roles_of DATABASE
@@ -41,7 +46,7 @@ dump_database() {
 load_database() {
   local -x PGOPTIONS="$PGOPTIONS -c session_replication_role=replica"
   local maintenance options=(--exit-on-error ${tablespaces:+"$tablespaces"})
-  drop_unfinished_databases >/dev/null && maintenance=$(maintenance_database) &&
+  drop_unfinished_databases >/dev/null && : >"$notes/loading" && maintenance=$(maintenance_database) &&
     dump_database --section=pre-data --create | PGDATABASE=$maintenance pg_restore "${options[@]}" --create --dbname= &&
     sql "$(print_first_confinement "$1")" &&
     dump_database --section=data --section=post-data | pg_restore "${options[@]}" "--dbname=$PGDATABASE" &&
@@ -51,6 +56,10 @@ load_database() {
 
 # database SUFFIX DATABASE: if the name is in use, the restored database gets the suffix.
 do_database() {
+  load_from_copy restore_database "$@"
+}
+
+restore_database() {
   local name=$2 size tablespaces unlogged source restored unfinished subscriptions access
   need_copy_of "$2"
   drop_unfinished_databases || fail_with not-here

@@ -2,7 +2,7 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # The restore drill: restores the last backup and the WAL after it, and reads all tables and indexes.
 
-readonly DRILL_INTERVAL_SECONDS=$((30 * 86400))
+readonly DRILL_INTERVAL_SECONDS=$((30 * 86400)) NO_ROOM_STATUS=3
 
 # Some distributions package the extension separately.
 has_amcheck() {
@@ -12,7 +12,6 @@ has_amcheck() {
 # run_drill MARKER: recovery fails unless it reaches the marker, which ends with the backup's label.
 run_drill() {
   local label=${1##*.} checks=(read_tables) corruption
-  into=$own/drill
   read_catalog || fail "$catalog"
   [ -n "$(catalog_field backup "$label" 2)" ] || fail_with no-backup "$label"
   [ -z "$(catalog_field corrupt "$label" 2)" ] || fail_with corrupt "$label"
@@ -40,11 +39,17 @@ root_drill() {
 do_drill() {
   local error
   alone restore
-  if { error=$(run_drill "$1" 2>&1 >&3); } 3>&1; then
+  if { error=$(make_copy "$own/drill" run_drill "$1" 2>&1 >&3); } 3>&1; then
     note "$proof" proven "$(now)" "${1##*.}"
     return
   fi
   error=$(gist "${error##*futago-backup: }")
+  # Neither an interruption nor a small system disk says anything about the backup.
+  [[ $error != '[not-here]'* ]] || fail "$error"
+  if [[ $error == '[no-room]'* ]] && ! is_here; then
+    sed -i '/^unproven.*\[no-room]/d' "$proof" 2>/dev/null
+    exit "$NO_ROOM_STATUS"
+  fi
   note "$proof" "$(grep -s ^proven "$proof")"$'\n'unproven "$(now)" "${1##*.}" "$error"
   fail "$error"
 }
@@ -52,7 +57,9 @@ do_drill() {
 # unproven MARKER: whether a drill is due. It is each month, and with each new backup after a failed one.
 do_unproven() {
   local outcome time label
-  [ -s "$proof" ] || return 0
+  # A drill does not compete with a restore.
+  flock --nonblock "$own/restore.lock" true && [ -z "$(find "$own/copy/ready" "$notes/next/ready" -mmin -1440 2>/dev/null)" ] || return 1
+  grep -qs . "$proof" || return 0
   read -r outcome time label _ < <(tail -n 1 "$proof") || return 0
   if [ "$outcome" = proven ]; then
     ((time < $(now) - DRILL_INTERVAL_SECONDS || time > $(now)))

@@ -40,12 +40,6 @@ do_pgbackrest() {
   if [[ " $* " =~ \ (backup|expire)\  ]] && has_host; then at_host "$@"; else "${backrest[@]}" "$@"; fi
 }
 
-# Runs pgBackRest and tells how far it is; its complaint is in $said.
-with_progress() {
-  { said=$({ do_pgbackrest --log-level-console=detail "$@" |
-    stdbuf -oL sed -n 's/.*, \([0-9]*\)\.[0-9]*%).*/progress:\1/p' | stdbuf -oL uniq >&3; } 2>&1); } 3>&1
-}
-
 for part in {{parts}}/*.sh; do . "$part"; done
 cd / || exit
 verb=${1:-state}

@@ -3,7 +3,6 @@
 # What every load into the live database shares: the check of free space, the floor, and the row counts.
 
 readonly LOADER_NAME=futago-restore SHRINK_TOLERANCE_BYTES=$((8 * 1024 * 1024))
-readonly MINIMUM_FLOOR_BYTES=$((96 * 1024 * 1024)) MAXIMUM_FLOOR_BYTES=$((2 * 1024 * 1024 * 1024))
 
 # The tables that hold the user's rows.
 readonly USER_TABLES="SELECT oid FROM pg_class c WHERE relkind = 'r' AND relpersistence <> 't' AND oid >= 16384
@@ -41,11 +40,23 @@ has_database() {
   [ "$count" = 1 ]
 }
 
+# load_from_copy COMMAND...: a load that is killed cannot clean up, and the server would finish its last statement.
+load_from_copy() {
+  local interruption watcher_database
+  need_database
+  lock_for_restore
+  supervise "$own/copy" "$@" && return
+  [ "$interruption" != not-here ] || fail_with not-here
+  [ "$interruption" = no-room ] || exit 1
+  watcher_database=$(maintenance_database) && stop_load && drop_unfinished_databases >/dev/null
+  [ ! -L "$own/copy" ] || interruption=live-room
+  remove_copy "$own/copy"
+  fail_with "$interruption" "$own/copy"
+}
+
 # need_copy_of DATABASE
 need_copy_of() {
-  need_database
-  alone restore
-  [ -e "$own/copy/ready" ] || fail_with no-copy "$own/copy"
+  { [ -e "$own/copy/ready" ] && cd "$own/copy"; } || fail_with no-copy "$own/copy"
   need_login
   (($(<"$own/copy/data/PG_VERSION") >= $(<"$data/PG_VERSION"))) || connect_as_version_of "$own/copy/data"
   in_copy has_database "$1" || fail_with no-table "$1"
@@ -66,16 +77,6 @@ open_in_copy() {
 # A load changes the copy to suit it, so the next restore makes a new one.
 consume_copy() {
   rm -f "$own/copy/ready" || exit
-}
-
-# floor_bytes DIRECTORY: the free space that a load leaves to the live database, 5 % of the file system within limits.
-floor_bytes() {
-  local product floor
-  product=$(stat -f -c '%b*%S' "$1") || return
-  floor=$((product / 20))
-  ((floor >= MINIMUM_FLOOR_BYTES)) || floor=$MINIMUM_FLOOR_BYTES
-  ((floor <= MAXIMUM_FLOOR_BYTES)) || floor=$MAXIMUM_FLOOR_BYTES
-  echo "$floor"
 }
 
 # need_space_for BYTES: a load writes the data once as files and once as WAL, which is recycled at max_wal_size.

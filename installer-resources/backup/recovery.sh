@@ -2,22 +2,12 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # Replays WAL in the temporary server whose directory is $into.
 
-readonly COPY_FLOOR_BYTES=$((64 * 1024 * 1024)) RECOVERY_TIMEOUT_SECONDS=86400 FETCH_TIMEOUT_SECONDS=900
+readonly RECOVERY_STALL_SECONDS=$((4 * 3600)) FETCH_TIMEOUT_SECONDS=900
 
 # The errors of pgBackRest and PostgreSQL that show a file in the repository to be changed, cut short or lost.
 readonly DAMAGE_MESSAGES='\[(026|029|055|095)\]|(Checksum|Format|Crypto)Error|unexpected eof|unable to open missing file'\
 '|incorrect (resource manager data checksum|checksum in control file)|invalid (magic number|page in block)|has wrong size'\
 '|references to invalid pages|could not locate (required|a valid) checkpoint record|WAL ends before'
-
-free_bytes() {
-  local product
-  product=$(stat -f -c '%a*%S' "$1") && echo $((product))
-}
-
-# The free space that a copy leaves. On the replicated disk, that is for the live database.
-copy_floor() {
-  if [[ $into == "$mount"/* ]]; then floor_bytes "$mount"; else echo "$COPY_FLOOR_BYTES"; fi
-}
 
 # get_wal NAME PATH: status 1 means that the archive does not have it.
 get_wal() {
@@ -42,12 +32,12 @@ answer_wal_request() {
   status=$?
   ((status <= 1)) || echo "ERROR: fetching $name ended with status $status" >>"$into/log"
   echo "$status" >&6
+  last_request=$SECONDS
 }
 
 # Succeeds when the server accepts connections, and fails when it has stopped.
 run_server_once() {
-  local free floor
-  floor=$(copy_floor) || exit
+  local last_request=$SECONDS
   rm -f "$into/requests" "$into/replies"
   mkfifo "$into/requests" "$into/replies" || exit
   exec 5<>"$into/requests" 6<>"$into/replies"
@@ -55,9 +45,7 @@ run_server_once() {
   start_sandboxed_server
   until grep -qs '^ready' "$into/data/postmaster.pid"; do
     [ -e "/proc/$server_pid/cwd" ] || return 1
-    free=$(free_bytes "$into") || exit
-    ((free > floor)) || fail_with no-room "$into"
-    ((SECONDS < RECOVERY_TIMEOUT_SECONDS)) || fail_with slow "$into"
+    ((SECONDS - last_request < RECOVERY_STALL_SECONDS)) || fail_with slow "$into"
     answer_wal_request
   done
 }

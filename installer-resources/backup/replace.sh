@@ -13,7 +13,7 @@ root_prepare() {
 recover_next() {
   local spaces
   [ ! -s "$notes/archived" ] || do_catch_up
-  restore_to "$into" "$1" "$2"
+  restore_to "$1" "$2"
   [ "$(<"$into/data/PG_VERSION")" = "$(<"$data/PG_VERSION")" ] || fail_with before-upgrade "$(<"$into/data/PG_VERSION")"
   spaces=("$into"/data/pg_tblspc/*)
   [ ${#spaces[@]} = 0 ] || fail_with tablespaces
@@ -34,7 +34,7 @@ hold_if_corrupt() {
 
 # accept TOKEN: the owner wants that corrupt copy. The next "prepare" for the same target continues with it.
 do_accept() {
-  alone restore
+  lock_for_restore
   [ "$(cut -d ' ' -f 1 "$notes/next/corrupt" 2>/dev/null)" = "$1" ] || fail_with no-copy "$notes/next"
   mv "$notes/next/corrupt" "$notes/next/accepted"
 }
@@ -62,11 +62,14 @@ forget_outdated_collations() {
 
 # prepare LABEL MOMENT
 do_prepare() {
-  local old new time kind accepted
   need_database
-  alone restore
+  lock_for_restore
   [ -d "$data" ] || fail_with not-here
-  into=$notes/next
+  make_copy "$notes/next" prepare_next "$@"
+}
+
+prepare_next() {
+  local old new time kind accepted
   accepted=$(accepted_token "$@")
   if [ -n "$accepted" ] && is_copy_current "$2"; then
     report_last_transaction
@@ -102,7 +105,7 @@ do_prepared() {
 
 # offer LABEL MOMENT: looks once more, and puts the copy where root finds it without following a link of postgres's.
 do_offer() {
-  alone restore
+  lock_for_restore
   do_prepared "$@"
   pg_ctl status -D "$data" >/dev/null
   [ $? = 3 ] || fail_with pacemaker stop

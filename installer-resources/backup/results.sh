@@ -1,13 +1,6 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# How the program reports to Futago, which translates the codes. A code never changes its meaning.
-
-# result CODE [VALUE...]: one line on standard output, with tabs between the values.
-result() {
-  local IFS=$'\t'
-  local values=("${@//[[:cntrl:]]/?}")
-  echo "result: ${values[*]}"
-}
+# Failures and locks. A failure goes to standard error, because the state files store its text.
 
 # fail_with CODE [DETAIL]
 fail_with() {
@@ -15,12 +8,16 @@ fail_with() {
   fail "[$1] ${detail//[[:cntrl:]]/ }"
 }
 
-# alone backup|restore: waits until no other work of that kind runs on this node.
+# alone backup|restore [COMMAND...]: waits until no other work of that kind runs on this node, and repeats the command
+# meanwhile.
 alone() {
+  local deadline=$((SECONDS + 43200))
   exec 9>"$own/$1.lock" || exit
   flock --nonblock 9 && return
   result "waiting-for-$1"
-  flock --timeout 43200 9 || fail_with busy "$1"
+  until "${@:2}"; flock --timeout 2 9; do
+    ((SECONDS < deadline)) || fail_with busy "$1"
+  done
 }
 
 need_database() {

@@ -35,5 +35,5 @@ expire_backups() {
   if [ "$(cut -d ' ' -f 3 <<<"$kept" | sort | head -n 1)" != "$(catalog_field wal "$oldest" 3)" ]; then
     options+=("--repo1-retention-archive=$KEEP_EVERYTHING")
   fi
-  said=$(do_pgbackrest expire "${options[@]}" 2>&1)
+  transfer expire "${options[@]}"
 }

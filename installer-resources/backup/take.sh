@@ -152,6 +152,10 @@ report_tables() {
 
 # tables SUFFIX DATABASE TABLE...
 do_tables() {
+  load_from_copy restore_tables "$@"
+}
+
+restore_tables() {
   local suffix=$1 typed size tablespaces omissions
   local gone_tables=() gone_schemas=() schema_tables=() beside_tables=() staged_tables=() dumps=()
   rows_only=${rows_only:-}

@@ -15,6 +15,10 @@ resource {{resource}} {
     resync-rate {{resyncRate}};
     # 0: this rate holds. By itself DRBD would choose between 250 KiB and 100 MiB a second.
     c-plan-ahead 0;
+{{#waits}}
+    # The rate while clients use the disk. By default, it is 250 KiB a second.
+    c-min-rate {{busyRate}};
+{{/waits}}
 {{#nine}}
   }
   net {

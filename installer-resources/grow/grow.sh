@@ -11,8 +11,11 @@ keep_mounted() {
 
 # DRBD resizes only while one node is Primary. It then copies the added space to the peer.
 do_resize_drbd() {
-  local before deadline=$(($(uptime_seconds) + 120))
+  local before deadline
   keep_mounted "$1"
+  pause_verification
+  is_at_rest || { echo "A verification of an earlier release is running. Try again after it." >&2; return 1; }
+  deadline=$(($(uptime_seconds) + 120))
   before=$(blockdev --getsize64 "$DEVICE") || return
   drbdadm resize "$RESOURCE" || return
   # DRBD 8.4 returns before its peer has answered. Until then, resize2fs would find nothing to do.

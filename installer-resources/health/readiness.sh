@@ -10,6 +10,8 @@ readonly CONFIGURATION_CHECKED=$RUN_DIRECTORY/configuration.checked
 readonly CONFIGURATION_FILES=(postgresql.conf postgresql.auto.conf pg_hba.conf server.crt server.key)
 # Everything else, such as a new extension or a removed package, is found at this interval.
 readonly READINESS_SECONDS=120
+# Each database needs a login, so with more than this many, the interval grows in proportion.
+readonly DATABASES_PER_INTERVAL=8 MOST_INTERVALS=15
 # The standby looks for a new list this often. A check that has found something is repeated as often.
 readonly FETCH_SECONDS=20
 # A private attribute reaches the peer without changing the CIB.
@@ -89,9 +91,16 @@ check_requirements() {
   done <<<"$unmet" | head -n "$MAX_READINESS_WARNINGS" | replace_file "$READINESS_WARNINGS"
 }
 
+# Sets intervals.
+count_intervals() {
+  local databases=("$MOUNT"/data/base/*)
+  intervals=$((1 + ${#databases[@]} / DATABASES_PER_INTERVAL))
+  ((intervals <= MOST_INTERVALS)) || intervals=$MOST_INTERVALS
+}
+
 # Runs in the background, so that a hanging disk does not hold up the client check.
 watch_readiness() {
-  local next_check=0 next_fetch=0 was_active='' fetched='' failures=0
+  local next_check=0 next_fetch=0 was_active='' fetched='' failures=0 intervals
   while pause 1 || true; do
     observe_node
     if [ "$active" != "$was_active" ]; then
@@ -105,11 +114,12 @@ watch_readiness() {
     fi
     if $active; then
       ((uptime >= next_check)) || configuration_has_changed || continue
-      next_check=$((uptime + READINESS_SECONDS))
+      count_intervals
+      next_check=$((uptime + intervals * READINESS_SECONDS))
       # The server might still be starting.
       list_requirements || ((++failures > 3)) || next_check=$((uptime + FETCH_SECONDS))
       check_requirements 'port|unreplicated'
-      [ ! -s "$CONFIGURATION_WARNINGS" ] && [ ! -s "$READINESS_WARNINGS" ] || next_check=$((uptime + FETCH_SECONDS))
+      [ ! -s "$CONFIGURATION_WARNINGS" ] && [ ! -s "$READINESS_WARNINGS" ] || next_check=$((uptime + intervals * FETCH_SECONDS))
     elif ((uptime >= next_fetch)); then
       next_fetch=$((uptime + FETCH_SECONDS))
       fetch_requirements || ((uptime >= next_check)) || [ -s "$READINESS_WARNINGS" ] || continue

@@ -4,13 +4,6 @@
 
 readonly SESSION_NAME=futago-import
 
-# result CODE [VALUE...]: one line for Futago to translate, with tabs between the values.
-result() {
-  local IFS=$'\t'
-  local values=("${@//[[:cntrl:]]/ }")
-  printf 'result: %s\n' "${values[*]}"
-}
-
 # fail_with CODE [VALUE...]
 fail_with() {
   result failed "$@"
@@ -26,7 +19,7 @@ summary_of() {
 # The variables that Futago assigns. The arrays below source_files have one element for each database.
 read_job() {
   id='' mode='' stops_writers=false abandons_source=false source_label='' source_password='' source_options='' source_version=0
-  source_environment=() source_files=() maintenance_database='' floor=0 expected_bytes=1
+  source_environment=() source_files=() maintenance_database='' expected_bytes=1
   names=() targets=() copies=() encodings=() load_options=() search_paths=() setup_sql=() keeps_unlogged=false
   create_sql='' settings_sql='' password_sql='' rename_sql='' stop_sql='' close_sql='' reopen_sql=''
   database='' statements='' format='' transcoding='' rewriting='' locales=() locale=C encoding=UTF8 default_owner=''
@@ -37,10 +30,6 @@ read_job() {
 
 is_mounted() {
   [[ $(</proc/mounts) == *" $mount "* ]]
-}
-
-free_bytes() {
-  echo $(($(stat -f -c '%a*%S' "$1")))
 }
 
 # sql STATEMENTS [OPTION...]: gives up after sql_timeout seconds, if that is set.

@@ -18,6 +18,9 @@ port={{port}}
 version={{version}}
 data=$mount/data
 records=$mount/futago-import
+job_directory=${self%/*}/job
+sandbox_job=${self%/*}/sandbox
+# A link if the scratch server is on the data disk.
 scratch=$work/scratch
 
 {{parts}}

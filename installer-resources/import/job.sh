@@ -3,23 +3,17 @@
 # Its files are on the system disk, so that it never keeps the data disk from being unmounted.
 
 readonly SOURCE_TIMEOUT_SECONDS=600 ARCHIVE_TIMEOUT_SECONDS=600 ARCHIVE_BACKLOG_SEGMENTS=4
-readonly SYSTEM_FLOOR_BYTES=$((32 * 1024 * 1024))
+# The job's own files are small, and must only not fail halfway.
+readonly JOB_FILES_BYTES=$((32 * 1024 * 1024))
 readonly AS_POSTGRES=(setpriv --reuid postgres --regid postgres --init-groups)
 
 is_running() {
-  [ -e "$status/lock" ] && ! flock --shared --nonblock "$status/lock" true
+  is_job_running "$job_directory"
 }
 
 delete_local_files() {
-  stop_scratch_server
+  delete_scratch "$scratch"
   find "$work" "$status" -mindepth 1 -delete
-}
-
-# detach COMMAND...: outside of the SSH session, and without the variable by which Futago kills its commands.
-detach() {
-  local scope=()
-  [ ! -d /run/systemd/system ] || scope=(systemd-run --scope --quiet --collect)
-  setsid --fork env -i "PATH=$PATH" "${scope[@]}" "$@" <<<"$job" >>"${self%/*}/log" 2>&1
 }
 
 # Runs as root.
@@ -28,14 +22,11 @@ do_start() {
   "${AS_POSTGRES[@]}" bash "$self" reset || exit
   is_mounted || fail_with no-database
   [ "$mode" != move ] || [ -d "$records" ] || install -d -m 700 -o postgres -g postgres "$records" || exit
-  install -m 644 /dev/null "${self%/*}/log" || exit
-  [ "$mode" != stage ] || launch_sandbox
-  detach "${AS_POSTGRES[@]}" bash "$self" run
-  for _ in {1..600}; do
-    [ ! -e "$status/pid" ] || return 0
-    sleep 0.1
-  done
-  fail_with not-started "$(summary_of "${self%/*}/log")"
+  install -d -m 750 -g postgres "$job_directory" "$sandbox_job" || exit
+  [ "$mode" != stage ] || start_job "$sandbox_job" bash "$self" sandbox <<<"$job" || fail_with sandbox
+  start_job "$job_directory" "${AS_POSTGRES[@]}" bash "$self" run <<<"$job"
+  while [ ! -e "$status/pid" ] && is_running; do sleep 0.1; done
+  [ -e "$status/pid" ] || fail_with not-started "$(summary_of "$job_directory/log")"
 }
 
 do_reset() {
@@ -53,7 +44,7 @@ do_poll() {
 do_outcome() {
   [ ! -e "$status/results" ] || cat "$status/results"
   [ ! -e "$status/succeeded" ] || { rm "$status/succeeded" && return; }
-  [ -s "$status/failure" ] || fail_with interrupted "$(summary_of "${self%/*}/log")"
+  [ -s "$status/failure" ] || fail_with interrupted "$(summary_of "$job_directory/log")"
   head -n 1 "$status/failure"
   rm "$status/failure"
   return 1
@@ -62,7 +53,7 @@ do_outcome() {
 do_stop() {
   is_running || return 0
   kill "$(<"$status/pid")"
-  flock --shared --timeout 300 "$status/lock" true || fail_with busy
+  await_job "$job_directory" 300 || fail_with busy
   grep -a '^result: \(not-\)\?reopened' "$status/results" || :
 }
 
@@ -86,13 +77,13 @@ step() {
 do_run() {
   local worker is_canceled=false
   read_job
-  exec 9>"$status/lock" && flock --timeout 10 9 && mkfifo "$status/silence" || exit
+  floor=$(floor_bytes "$mount") && mkfifo "$status/silence" || exit
   prepare_credentials
   trap 'result failed canceled >>"$status/failure"' HUP INT TERM
   echo "$id" >"$status/id" && echo $$ >"$status/pid" || exit
   # The worker gets a process group, so that all of its programs can be stopped at once.
   set -m
-  ("work_$mode" && touch "$status/worked") >"$status/results" </dev/null 9>&- &
+  ("work_$mode" && touch "$status/worked") >"$status/results" </dev/null &
   worker=$!
   set +m
   while kill -0 "$worker" 2>/dev/null && [ ! -s "$status/failure" ]; do
@@ -115,7 +106,7 @@ watch_copy() {
   ((SECONDS > ${watched_at:-0})) || return 0
   watched_at=$((SECONDS + 2))
   note_progress
-  (($(free_bytes "$work") >= SYSTEM_FLOOR_BYTES)) || result failed disk-full "$work"
+  (($(free_bytes "$work") >= JOB_FILES_BYTES)) || result failed disk-full "$work"
   for heartbeat in "$work"/*/heartbeat; do
     [ -z "$(find "$heartbeat" ! -newermt "$SOURCE_TIMEOUT_SECONDS seconds ago")" ] ||
       result failed source-silent "$SOURCE_TIMEOUT_SECONDS"

@@ -69,9 +69,17 @@ describe_copy() {
   compare_sort_order "$1"
 }
 
+# The WAL gets a quarter of the room that the load leaves, but no more than the data, or 16 GiB.
+load_wal_mib() {
+  local bytes=$((($(room_bytes "$data/pg_wal/") - expected_bytes) / 4))
+  ((bytes <= expected_bytes)) || bytes=$expected_bytes
+  echo $((bytes < 16 << 30 ? bytes >> 20 : 16384))
+}
+
 # Loads and compares all databases.
 copy_databases() {
   local index started=$SECONDS hashing
+  step create '' raise_wal_size "$data" "$(load_wal_mib)"
   ! $stops_writers || stop_writers
   for index in "${!names[@]}"; do
     hold "$index"
@@ -93,6 +101,7 @@ copy_databases() {
       describe_copy "$index" "$hashing"
     done
   fi
+  step create '' restore_wal_size "$data"
   ! $stops_writers || close_source
   touch "$status/loaded"
   for index in "${!names[@]}"; do

@@ -52,6 +52,7 @@ end_own_sessions() {
 
 # Drops the databases and roles of a load that was not committed.
 drop_unfinished() {
+  restore_wal_size "$data"
   cluster_sql "SELECT format('DROP DATABASE %I WITH (FORCE)', datname) FROM pg_database
       WHERE datname ~ '^futago_import_[0-9]+\$' \\gexec
     SELECT format('DROP ROLE %I', rolname) FROM pg_roles
@@ -130,7 +131,7 @@ do_clean_up_after_failover() {
 # Prints what earlier imports have left, and the size of the data disk.
 do_state() {
   local directory state count
-  result space "$(free_bytes "$data")" "$(($(stat -f -c '%b*%S' "$data")))"
+  result space "$(free_bytes "$data")" "$(floor_bytes "$data")"
   if is_running; then
     result running "$(<"$status/id")"
   elif [ -e "$status/succeeded" ]; then

@@ -2,73 +2,80 @@
 # Loads a dump file into a scratch server, from which it is imported like any other source. A dump can run programs, so
 # the server and psql run in the sandbox of sandbox.sh, with their own process IDs as well.
 
-readonly LOADER=futago_loader UNNAMED=futago_unnamed SCRATCH_FLOOR_BYTES=$((256 * 1024 * 1024))
+readonly LOADER=futago_loader UNNAMED=futago_unnamed
+# A compressed dump and its loaded copy take about this many times the size of the file.
+readonly EXPANSION=8
 
 is_scratch_running() {
-  [ -e "$scratch/alive" ] && ! flock --shared --nonblock "$scratch/alive" true
-}
-
-stop_scratch_server() {
-  rm -f "$scratch/wanted"
-  [ ! -e "$scratch/alive" ] || flock --shared --timeout 60 "$scratch/alive" true
+  is_job_running "$sandbox_job"
 }
 
 do_discard() {
-  is_running || { stop_scratch_server && rm -rf "$scratch"; }
+  is_running || delete_scratch "$scratch"
 }
 
-# make_room BYTES
+# make_room BYTES: as root.
 do_make_room() {
+  prepare_scratch "$mount"
+  "${AS_POSTGRES[@]}" bash "$self" create_scratch "$1"
+}
+
+do_create_scratch() {
+  local directory
   ! is_running || fail_with busy
-  delete_local_files && mkdir -p "$scratch/input" && touch "$scratch/wanted" || exit
-  (($(free_bytes "$work") > $1 + SCRATCH_FLOOR_BYTES)) || fail_with disk-full "$work"
+  delete_local_files
+  { directory=$(create_scratch "$scratch" "$mount" $((EXPANSION * $1))) && mkdir "$directory/input"; } || fail_with disk-full "$work"
+  (($(room_bytes "$directory") > $1)) || fail_with disk-full "$directory"
 }
 
 # receive NAME BYTES: stores standard input.
 do_receive() {
   local file=$scratch/input/$1 copying
-  cat >"$file" <&0 &
+  (cd "$scratch" && exec cat >"$file") <&0 &
   copying=$!
   while kill -0 "$copying" 2>/dev/null && (($2 > 1 << 24)) && sleep 1; do
+    ! is_at_floor "$scratch" || { kill "$copying"; fail_with disk-full "$(realpath "$scratch")"; }
     echo "progress:$((100 * $(stat -c %s "$file") / $2))"
   done
   { wait "$copying" && [ "$(stat -c %s "$file")" = "$2" ]; } || fail_with upload "$1"
 }
 
-launch_sandbox() {
-  mkdir -p "$SANDBOX_MOUNT_POINT" || exit
-  detach unshare --mount --net --ipc --pid --fork --propagation private \
-    bash -c "$(declare -f enter_sandbox); enter_sandbox \"\$@\"" sandbox \
-    "$SANDBOX_MOUNT_POINT" "$scratch" "$mount" "$(system_paths)" bash "$self" sandboxed
+# Runs as root, which must not follow a link of postgres's.
+do_sandbox() {
+  [ ! -L "$scratch" ] || scratch=$mount/futago-scratch/${scratch##*/}
+  run_in_sandbox "$scratch" '--pid --fork' bash "$self" sandboxed "$scratch"
 }
 
-# Process 1 of the sandbox. Everything in it ends when this does.
+# sandboxed DIRECTORY: process 1 of the sandbox. It runs until it is killed, and everything in it then ends.
 do_sandboxed() {
   read_job
-  exec 9>"$scratch/alive" && flock 9 && cd "$scratch" || exit
-  { { load_file >"$scratch/outcome" 2>&1 && echo "$id" >"$scratch/loaded"; } || touch "$scratch/failed"; } 9>&- &
-  while [ -e "$scratch/wanted" ]; do sleep 1 9>&-; done
+  scratch=$1
+  cd "$scratch" || exit
+  { load_file >outcome 2>&1 && echo "$id" >loaded; } || touch failed
+  while sleep 3600; do :; done
 }
 
 work_stage() {
-  local end=$((SECONDS + 60))
   until [ -s "$scratch/loaded" ]; do
     [ ! -e "$scratch/failed" ] || abort file '' "$(summary_of "$scratch/outcome")"
-    is_scratch_running || ((SECONDS < end)) || abort sandbox '' "$(summary_of "${self%/*}/log")"
+    if ! is_scratch_running; then
+      [[ ! -e $scratch/outcome && -d $scratch ]] || abort no-database
+      abort sandbox '' "$(summary_of "$sandbox_job/log")"
+    fi
     pause 1
   done
 }
 
 watch_stage() {
-  (($(free_bytes "$work") >= SCRATCH_FLOOR_BYTES)) || result failed disk-full "$work"
+  ! is_at_floor "$scratch" || result failed disk-full "$(realpath "$scratch")"
 }
 
 end_stage() {
   if [ -e "$status/worked" ]; then
     touch "$status/succeeded"
-  else
-    stop_scratch_server
-    rm -rf "$scratch"
+  # After the resource agent has killed the server, the data disk is about to be unmounted.
+  elif is_scratch_running; then
+    delete_scratch "$scratch"
   fi
 }
 
@@ -87,9 +94,8 @@ generate_locales() {
 start_empty_server() {
   [ ! -e data/postmaster.pid ] || pg_ctl stop -s -m immediate -D data || return
   rm -rf data && cp -a empty data || return
-  pg_ctl start -s -w -t 600 -D data -l /dev/null -o "-c listen_addresses= -c unix_socket_directories=$scratch -p 5432 \
-    -c fsync=off -c full_page_writes=off -c wal_level=minimal -c max_wal_senders=0 -c max_wal_size=128MB \
-    -c autovacuum=off -c max_worker_processes=0 -c max_locks_per_transaction=1024 -c shared_buffers=64MB" || return
+  start_private_server "${PATH%%:*}" data "$version" "$scratch" 5432 fsync=off full_page_writes=off wal_level=minimal \
+    max_wal_senders=0 max_wal_size=128MB max_locks_per_transaction=1024 log_min_messages=panic || return
   PGUSER=postgres sql "CREATE ROLE $LOADER SUPERUSER LOGIN; ALTER DATABASE template0 ALLOW_CONNECTIONS true" -d template1 || return
   # A dump says only how the schema "public" differs from the default of its own version.
   ((source_version >= 150000)) || sql 'ALTER SCHEMA public OWNER TO postgres; GRANT ALL ON SCHEMA public TO PUBLIC' -d template0 || return

@@ -6,19 +6,24 @@ backups=/var/lib/futago/backup
 umask 077
 
 control() {
-  runuser -u "$owner" -- "/usr/lib/postgresql/$version/bin/pg_ctl" -s -w -t 3600 -D "$data" "$@" </dev/null
+  runuser -u "$owner" -- "$programs/pg_ctl" -s -w -t 3600 -D "$data" "$@" </dev/null
 }
 
 # Restarts the server on a private socket and without background workers, so that nothing writes after the dump.
 isolate() {
   private=$(mktemp -d /tmp/futago-drop.XXXXXX) || return
   echo 'local all all peer' >"$private/hba" && chown "$owner" "$private/hba" "$private" || return
-  options="-c config_file=/etc/postgresql/$version/$name/postgresql.conf -c hba_file=$private/hba"
-  options="$options -c listen_addresses= -c unix_socket_directories=$private -c external_pid_file= -c port=$port"
-  # A standby needs as many workers as its primary.
-  case $version:$status in *recovery* | 8.* | 9.[0-3]:*) ;; *) options="$options -c max_worker_processes=0" ;; esac
+  set -- "config_file=/etc/postgresql/$version/$name/postgresql.conf" "hba_file=$private/hba"
+  case $status in
+    *recovery*)
+      # A standby needs as many workers as its primary.
+      workers=$(LC_ALL=C "$programs/pg_controldata" "$data" | sed -n 's/.*max_worker_processes setting: *//p')
+      [ -z "$workers" ] || set -- "$@" "max_worker_processes=$workers"
+      ;;
+  esac
   case $status in online*) pg_ctlcluster "$version" "$name" stop -m fast </dev/null || return ;; esac
-  control start -l "$private/log" -o "$options" || { runuser -u "$owner" -- tail -n 5 "$private/log" >&2; return 1; }
+  start_private_server "$programs" "$data" "$version" "$private" "$port" "$@" ||
+    { runuser -u "$owner" -- tail -n 5 "$private/log" >&2; return 1; }
 }
 
 end_isolation() {
@@ -45,7 +50,7 @@ dump_all() {
     keep 'its databases could not be listed.'
   [ -z "$closed" ] || keep "the dump would omit $closed. Set ALLOW_CONNECTIONS, or drop that database."
   # Each database is dumped in its own encoding.
-  as_owner env -u PGCLIENTENCODING "/usr/lib/postgresql/$version/bin/pg_dumpall" -w -h "$private" -p "$port" \
+  as_owner env -u PGCLIENTENCODING "$programs/pg_dumpall" -w -h "$private" -p "$port" \
     >"$dump.part" || keep "it could not be dumped to $backups."
   { sync "$dump.part" && mv "$dump.part" "$dump" && sync "$backups"; } || keep "$dump could not be written."
 }
@@ -58,6 +63,8 @@ require_empty() {
 }
 
 drop() {
+  # shellcheck disable=SC2034 # start_private_server reads the owner.
+  server_owner=$owner programs=/usr/lib/postgresql/$version/bin
   private='' dump=$backups/postgresql-$version-$name.$(date -u +%Y%m%dT%H%M%SZ).sql
   trap 'keep "the script was interrupted."' HUP INT TERM PIPE
   isolate || keep 'it could not be started for the dump.'

@@ -16,6 +16,10 @@ case $known in *'[{{.}}]'*) more="$more --enablerepo={{.}}" ;; esac
 {{#new}}
 ( {{known}} ) || more="$more --repofrompath={{name}}-futago,{{address}}"
 {{/new}}
+{{#archive}}
+# Only one of the two might have this version.
+more="$more --repofrompath=pgdg-archived,{{.}} --setopt=pgdg-archived.skip_if_unavailable=1 --setopt=pgdg-futago.skip_if_unavailable=1"
+{{/archive}}
 rehearse() {
   LC_ALL=C timeout 60 dnf --disableplugin=generate_completion_cache --setopt=cachedir="$home" --setopt=persistdir="$home/state" \
     --setopt=logdir="$home" --setopt='pgdg*.module_hotfixes=1' {{exclude}} $more "$@" 2>&1

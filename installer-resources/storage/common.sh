@@ -31,8 +31,7 @@ enter_data_disk() {
 
 # Prints the bytes that postgres can still write.
 available_bytes() {
-  local blocks
-  blocks=$(stat -f -c '%a * %S' "$MOUNT") && echo $((blocks))
+  free_bytes "$MOUNT"
 }
 
 # Runs a command as postgres. Unlike su and runuser, setpriv logs no PAM session.

@@ -39,7 +39,7 @@ bytes_needed_to_restore() {
   echo $((3 * reserve + root_blocks * $(stat -f -c %S "$MOUNT")))
 }
 
-# Called by the timer. Creates or restores the reserve if there is ample space.
+# Creates or restores the reserve if there is ample space.
 do_keep_reserve() (
   is_mounted && [ "$(reserve_state)" != held ] || exit 0
   needed=$(bytes_needed_to_restore) && available=$(available_bytes) || exit

@@ -78,6 +78,7 @@ do_make_room() {
   local reserve ban=
   accepts_queries || ban_peer "$1" || fail no-pacemaker
   await_mount || fail not-mounted
+  delete_copies
   reserve=$(reserve_bytes) || fail not-mounted
   has_less_than "$reserve" && release_reserve_file
   has_less_than "$FULL_BYTES" && release_root_blocks

@@ -5,6 +5,14 @@
 # On the data disk, so the result survives a reboot and follows the database to the peer.
 RESULT_FILE=futago-verification
 VERIFY_INTERVAL_SECONDS=$((30 * 86400))
+# Beside the result, while a verification is unfinished: the next sector, and the size of the device.
+POSITION_FILE=futago-verification.position
+# DRBD cannot stop within a slice. One GiB takes half a minute at the default rate.
+SLICE_SECTORS=$((1 << 21))
+NIGHTLY_SECONDS=$((2 * 3600))
+VERIFY_LOCK=/run/futago-storage-verify.lock
+# A verification ends after its current slice while another command holds this lock.
+YIELD_LOCK=/run/futago-storage-yield.lock
 # The size of this node's backing disk when it was last verified from here, or first seen.
 VERIFIED_SIZE_FILE=/var/lib/drbd/futago-minor-$MINOR.verified-size
 
@@ -34,14 +42,14 @@ differing_ranges() {
     sed -nE "s/.*\\b${DEVICE##*/}\\b.*Out of sync: start=([0-9]+), size=([0-9]+).*/range\\t\\1\\t\\2/p" | sort -u -k 2,2n
 }
 
-# Follows DRBD's events instead of polling: a brief disconnection also ends a verification,
+# verify_slice SECTOR. Follows DRBD's events instead of polling: a brief disconnection also ends a verification,
 # and must not look like a completed one.
-run_verification() (
+verify_slice() (
   exec {events}< <(exec drbdsetup events2 "$RESOURCE")
   listener=$!
   trap 'kill "$listener"' EXIT
   while read -r -u "$events" event && [ "$event" != 'exists -' ]; do :; done
-  said=$(drbdadm -W--start=0 verify "$RESOURCE" 2>&1) || fail not-begun "$said"
+  said=$(drbdadm "-W--start=$1" "-W--stop=$(($1 + SLICE_SECTORS))" verify "$RESOURCE" 2>&1) || fail not-begun "$said"
   while read -r -u "$events" event; do
     case $event in
     *replication:Established*) if is_at_rest; then exit 0; else break; fi ;;
@@ -52,10 +60,44 @@ run_verification() (
   fail interrupted
 )
 
-record_result() (
-  enter_data_disk && printf '%s\n' "$1" >"$RESULT_FILE.new" && sync "$RESULT_FILE.new" &&
-    mv "$RESULT_FILE.new" "$RESULT_FILE"
+# record FILE TEXT
+record() (
+  enter_data_disk && printf '%s\n' "$2" >"$1.new" && sync "$1.new" && mv "$1.new" "$1"
 )
+
+# Prints the sector at which an unfinished verification continues. A device that has grown is verified anew.
+saved_position() {
+  local sector size
+  { read -r sector size <"$MOUNT/$POSITION_FILE"; } 2>/dev/null
+  [[ ${sector:-} =~ ^[0-9]+$ && $size == "$(device_sectors)" ]] && echo "$sector" || echo 0
+}
+
+# Opening the device could keep DRBD from being demoted.
+device_sectors() {
+  cat "/sys/block/${DEVICE##*/}/size"
+}
+
+# verify_slices SECTOR [SECONDS]: returns 1 if it pauses before the end of the device.
+verify_slices() {
+  local sector=$1 size began
+  size=$(device_sectors) && began=$(uptime_seconds) || fail not-active
+  while :; do
+    is_mounted || fail interrupted
+    verify_slice "$sector" 7>&- || exit
+    sector=$((sector + SLICE_SECTORS))
+    ((sector < size)) || return 0
+    echo "progress:$((100 * sector / size))"
+    # A difference that is not on record yet must be found again after an interruption.
+    [ "$(out_of_sync_kib)" != 0 ] || record "$POSITION_FILE" "$sector $size"
+    flock --shared --nonblock "$YIELD_LOCK" true || return 1
+    (($# == 1 || $(uptime_seconds) - began < ${2:-0})) || return 1
+  done
+}
+
+# Waits until a running verification has paused. No other one starts until this process ends.
+pause_verification() {
+  exec 7>"$VERIFY_LOCK" && { flock 8 && flock --timeout 3600 7; } 8>"$YIELD_LOCK" || fail not-at-rest
+}
 
 disk_size() {
   local disk
@@ -77,31 +119,31 @@ require_undamaged_copy() {
   [ "$verdict" != bad ] || fail both-damaged "$example"
 }
 
-# Verifies now. If a verification is already running, waits for it and prints its result.
-do_verify() {
-  local began kib result lock
-  is_mounted || fail not-active
-  began=$(date +%s)
-  exec {lock}>/run/futago-storage-verify.lock
-  if ! flock -n "$lock"; then
-    flock "$lock"
-    if (($(last_verification_time) >= began)); then
-      last_verification
-      return
-    fi
-  fi
-  is_at_rest || fail not-at-rest
-  run_verification {lock}>&- || exit
+# conclude_verification BEGAN: records and prints the result.
+conclude_verification() {
+  local kib result
   kib=$(out_of_sync_kib) || fail interrupted
   ((kib > 0)) || require_undamaged_copy
   result=$(
     emit verified "$(date +%s)" "$kib"
-    ((kib == 0)) || { journalctl --sync && differing_ranges "$began"; } || emit ranges-unknown
+    ((kib == 0)) || { journalctl --sync && differing_ranges "$1"; } || emit ranges-unknown
   )
-  record_result "$result" || fail not-recorded
+  record "$RESULT_FILE" "$result" || fail not-recorded
+  rm -f "$MOUNT/$POSITION_FILE"
   # On a full root disk this fails, which only repeats the verification the next night.
   record_disk_size
   printf '%s\n' "$result"
+}
+
+# Verifies the whole device now. A repair relies on this result, so nothing is taken over from earlier nights.
+do_verify() {
+  local began
+  is_mounted || fail not-active
+  pause_verification
+  began=$(date +%s)
+  is_at_rest || fail not-at-rest
+  verify_slices 0 || fail interrupted
+  conclude_verification "$began"
 }
 
 # A disk that grew might have been resynchronized wrongly if the drbdmeta wrapper was not installed yet, or was not in
@@ -112,12 +154,18 @@ is_verification_due() {
     [ "$(disk_size)" != "$(<"$VERIFIED_SIZE_FILE")" ]
 }
 
-# Called by "futago apply" and every night, so a verification that was missed or interrupted runs the next night.
+# Called by "futago apply" and every night, so a verification that has paused or was interrupted continues.
 # A cluster that is still being built has no database to verify.
 do_verify_if_due() {
+  local began
   [ -s "$VERIFIED_SIZE_FILE" ] || record_disk_size
   is_mounted && [ -e "$MOUNT/data/PG_VERSION" ] && is_at_rest && is_verification_due || return 0
-  do_verify
+  exec 7>"$VERIFY_LOCK" && flock --nonblock 7 || return 0
+  began=$(date +%s)
+  # The owner learns of a difference at once. The repair then verifies the whole device.
+  if verify_slices "$(saved_position)" "$NIGHTLY_SECONDS" || [ "$(out_of_sync_kib)" != 0 ]; then
+    conclude_verification "$began"
+  fi
 }
 
 # For the alerts: prints the KiB that are known to differ. Prints nothing on the standby node.

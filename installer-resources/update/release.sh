@@ -13,7 +13,7 @@ NEEDED_PACKAGES='^((postgresql|pacemaker|corosync|drbd|fence-agents-).*|crmsh|re
 CIB_FILE=/var/lib/pacemaker/cib/cib.xml
 # The new release's sources and package lists, until the upgrade of this node begins.
 CANDIDATE=/var/cache/futago/release
-SERVICE_VARIABLES=(OLD_RELEASE NEW_RELEASE EXTRA_PACKAGES FENCE_AGENTS NEEDED_PACKAGES CIB_FILE CANDIDATE)
+JOB_VARIABLES=(OLD_RELEASE NEW_RELEASE EXTRA_PACKAGES FENCE_AGENTS NEEDED_PACKAGES CIB_FILE CANDIDATE)
 # For unpacking, two initial RAM disks and the logs.
 SPARE_MIB=500
 
@@ -222,7 +222,7 @@ install_release() {
 do_release_install() {
   require_standby
   wait_for_installation
-  [ -e "$RELEASE_STATE/installed" ] || run_as_service install_release
+  [ -e "$RELEASE_STATE/installed" ] || run_as_job install_release
 }
 
 do_release_reboot_is_due() {

@@ -19,7 +19,7 @@ RUN_DIRECTORY=/run/futago-update
 LOG=/var/log/futago-update.log
 REBOOT_MARK=/run/reboot-required
 BACKUP_PROGRAM=/usr/local/sbin/futago-backup
-UNIT=futago-update.service
+JOB=$RUN_DIRECTORY/job
 # Packages that every process uses or that only a boot loads. Most packages do not ask for a reboot themselves.
 REBOOT_PACKAGES='^(linux-image-|kernel(-core|-uek)?$|linux-firmware$|libc6$|glibc$|systemd$|dbus(-broker)?$|libssl[0-9]'
 REBOOT_PACKAGES+='|openssl-libs$|.*microcode|kmod-drbd|drbd-dkms$)'
@@ -44,7 +44,7 @@ remove_line() {
 }
 
 wait_for_installation() {
-  while systemctl is-active --quiet "$UNIT"; do sleep 1; done
+  await_job "$JOB"
 }
 
 # Reads the output of list_pending.
@@ -172,24 +172,21 @@ require_standby() {
   [[ $(</proc/mounts) != *" $MOUNT "* ]] || fail "$MOUNT is mounted, so this node is not the standby."
 }
 
-# run_as_service FUNCTION: shows its output. Losing the SSH connection cannot interrupt a systemd service.
-run_as_service() {
-  local script=$RUN_DIRECTORY/install.sh size pid
+# run_as_job FUNCTION: shows its output.
+run_as_job() {
+  local script=$RUN_DIRECTORY/install.sh size
   {
     echo 'set -u -o pipefail; shopt -s nullglob; export LC_ALL=C'
     declare -p EXCLUDED STATE_DIRECTORY RELEASE_STATE VERSIONS RUN_DIRECTORY REBOOT_MARK REBOOT_PACKAGES
-    declare -p REJECTED_KERNELS CODENAME CLUSTER_PACKAGES "${SERVICE_VARIABLES[@]}"
+    declare -p REJECTED_KERNELS CODENAME CLUSTER_PACKAGES "${JOB_VARIABLES[@]}"
     declare -f
-    echo "$1 >>$LOG 2>&1 && touch $RUN_DIRECTORY/installed"
+    echo "$1 >>$LOG 2>&1"
   } >"$script" || exit
-  rm -f "$RUN_DIRECTORY/installed"
   touch "$LOG" && size=$(stat -c %s "$LOG") || exit
-  # Daemons that package scripts start must outlive the service.
-  systemd-run --quiet --collect --unit="$UNIT" --property=KillMode=process /bin/bash "$script" || exit
-  pid=$(systemctl show --property=MainPID --value "$UNIT")
-  ((pid == 0)) || tail --pid="$pid" --bytes="+$((size + 1))" --follow "$LOG"
+  start_job "$JOB" /bin/bash "$script" || exit
+  tail --pid="$(<"$JOB/pid")" --sleep-interval=0.2 --bytes="+$((size + 1))" --follow "$LOG"
   wait_for_installation
-  [ -e "$RUN_DIRECTORY/installed" ] || fail "$(tail -c "+$((size + 1))" "$LOG" | grep -Ev '^(pm|dl)status:' | tail -n 12)"
+  has_job_succeeded "$JOB" || fail "$(tail -c "+$((size + 1))" "$LOG" | grep -Ev '^(pm|dl)status:' | tail -n 12)"
 }
 
 # install [KERNEL...]: the arguments are the kernel releases that the peer has rejected.
@@ -199,7 +196,7 @@ do_install() {
   wait_for_installation
   for kernel; do add_line "$REJECTED_KERNELS_FILE" "$kernel" || exit; done
   REJECTED_KERNELS=$(cat "$REJECTED_KERNELS_FILE" 2>/dev/null)
-  run_as_service install_packages
+  run_as_job install_packages
 }
 
 do_reboot_is_due() {

@@ -4,19 +4,6 @@
 
 readonly AS_POSTGRES=(setpriv --reuid postgres --regid postgres --init-groups bash --norc "$self")
 
-# result CODE [VALUE...]: one line for Futago to translate, with tabs between the values.
-result() {
-  local IFS=$'\t'
-  local values=("${@//[[:cntrl:]]/ }")
-  printf 'result: %s\n' "${values[*]}"
-}
-
-# results CODE...: a result for each line of standard input, whose fields have tabs between them.
-results() {
-  local fields
-  while IFS=$'\t' read -r -a fields; do result "$@" "${fields[@]}"; done
-}
-
 # fail_with CODE [VALUE...]
 fail_with() {
   result failed "$@"
@@ -31,16 +18,6 @@ step() {
 
 is_mounted() {
   [[ $(</proc/mounts) == *" $mount "* ]]
-}
-
-free_bytes() {
-  echo $(($(stat -f -c '%a*%S' "$mount")))
-}
-
-# What a job leaves free for the live database: 5 % of the disk, but from 96 MiB to 2 GiB.
-floor_bytes() {
-  local bytes=$(($(stat -f -c '%b*%S' "$mount") / 20)) least=$((96 << 20)) most=$((2 << 30))
-  echo $((bytes < least ? least : bytes > most ? most : bytes))
 }
 
 # Unlike SECONDS and date, the uptime never jumps.

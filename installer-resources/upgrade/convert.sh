@@ -8,27 +8,31 @@ readonly QUICK_FACTS_SQL="${CATALOG_SQL%WITH RECURSIVE chunks*} $SIZES_SQL"
 # Files of the old data directory that are neither data nor configuration.
 readonly NOT_CARRIED_OVER='^(PG_VERSION|postmaster\..*|backup_(label.*|manifest)|tablespace_map.*|current_logfiles|(pg_)?log|core(\..*)?)$'
 
-# private_options DIRECTORY: the owner's configuration stays in effect, except for whatever reaches outside. Without
-# worker processes, the jobs of extensions do not run.
-private_options() {
+# server_arguments DIRECTORY: prints those of private_server_options. The rest of the owner's configuration stays in
+# effect, so that the new version is tested with it.
+server_arguments() {
+  echo "$(version_of "$1") $work $PRIVATE_PORT data_directory=$1"
   # With archive_mode off, the live directory would lose the WAL that is waiting to be archived.
   if [ "$1" != "$data" ]; then
-    printf -- '-c %s ' archive_mode=off
+    echo archive_mode=off
   else
-    printf -- '-c %s ' archive_command=
-    ((old_version < 15)) || printf -- '-c %s ' archive_library=
+    echo archive_command=
+    ((old_version < 15)) || echo archive_library=
   fi
-  printf -- '-c %s ' "data_directory=$1" "unix_socket_directories=$work" listen_addresses= external_pid_file= \
-    autovacuum=off max_worker_processes=0 max_logical_replication_workers=0 synchronous_standby_names= \
-    logging_collector=off log_destination=stderr log_line_prefix= lc_messages=C huge_pages=off shared_buffers=128MB
 }
 
-# start_private_server DIRECTORY
-start_private_server() {
-  : >"$work/server.log"
-  program "$(version_of "$1")" pg_ctl start -s -w -t 86400 -D "$1" -l "$work/server.log" \
-    -o "-p $PRIVATE_PORT $(private_options "$1")" </dev/null >/dev/null 2>&1 ||
-    fail_with start "$(version_of "$1")" "$(grep -aE -m 4 '^(FATAL|PANIC|postgres:)|file "' "$work/server.log")"
+# private_options DIRECTORY
+private_options() {
+  # shellcheck disable=SC2046 # Each word is an argument.
+  private_server_options $(server_arguments "$1")
+}
+
+# start_server DIRECTORY
+start_server() {
+  : >"$work/log"
+  # shellcheck disable=SC2046 # Each word is an argument.
+  start_private_server "${programs_pattern/VERSION/$(version_of "$1")}" "$1" $(server_arguments "$1") >/dev/null 2>&1 ||
+    fail_with start "$(version_of "$1")" "$(grep -aE -m 4 '^(FATAL|PANIC|postgres:)|file "' "$work/log")"
   export PGHOST=$work PGPORT=$PRIVATE_PORT
 }
 
@@ -125,7 +129,7 @@ convert() {
   # The copy goes to the disk while it is compared. Only this first flush would report a write error.
   sync -f "$work" &
   flush=$!
-  start_private_server "$work/new"
+  start_server "$work/new"
   describe new "$QUICK_FACTS_SQL"
   compare_facts
   # The two servers can be linked to different versions of ICU, which sort differently.
@@ -159,7 +163,7 @@ do_stop() {
 do_convert() {
   new_version=$1
   connect_to_live_server
-  start_private_server "$data"
+  start_server "$data"
   describe old "$QUICK_FACTS_SQL"
   stop_server "$data"
   convert "$data"
@@ -188,10 +192,7 @@ do_analyze() {
 
 # Ends the servers and programs of a job, and deletes its files.
 do_clean_up() {
-  local process
-  for process in $(pgrep -u postgres); do
-    [[ $(readlink "/proc/$process/cwd")/ != "$work"/* ]] || kill -KILL "$process"
-  done 2>/dev/null
+  stop_scratch "$work"
   # The agent would take a private server in the live directory for the real one.
   if [ "$(sed -n 4p "$data/postmaster.pid" 2>/dev/null)" = "$PRIVATE_PORT" ]; then
     program "$(version_of "$data")" pg_ctl stop -s -w -t 60 -m fast -D "$data" 2>/dev/null

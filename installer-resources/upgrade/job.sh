@@ -2,26 +2,18 @@
 # shellcheck disable=SC2154 # futago-upgrade.sh and common.sh set the variables.
 # The job that does the long work. It runs as root, detached from the SSH connection.
 
-readonly JOB_LOCK=9 HOLD_LOCK=8 START_SECONDS=600
+readonly HOLD_LOCK=8 START_SECONDS=600
 
 is_running() {
-  [ -e "$status/lock" ] && ! flock --shared --nonblock "$status/lock" true
+  is_job_running "$status"
 }
 
-# start rehearse|upgrade|rollback VERSION: outside of the SSH session, and without the variable by which Futago kills
-# its commands.
+# start rehearse|upgrade|rollback VERSION
 root_start() {
-  local scope=()
   is_mounted || fail_with no-database
   ! is_running || fail_with busy
   rm -rf "$status" && mkdir "$status" && echo "$1" >"$status/mode" || exit
-  [ ! -d /run/systemd/system ] || scope=(systemd-run --scope --quiet --collect)
-  setsid --fork env -i "PATH=$PATH" "${scope[@]}" bash "$self" run "$@" </dev/null >"$status/results" 2>&1
-  for _ in {1..600}; do
-    [ ! -e "$status/pid" ] || return 0
-    sleep 0.1
-  done
-  fail_with interrupted "$(tail -n 5 "$status/results")"
+  start_job "$status" bash "$self" run "$@" </dev/null || fail_with interrupted "$(tail -n 5 "$status/log")"
 }
 
 # Succeeds once the job has ended.
@@ -30,25 +22,25 @@ root_poll() {
 }
 
 root_outcome() {
-  grep -as '^result: ' "$status/results"
-  [ -e "$status/succeeded" ] || fail_with interrupted "$(grep -asv '^result: ' "$status/results" | tail -n 5)"
+  grep -as '^result: ' "$status/log"
+  has_job_succeeded "$status" || fail_with interrupted "$(grep -asv '^result: ' "$status/log" | tail -n 5)"
 }
 
 root_cancel() {
   is_running || return 0
-  touch "$status/canceled" && flock --shared --timeout $((2 * START_SECONDS)) "$status/lock" true
+  touch "$status/canceled" && await_job "$status" $((2 * START_SECONDS))
 }
 
-# supervise VERB [ARGUMENT...]: runs a verb as postgres, and ends it if it endangers the database. It gets none of the
-# locks, because a server that it starts would keep them.
+# supervise VERB [ARGUMENT...]: runs a verb as postgres, and ends it if it endangers the database. It does not get
+# the hold's lock, because a server that it starts would keep that.
 supervise() {
   local worker floor reason=
-  floor=$(floor_bytes)
-  "${AS_POSTGRES[@]}" "$@" 8>&- 9>&- &
+  floor=$(floor_bytes "$mount")
+  "${AS_POSTGRES[@]}" "$@" 8>&- &
   worker=$!
   while [ -z "$reason" ] && kill -0 "$worker" 2>/dev/null; do
     sleep 0.2
-    is_mounted && (($(free_bytes) < floor)) && reason=disk-full
+    is_mounted && (($(free_bytes "$mount") < floor)) && reason=disk-full
     is_mounted || reason=no-database
     [ ! -e "$status/canceled" ] || reason=canceled
   done
@@ -60,7 +52,7 @@ supervise() {
 }
 
 clean_up() {
-  ! is_mounted || "${AS_POSTGRES[@]}" clean_up 8>&- 9>&-
+  ! is_mounted || "${AS_POSTGRES[@]}" clean_up 8>&-
 }
 
 # stop_live_server [MODE]: tells Pacemaker's agent that the server is stopped on purpose; see agent/upgrade.sh.
@@ -94,7 +86,7 @@ switch_to() {
 job_rehearse() {
   rm -f "$upgrade/rehearsed"
   supervise rehearse "$1"
-  printf '%s\t%s\n' "$1" "$(sed -n 's/^result: rehearsed\t//p' "$status/results")" >"$upgrade/rehearsed"
+  printf '%s\t%s\n' "$1" "$(sed -n 's/^result: rehearsed\t//p' "$status/log")" >"$upgrade/rehearsed"
 }
 
 job_upgrade() {
@@ -123,13 +115,12 @@ end_job() {
   clean_up
   [ -z "$stopped_at" ] || resume_live_server
   [ ! -e "$status/switched" ] || [ ! -e "$upgrade/undone" ] || fail_with undone "$(<"$upgrade/undone")"
-  [ ! -e "$status/switched" ] || [ ! -x "$backup_program" ] || timeout 300 "$backup_program" follow_upgrade 9>&- >/dev/null 2>&1
-  ((outcome != 0)) || touch "$status/succeeded"
+  [ ! -e "$status/switched" ] || [ ! -x "$backup_program" ] || timeout 300 "$backup_program" follow_upgrade >/dev/null 2>&1
+  exit "$outcome"
 }
 
 root_run() {
   stopped_at=
-  exec 9>"$status/lock" && flock --timeout 10 "$JOB_LOCK" && echo $$ >"$status/pid" || exit
   install -d -m 755 "$upgrade" && install -d -m 700 -o postgres -g postgres "$work" || exit
   trap end_job EXIT
   clean_up

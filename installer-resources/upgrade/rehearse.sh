@@ -42,7 +42,7 @@ do_rehearse() {
   create_new_directory
   sql CHECKPOINT || fail_with no-database
   timed copy_live_server
-  start_private_server "$work/copy"
+  start_server "$work/copy"
   describe old "$ALL_SCHEMAS_SQL $ROWS_SQL $CATALOG_SQL"
   mv "$work/old.facts" "$work/old.rows"
   timed describe old "$QUICK_FACTS_SQL"
@@ -51,7 +51,7 @@ do_rehearse() {
   # The upgrade stops and starts each version once more.
   for _ in old new; do
     timed stop_server "$work/new"
-    timed start_private_server "$work/new"
+    timed start_server "$work/new"
   done
   mv "$work/old.rows" "$work/old.facts"
   describe new "$ALL_SCHEMAS_SQL $ROWS_SQL $CATALOG_SQL"

@@ -85,9 +85,9 @@ rejected_settings() {
 
 space_obstacle() {
   local needed free
-  needed=$(($(bytes_in "$data") * 11 / 10 + OVERHEAD_BYTES + $(floor_bytes)))
+  needed=$(($(bytes_in "$data") * 11 / 10 + OVERHEAD_BYTES + $(floor_bytes "$mount")))
   # The next job deletes what an interrupted one has left.
-  free=$(($(free_bytes) + $(bytes_in "$work") + $(bytes_in "$upgrade/next")))
+  free=$(($(free_bytes "$mount") + $(bytes_in "$work") + $(bytes_in "$upgrade/next")))
   ((free >= needed)) || result obstacle space "$needed" "$free"
 }
 
@@ -131,7 +131,7 @@ do_collations() {
   local icu=false
   connect_to_live_server
   [[ $(program "$old_version" postgres --version) != *pgdg* ]] || icu=true
-  result free "$(($(free_bytes) - $(floor_bytes)))"
+  result free "$(room_bytes "$mount")"
   sql "SELECT datname FROM pg_database WHERE NOT datallowconn AND datname <> 'template0'" | results closed &&
     for_each_database describe_collated_indexes "$icu" && echo end
 }

@@ -14,8 +14,7 @@ export PATH=$PATH:/usr/sbin:/sbin
 
 sync() { :; }
 systemctl() { [ "$1" != is-active ] && echo 0; }
-systemd-run() { /bin/bash "${@: -1}"; }
-export -f sync systemctl systemd-run
+export -f sync systemctl
 
 verb() {
   bash -s -- "$@" <<<"$script"

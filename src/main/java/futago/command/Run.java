@@ -28,6 +28,9 @@ public record Run(
     int attempts,
     Optional<Brief> brief)
     implements Action {
+  /// The timeout of work that grows with the data.
+  public static final Duration NO_DEADLINE = Duration.ofDays(365);
+
   private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
   private static final int FETCH_ATTEMPTS = 4;
 

@@ -10,7 +10,7 @@ import java.time.Duration;
 /// @param probe the command to poll until it succeeds
 /// @param timeout the timeout
 /// @param pause the maximum interval between polls, unless the node responds slowly
-/// @param stallLimit how long the percentage in the probe's output may stay the same, or be absent
+/// @param stallLimit how long the progress in the probe's output may stay the same, or be absent
 public record WaitFor(
     Message what, Run probe, Duration timeout, Duration pause, Duration stallLimit)
     implements Action {
@@ -24,6 +24,12 @@ public record WaitFor(
   /// Creates a wait that backs off to one poll per second.
   public static WaitFor until(Message what, Run probe, Duration timeout) {
     return new WaitFor(what, probe, timeout, Duration.ofSeconds(1));
+  }
+
+  /// Creates a wait for a resynchronization, which fails only when that stops progressing. A reboot
+  /// of the standby takes less than the limit.
+  public static WaitFor untilSynchronized(Message what, Run probe) {
+    return until(what, probe, Run.NO_DEADLINE).withStallLimit(Duration.ofMinutes(10));
   }
 
   /// Returns this wait for a probe whose output shows the progress of a long operation.

@@ -27,6 +27,7 @@ record ConditionWaiter(RunContext context) {
     Duration advancedAt = Duration.ZERO;
     Optional<CommandResult> last = Optional.empty();
     Optional<Completion> lastProgress = Optional.empty();
+    Optional<String> lastPosition = Optional.empty();
     Optional<Message> lastHolder = Optional.empty();
     for (int attempt = 1; ; attempt++) {
       if (stop.getAsBoolean()) {
@@ -44,11 +45,13 @@ record ConditionWaiter(RunContext context) {
       }
       Optional<Completion> progress =
           polled.map(CommandResult::output).flatMap(ProgressReader::read);
+      Optional<String> position =
+          polled.map(CommandResult::output).flatMap(ProgressReader::position);
+      if (position.isPresent() && !position.equals(lastPosition)) {
+        lastPosition = position;
+        advancedAt = elapsed;
+      }
       if (progress.isPresent() && !progress.equals(lastProgress)) {
-        // The estimate of the remaining time also changes during a stall.
-        if (!progress.map(Completion::percent).equals(lastProgress.map(Completion::percent))) {
-          advancedAt = elapsed;
-        }
         lastProgress = progress;
         reportProgress(step, node, progress.get());
       }

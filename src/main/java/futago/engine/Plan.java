@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -88,14 +89,18 @@ public record Plan(
     return stages.stream().anyMatch(each -> each.name().equals(stage));
   }
 
-  /// Returns a copy without the given stage.
+  /// Returns a copy without the given stage, and without those of its steps that come later.
   public Plan without(String stage) {
-    return new Plan(
-        spec,
-        act,
-        stages.stream().filter(each -> !each.name().equals(stage)).toList(),
-        nodes,
-        operation);
+    var others = new ArrayList<Stage>();
+    for (Stage each : stages) {
+      if (!each.name().equals(stage)) {
+        others.add(
+            new Stage(
+                each.name(),
+                each.steps().stream().filter(step -> !step.id().stage().equals(stage)).toList()));
+      }
+    }
+    return new Plan(spec, act, others, nodes, operation);
   }
 
   /// Returns the plan's nodes, plus the witness if any step involves it.

@@ -18,6 +18,9 @@ final class ProgressReader {
   /// Matches `progress:PERCENT`, which any of Futago's node programs can print.
   private static final Pattern OWN = Pattern.compile("progress:(\\d+)");
 
+  /// Matches `(516/1024)M` in `/proc/drbd`.
+  private static final Pattern REMAINING = Pattern.compile("% \\(\\d+/\\d+\\)[KM]");
+
   private ProgressReader() {}
 
   /// Whether a line is machine-readable progress that need not be displayed.
@@ -44,5 +47,13 @@ final class ProgressReader {
 
   private static double percent(Matcher matcher) {
     return Math.clamp(Double.parseDouble(matcher.group(1)), 0, 100);
+  }
+
+  /// Returns a text that changes whenever the work advances. On a large disk, DRBD's percentage can
+  /// stay the same for many minutes, and its estimate of the time also changes during a stall.
+  static Optional<String> position(String text) {
+    Matcher remaining = REMAINING.matcher(text);
+    return read(text)
+        .map(progress -> progress.percent() + (remaining.find() ? remaining.group() : ""));
   }
 }

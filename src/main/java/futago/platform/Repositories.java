@@ -1,6 +1,7 @@
 package futago.platform;
 
 import java.util.List;
+import java.util.Optional;
 
 /// Platform trait: the package repositories to configure on Enterprise Linux.
 ///
@@ -26,6 +27,14 @@ public record Repositories(
   public String pgdgPackages(String version) {
     return "https://download.postgresql.org/pub/repos/yum/%s/redhat/rhel-%d-x86_64/"
         .formatted(version, major);
+  }
+
+  /// Returns the URL to which PGDG moves a version after its end of life; empty for a later one.
+  public Optional<String> pgdgArchive(String version) {
+    return Optional.of(
+            "https://yum-archive.postgresql.org/%s/redhat/rhel-%d-x86_64/"
+                .formatted(version, major))
+        .filter(_ -> Double.parseDouble(version) <= 14);
   }
 
   /// Returns the URL of the ELRepo repository.

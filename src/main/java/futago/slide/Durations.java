@@ -1,5 +1,6 @@
 package futago.slide;
 
+import futago.command.Run;
 import futago.text.Message;
 import futago.text.Texts;
 import java.time.Duration;
@@ -23,6 +24,14 @@ public final class Durations {
       return pair(texts, "slide.minutes", seconds / 60, "slide.seconds", seconds % 60);
     }
     return pair(texts, "slide.hours", seconds / 3600, "slide.minutes", seconds % 3600 / 60);
+  }
+
+  /// Formats how long a wait can last.
+  public static String formatLimit(Duration timeout, Texts texts) {
+    return texts.format(
+        timeout.equals(Run.NO_DEADLINE)
+            ? Message.of("slide.wait.progress")
+            : Message.of("slide.wait.at-most", format(timeout, texts)));
   }
 
   private static String pair(Texts texts, String key, long value, String restKey, long rest) {

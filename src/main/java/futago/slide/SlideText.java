@@ -89,7 +89,8 @@ public record SlideText(Texts texts, boolean fullScripts) {
       }
       case SlideLine.Wait wait -> {
         out.add(
-            indent + format("slide.wait", wait.what(), Durations.format(wait.timeout(), texts)));
+            indent
+                + format("slide.wait", wait.what(), Durations.formatLimit(wait.timeout(), texts)));
         add(wait.poll(), indent + DEEPER, out);
       }
       case SlideLine.Condition condition -> {

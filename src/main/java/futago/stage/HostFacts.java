@@ -2,7 +2,9 @@ package futago.stage;
 
 import futago.command.Facts;
 import futago.command.Probe;
+import futago.platform.DiskProgram;
 import futago.spec.ClusterSpec;
+import futago.spec.DiskSpec;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
 /// @param acceptsMd5 whether the client rules accept MD5 passwords, as they do after an import of
 ///   roles that have them
 /// @param watchdogSeconds the timeout of the watchdog, if Futago has set one up
+/// @param diskBytes the size of the smaller data disk
 public record HostFacts(
     Map<String, String> fullNames,
     Optional<Long> memoryMiB,
@@ -31,7 +34,8 @@ public record HostFacts(
     Optional<Replacement> replacement,
     Map<String, Integer> drbdNodeIds,
     boolean acceptsMd5,
-    Optional<Integer> watchdogSeconds) {
+    Optional<Integer> watchdogSeconds,
+    Optional<Long> diskBytes) {
   public static final HostFacts UNKNOWN =
       new HostFacts(Map.of(), Optional.empty(), false, AppliedSpec.NONE);
 
@@ -79,10 +83,11 @@ public record HostFacts(
         Optional.empty(),
         Map.of(),
         false,
+        Optional.empty(),
         Optional.empty());
   }
 
-  /// Reads the answers to [#PROBES].
+  /// Reads the answers to [#PROBES] and [#diskSize].
   ///
   /// @param facts the probe results by node name
   /// @param active the name of the node that has the data
@@ -110,7 +115,28 @@ public record HostFacts(
         facts.values().stream()
             .filter(answers -> answers.yes(WATCHDOG))
             .map(answers -> Integer.valueOf(answers.text(WATCHDOG)))
-            .findFirst());
+            .findFirst(),
+        diskBytes(spec, facts));
+  }
+
+  /// Prints nothing for a disk that is missing or has failed, which a later step reports.
+  public static Probe diskSize(DiskSpec disk) {
+    return Probe.text(
+        "data-disk-bytes",
+        "\\d{0,18}",
+        disk instanceof DiskSpec.Image image
+            ? "echo " + ((long) image.sizeMiB() << 20)
+            : "(%sblockdev --getsize64 %s) 2>/dev/null; exit 0"
+                .formatted(DiskProgram.locate(disk.backing()), DiskProgram.LOCATED));
+  }
+
+  private static Optional<Long> diskBytes(ClusterSpec spec, Map<String, Facts> facts) {
+    return spec.nodes().stream()
+        .map(node -> facts.get(node.name()).text(diskSize(spec.diskOf(node))))
+        .filter(bytes -> !bytes.isEmpty())
+        .map(Long::valueOf)
+        .filter(bytes -> bytes > 0)
+        .min(Comparator.naturalOrder());
   }
 
   private static Map<String, Integer> drbdNodeIds(Map<String, Facts> facts, String active) {

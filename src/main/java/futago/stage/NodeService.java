@@ -1,9 +1,11 @@
 package futago.stage;
 
 import futago.command.Action;
+import futago.command.FileMode;
 import futago.command.FileScripts;
 import futago.command.Probe;
 import futago.command.Run;
+import futago.command.WriteFile;
 import futago.platform.Services;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,5 +64,21 @@ public record NodeService(PlanInput input, String name, String directory, List<S
 
   private ServiceConfigDigest started() {
     return new ServiceConfigDigest(name, paths);
+  }
+
+  public static String launcherPath(String name) {
+    return "/usr/local/sbin/" + name;
+  }
+
+  /// Returns the executable that systemd starts. Under SELinux, a service that starts a shell runs
+  /// as `initrc_t`, whose watchdog messages older policies block.
+  public static WriteFile launcher(String name, String program) {
+    String text =
+        """
+        #!/bin/sh
+        # Written by Futago, the same on both nodes. To undo: futago remove.
+        exec /bin/bash %s "$@"
+        """;
+    return WriteFile.text(launcherPath(name), text.formatted(program)).with(FileMode.EXECUTABLE);
   }
 }

@@ -136,6 +136,12 @@ public record PlanInput(
     return !hosts.hasDatabase() && !fenced && hosts.applied().fields().isEmpty();
   }
 
+  /// Whether packages come from the PostgreSQL project. Ubuntu 22.04's own pgBackRest is too old.
+  public boolean usesPgdg() {
+    return !spec.postgresql().version().equals(platform.distributionPostgresql())
+        || (spec.backup().isPresent() && platform.codename().equals("jammy"));
+  }
+
   /// Whether Futago also sets up the witness host.
   public boolean setsUpWitness() {
     return spec.witness().flatMap(WitnessSpec::host).isPresent();

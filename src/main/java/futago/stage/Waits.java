@@ -11,9 +11,6 @@ public final class Waits {
   /// respond.
   private static final Duration ONLINE = Duration.ofMinutes(5);
 
-  /// A standby that was switched off might never reconnect, and a reboot takes less than this.
-  private static final Duration STALLED_SYNC = Duration.ofMinutes(10);
-
   private Waits() {}
 
   /// Waits until `crm_mon` shows both nodes online.
@@ -31,13 +28,11 @@ public final class Waits {
 
   /// Waits until both disks are UpToDate. Prints DRBD's status, which includes the synchronization
   /// percentage.
-  public static WaitFor upToDateOnBoth(PlanInput input, Duration timeout) {
-    return WaitFor.until(
-            Message.of("stage.wait.up-to-date"),
-            Run.script(
-                "%s; drbdadm dstate %s | grep -q '^UpToDate/UpToDate'"
-                    .formatted(input.platform().drbd().status(), input.spec().drbd().resource())),
-            timeout)
-        .withStallLimit(STALLED_SYNC);
+  public static WaitFor upToDateOnBoth(PlanInput input) {
+    return WaitFor.untilSynchronized(
+        Message.of("stage.wait.up-to-date"),
+        Run.script(
+            "%s; drbdadm dstate %s | grep -q '^UpToDate/UpToDate'"
+                .formatted(input.platform().drbd().status(), input.spec().drbd().resource())));
   }
 }

@@ -31,6 +31,9 @@ import futago.spec.IpFamily;
 import futago.spec.PlatformName;
 import futago.spec.SpecReader;
 import futago.spec.SpecWriter;
+import futago.stage.AlertInput;
+import futago.stage.AppliedSpec;
+import futago.stage.HostFacts;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.TalkFixture;
@@ -53,6 +56,19 @@ final class Futago implements Contender {
   private static final String GUARD = "/usr/local/lib/futago-guard";
   private static final String AGENT = "/usr/lib/ocf/resource.d/linbit/drbd";
 
+  /// The size of the disk decides `max_wal_size`, and so the time for crash recovery.
+  private static final HostFacts OFFICE_HOSTS =
+      new HostFacts(
+          Map.of(),
+          Optional.empty(),
+          false,
+          AppliedSpec.NONE,
+          Optional.empty(),
+          Map.of(),
+          false,
+          Optional.empty(),
+          Optional.of(2L << 40));
+
   private final TwoHosts hosts;
   private final ClusterSpec spec;
   private final PlanInput input;
@@ -69,7 +85,12 @@ final class Futago implements Contender {
             spec,
             spec.act(),
             Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
-            PlanInput.Secrets.fresh(Secret.of(Outages.PASSWORD)));
+            PlanInput.Secrets.fresh(Secret.of(Outages.PASSWORD)),
+            false,
+            false,
+            false,
+            AlertInput.placeholder(spec),
+            OFFICE_HOSTS);
   }
 
   /// The recommended setup, with the witness on the switch.

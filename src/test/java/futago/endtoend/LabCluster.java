@@ -47,6 +47,10 @@ final class LabCluster {
 
   /// @param name the lab name
   LabCluster(String name) throws Exception {
+    this(name, LabSettings.defaults(name).dataDiskMiB());
+  }
+
+  LabCluster(String name, int diskMiB) throws Exception {
     Suite suite =
         Suite.valueOf(
             System.getProperty("futago.lab.suite", "bookworm").toUpperCase(java.util.Locale.ROOT));
@@ -56,7 +60,21 @@ final class LabCluster {
     Consumer<Message> said = message -> log("lab: " + message.key() + " " + message.arguments());
     // An existing lab might use a different network, so keep its settings.
     Lab there = Lab.named(name, home, said);
-    lab = there.settings().equals(fresh) ? Lab.of(fresh.withSuite(suite), home, said) : there;
+    lab =
+        there.settings().equals(fresh)
+            ? Lab.of(
+                new LabSettings(
+                    name,
+                    suite,
+                    fresh.nodeNames(),
+                    fresh.network(),
+                    fresh.memoryMiB(),
+                    diskMiB,
+                    fresh.mirror(),
+                    fresh.machine()),
+                home,
+                said)
+            : there;
   }
 
   Lab lab() {

@@ -199,7 +199,13 @@ class LifecycleLabTest {
     CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
     assertThat(client.rowHashes()).noneMatch(line -> line.startsWith("app.film_actor|"));
 
-    CLUSTER.succeeds("restore", "--table", "film_actor", "--to", beforeTheMistake);
+    SmallSystemDisks.during(
+        CLUSTER,
+        () -> {
+          CLUSTER.succeeds("restore", "--table", "film_actor", "--to", beforeTheMistake);
+          assertThat(CLUSTER.succeeds("drill", "restore")).contains("active node runs it");
+        });
+    assertThat(machines.run(active, "cat /var/lib/futago-backup/proof-*")).startsWith("proven");
 
     application.assertHealthyAndComplete();
     assertThat(client.serverStartTime()).isEqualTo(serverStart);

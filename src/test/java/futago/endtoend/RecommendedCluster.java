@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// application writes to it. If an older release has built it, `apply` upgrades it first.
 final class RecommendedCluster extends LabFixture {
   /// The data disks start at this size, which leaves room to grow.
-  static final int DISK_MIB = 512;
+  static final int DISK_MIB = 896;
 
   static final Map<String, String> SECRETS =
       Map.of(

@@ -8,6 +8,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests health verdicts and repairs that the fault matrix does not cover, on a [FaultLab].
 @Tag("faults")
@@ -60,8 +62,14 @@ class VerdictLabTest {
     }
   }
 
-  @Test
-  void theLosingSideOfASplitBrainIsSaved() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theLosingSideOfASplitBrainIsSaved(boolean fitsTheSystemDisk) throws Exception {
+    if (!fitsTheSystemDisk) {
+      cluster.runOrFail(
+          standby, "mount --mkdir -t tmpfs -o size=118m none /var/lib/futago-split-brain");
+    }
+
     cluster.runOnBothOrFail(
         PacketDrops.begin(
             "ip_proto udp", "ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788"));
@@ -80,7 +88,10 @@ class VerdictLabTest {
 
     futago("repair", "--discard", standby, "--save", "--wait", "5m");
 
-    assertThat(cluster.on(standby, "zcat /var/lib/futago-split-brain/*.sql.gz"))
+    assertThat(
+            fitsTheSystemDisk
+                ? cluster.on(standby, "zcat /var/lib/futago-split-brain/*.sql.gz")
+                : cluster.on(active, "zcat /mnt/pgsql-data/futago-split-brain/*.sql.gz"))
         .contains("only_on_" + standby, "4711");
     assertThat(
             inspector.sql(

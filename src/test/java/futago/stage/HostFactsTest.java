@@ -20,6 +20,8 @@ class HostFactsTest {
             new Answer(0, memoryKiB),
             "full-names",
             new Answer(0, names),
+            "data-disk-bytes",
+            new Answer(0, ""),
             "watchdog-timeout",
             new Answer(1, ""),
             "applied-spec",

@@ -43,7 +43,8 @@ public class WatchdogPlanTest {
             Optional.empty(),
             Map.of(),
             false,
-            watchdogSeconds);
+            watchdogSeconds,
+            Optional.empty());
     return new PlanInput(
         fresh.spec(),
         fresh.act(),

@@ -49,5 +49,6 @@ final class HostNotices {
               platform.title(),
               platform.distributionPostgresql()));
     }
+    site.initialSyncNotice().ifPresent(notice -> cli.out(cli.texts().format(notice)));
   }
 }

@@ -65,6 +65,16 @@ public final class BackupFindings {
     if (findings.isEmpty()) {
       backups.now().flatMap(now -> overdue(backups, now)).ifPresent(findings::add);
     }
+    backups
+        .space()
+        .tightDataDisk()
+        .map(
+            room ->
+                Finding.of(
+                    "backups.tight",
+                    StorageMessages.size(backups.space().copyBytes()),
+                    StorageMessages.size(room)))
+        .ifPresent(findings::add);
     return findings;
   }
 

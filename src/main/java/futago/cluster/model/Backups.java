@@ -47,7 +47,20 @@ public record Backups(
     List<String> foreign,
     List<String> corrupt,
     List<String> unlogged,
-    Optional<CorruptCopy> corruptCopy) {
+    Optional<CorruptCopy> corruptCopy,
+    Space space) {
+
+  /// The room for a temporary copy, in bytes.
+  ///
+  /// @param copyBytes what a copy of the last backup needs; 0 if that is unknown
+  /// @param systemDisks the room on each node that has reported it
+  /// @param tightDataDisk the room on the data disk, if such a copy will soon not fit there
+  public record Space(long copyBytes, Map<String, Long> systemDisks, Optional<Long> tightDataDisk) {
+    public boolean exceedsSystemDisk(String node) {
+      return systemDisks.getOrDefault(node, Long.MAX_VALUE) <= copyBytes;
+    }
+  }
+
   /// One backup.
   ///
   /// @param bytes the size of the database

@@ -28,7 +28,7 @@ public final class BackupStatusQuery {
   private static final Probe PROBE =
       Probe.unchecked(
           "backups",
-          "if [ -e %1$s ]; then %1$s state; else echo %2$s; fi"
+          "if [ -e %1$s ]; then %1$s state room; else echo %2$s; fi"
               .formatted(BackupProgram.PATH, ABSENT));
 
   /// Matches every line that `futago-backup state` can print; `#` stands for a timestamp.
@@ -38,7 +38,8 @@ public final class BackupStatusQuery {
                   + " (dropped|missed|parted|restored|upgraded)|backup [0-9A-Z_-]+ # # \\d{1,18}"
                   + " \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+"
                   + " .+|(replaced|copy|newest|made|foreign|corrupt) \\S+|unlogged"
-                  + " .+|read-only|end|corrupt-copy corrupt-[0-9a-f]{8} [0-9A-Za-z_-]+ \\S+ .+|")
+                  + " .+|(room|copy-size|tight) \\d{1,18}|ample|read-only|end|corrupt-copy"
+                  + " corrupt-[0-9a-f]{8} [0-9A-Za-z_-]+ \\S+ .+|")
               .replace("#", "\\d{1,11}"));
 
   private static final DateTimeFormatter TARGET =
@@ -127,7 +128,18 @@ public final class BackupStatusQuery {
         kind(activeLines, "foreign").map(Line::rest).toList(),
         kind(activeLines, "corrupt").map(Line::rest).toList(),
         kind(activeLines, "unlogged").map(Line::rest).toList(),
-        kind(activeLines, "corrupt-copy").findFirst().flatMap(BackupStatusQuery::corruptCopy));
+        kind(activeLines, "corrupt-copy").findFirst().flatMap(BackupStatusQuery::corruptCopy),
+        space(all));
+  }
+
+  private static Backups.Space space(List<Line> lines) {
+    return new Backups.Space(
+        kind(lines, "copy-size").mapToLong(line -> line.number(1)).max().orElse(0),
+        kind(lines, "room")
+            .collect(
+                Collectors.toMap(
+                    Line::node, line -> line.number(1), Math::min, LinkedHashMap::new)),
+        kind(lines, "tight").map(line -> line.number(1)).findFirst());
   }
 
   private static Optional<CorruptCopy> corruptCopy(Line line) {

@@ -25,9 +25,6 @@ import java.util.Map;
 /// @param spec the cluster
 /// @param platform the platform of its nodes
 public record ActionCommands(ClusterSpec spec, Platform platform) {
-  /// Directory for dumps of the discarded side of a split brain. `remove` does not delete it.
-  static final String SPLIT_BRAIN_DUMPS = "/var/lib/futago-split-brain";
-
   /// Timeout for a switchover, which took 35 s on emulated machines.
   static final Duration MOVE_TIMEOUT = Duration.ofMinutes(5);
 
@@ -41,9 +38,6 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
   private static final Duration START = Duration.ofMinutes(5);
 
   private static final Duration SERVE = Duration.ofMinutes(10);
-
-  /// A full resync of one terabyte takes 7 hours at the 40 MB/s from the slides.
-  private static final Duration RESYNC = Duration.ofDays(1);
 
   private static final String NOT_CONNECTED =
       "cs:(WF|Unconnected)|connection:(Connecting|Unconnected)|replication:(WF|Off)";
@@ -82,23 +76,6 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
             "-c",
             "CHECKPOINT")
         .alsoSucceedingWith(SU_OR_STATEMENT_FAILED, PSQL_CONNECTION_FAILED);
-  }
-
-  /// Dumps the databases of a disconnected Secondary into [#SPLIT_BRAIN_DUMPS].
-  Run saveSide() {
-    return Run.asRoot(
-            "bash",
-            "-c",
-            Template.render("scripts/save-side.sh", Map.of("superuser", Superuser.functions())),
-            "futago",
-            resource(),
-            spec.drbd().mount(),
-            platform.postgresqlPrograms(spec.postgresql().version()),
-            SPLIT_BRAIN_DUMPS)
-        .within(RESYNC)
-        .withBrief(
-            Message.of("cluster.brief.save"),
-            "pg_dumpall | gzip >" + SPLIT_BRAIN_DUMPS + "/NODE-TIME.sql.gz");
   }
 
   /// Moves the resource group to a node and waits until it runs there.
@@ -178,37 +155,34 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
 
   /// Waits until DRBD is connected or has refused the connection.
   public WaitFor connected() {
-    return waitFor("cluster.wait.connected", "cstate", NOT_CONNECTED, CONNECT);
+    return WaitFor.until(
+        Message.of("cluster.wait.connected"), hasLeft("cstate", NOT_CONNECTED), CONNECT);
   }
 
   /// Waits until both disks are UpToDate or DRBD has disconnected, and prints the resync progress.
   public WaitFor resynced() {
-    return waitFor(
-        "cluster.wait.synchronised",
-        "dstate",
-        NOT_CONNECTED
-            + "|ds:.*(Inconsistent|Outdated|DUnknown)|disk:(Inconsistent|Outdated|DUnknown)",
-        RESYNC);
+    return WaitFor.untilSynchronized(
+        Message.of("cluster.wait.synchronised"),
+        hasLeft(
+            "dstate",
+            NOT_CONNECTED
+                + "|ds:.*(Inconsistent|Outdated|DUnknown)|disk:(Inconsistent|Outdated|DUnknown)"));
   }
 
-  /// Waits until the DRBD device leaves the given states.
+  /// Succeeds once the DRBD device has left the given states.
   ///
   /// @param subcommand the `drbdadm` subcommand that is displayed to the user as the equivalent
   /// @param pendingStates a regular expression that matches the device status (`/proc/drbd`, or
   ///   `drbdsetup` on DRBD 9) for as long as the wait must continue
-  private WaitFor waitFor(String what, String subcommand, String pendingStates, Duration deadline) {
-    return WaitFor.until(
-        Message.of(what),
-        // Prints the status as one line. StandAlone ends the wait, because DRBD does not leave that
-        // state automatically.
-        Run.script(
-                Template.render("scripts/drbd-wait.sh", Map.of()),
-                Integer.toString(spec.drbd().minor()),
-                pendingStates,
-                resource())
-            .withBrief(
-                Message.of("cluster.brief.replication"),
-                "drbdadm " + subcommand + " " + resource()),
-        deadline);
+  private Run hasLeft(String subcommand, String pendingStates) {
+    // Prints the status as one line. StandAlone ends the wait, because DRBD does not leave that
+    // state automatically.
+    return Run.script(
+            Template.render("scripts/drbd-wait.sh", Map.of()),
+            Integer.toString(spec.drbd().minor()),
+            pendingStates,
+            resource())
+        .withBrief(
+            Message.of("cluster.brief.replication"), "drbdadm " + subcommand + " " + resource());
   }
 }

@@ -15,6 +15,7 @@ import futago.operation.action.ActionRequest.Reconnect;
 import futago.operation.action.ActionRequest.Repair;
 import futago.operation.action.PlannedAction.Work;
 import futago.platform.program.RollbackProgram;
+import futago.spec.NodeSpec;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +115,7 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
       requireMovable(victim, survivor);
       work.add(new Work("move", victim, List.of(commands.move(status.service(), survivor))));
     }
-    work.add(new Work("discard", victim, discard(lost, request.save())));
+    work.addAll(discard(request, lost, survivor));
     work.add(new Work("resync", survivor, accept(kept)));
     Message expectation =
         Message.of(
@@ -122,8 +123,7 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     return new PlannedAction(
         request,
         request.save()
-            ? Message.of(
-                "cluster.expect.save", victim, ActionCommands.SPLIT_BRAIN_DUMPS, expectation)
+            ? Message.of("cluster.expect.save", victim, SaveProgram.DIRECTORY, expectation)
             : expectation,
         work,
         moves ? Optional.of(survivor) : status.groupOn());
@@ -143,7 +143,8 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
   /// Returns the commands that discard the victim's changes. DRBD refuses to discard the data of a
   /// Primary or to demote a mounted device, so nothing is lost if the database has started there in
   /// the meantime.
-  private List<Action> discard(DrbdDevice victim, boolean save) {
+  private List<Work> discard(Repair request, DrbdDevice victim, String survivor) {
+    var work = new ArrayList<Work>();
     var here = new ArrayList<Action>();
     if (victim.connection() != DrbdConnection.STAND_ALONE) {
       // Soon after the network returns, DRBD detects the split brain and disconnects by itself. If
@@ -151,8 +152,17 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
       here.add(commands.drbdadm("disconnect").alsoSucceedingWith(REJECTED_BY_KERNEL));
     }
     here.add(commands.drbdadm("secondary"));
-    if (save) {
-      here.add(commands.saveSide());
+    if (request.save()) {
+      NodeSpec node =
+          commands.spec().nodes().stream()
+              .filter(each -> each.name().equals(request.victim()))
+              .findFirst()
+              .orElseThrow();
+      var program = new SaveProgram(commands.spec(), commands.programs(), node);
+      here.add(program.save());
+      work.add(new Work("save", request.victim(), here));
+      work.add(new Work("receive", survivor, List.of(program.receive())));
+      here = new ArrayList<>(List.of(program.confirm()));
     }
     if (status.hasRollbackConflict()) {
       // DRBD's bitmaps lack the forgotten writes, so the entire disk must be copied.
@@ -161,7 +171,8 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     } else {
       here.add(commands.drbdadm("connect", "--discard-my-data"));
     }
-    return here;
+    work.add(new Work("discard", request.victim(), here));
+    return work;
   }
 
   private List<Action> accept(DrbdDevice survivor) {

@@ -25,7 +25,9 @@ public record RestoreCopy(RestorePoint target, String database) implements Backu
       return state.unreachable(target);
     }
     String standby = state.spec().peerOf(state.active()).name();
-    boolean onStandby = state.backups().clocks().containsKey(standby);
+    boolean onStandby =
+        state.backups().clocks().containsKey(standby)
+            && !state.backups().space().exceedsSystemDisk(standby);
     Message instructions =
         Message.of(
             "backups.copy.query",

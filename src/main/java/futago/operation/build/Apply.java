@@ -39,6 +39,13 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
 
   /// Makes the proposal for hosts that have just been inspected.
   public Proposal.Ready propose(Site site) throws RemoteException, InterruptedException {
+    Proposal.Ready ready = proposeSteps(site);
+    return site.initialSyncNotice()
+        .map(notice -> ready.concluding(() -> List.of(notice)))
+        .orElse(ready);
+  }
+
+  private Proposal.Ready proposeSteps(Site site) throws RemoteException, InterruptedException {
     Plan plan =
         site.withAlerts(secrets.alerts())
             .installation(secrets.postgres(), secrets.fenceDevices(), secrets.backups());

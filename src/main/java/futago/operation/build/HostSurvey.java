@@ -138,6 +138,7 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
             Stream.of(mounted(spec), CommonProbes.resources(), database(spec)),
             secrets(spec, node),
             HostFacts.PROBES.stream(),
+            Stream.of(HostFacts.diskSize(spec.diskOf(node))),
             spec.postgresql().access().owner().map(_ -> Access.probe(spec)).stream(),
             Detection.probes().stream())
         .flatMap(each -> each)

@@ -28,6 +28,7 @@ import futago.stage.postgresql.PostgresqlSteps;
 import futago.stage.verify.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Builds the installation plan, with seven stages in the order of the 2014 talk, and the uninstall
 /// plan. Each stage's class lists the order of its steps at the top. From DRBD on, the stages are
@@ -47,14 +48,23 @@ public final class Plans {
   /// or removed.
   public static Plan installation(PlanInput input, BackupInput backups) {
     var stages = new ArrayList<>(coreStages(input));
+    var backup = new BackupSteps(input, backups);
     if (input.spec().backup().isPresent()) {
-      stages.add(new Stage("backup", new BackupSteps(input, backups).inOrder()));
+      stages.add(new Stage("backup", backup.inOrder()));
     } else if (input.backedUp()) {
       stages.add(new Stage("backup", List.of(BackupSteps.disable(input.spec()))));
     }
     List<Step> alerts = new AlertSteps(input).inOrder();
     if (!alerts.isEmpty()) {
       stages.add(new Stage("alert", alerts));
+    }
+    if (input.spec().backup().isPresent()) {
+      // The drill can take hours, or fail, and the alerts must not wait for it.
+      Stage last = stages.removeLast();
+      stages.add(
+          new Stage(
+              last.name(),
+              Stream.concat(last.steps().stream(), backup.verification().stream()).toList()));
     }
     return new Plan(input.spec(), input.act(), stages);
   }

@@ -19,6 +19,8 @@ import futago.spec.NodeSpec;
 import futago.stage.AlertInput;
 import futago.stage.Change;
 import futago.stage.ChangeReview;
+import futago.stage.CommonProbes;
+import futago.stage.InitialSync;
 import futago.stage.PlanInput;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.ShareOwner;
@@ -135,6 +137,14 @@ public record Site(
   public Advice advice() {
     PlanInput input = input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN));
     return Advice.of(survey.spec(), platform.name(), input.watchdog());
+  }
+
+  /// Says how long a new cluster will lack redundancy, if the build does not wait for that.
+  public Optional<Message> initialSyncNotice() {
+    PlanInput input = input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN));
+    return InitialSync.inBackground(input)
+        .filter(_ -> !CommonProbes.isManaged(survey.facts()))
+        .map(InitialSync::notice);
   }
 
   /// Proposes a longer tolerated pause if a node is a virtual machine and the spec sets none.

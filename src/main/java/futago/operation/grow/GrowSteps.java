@@ -2,7 +2,7 @@ package futago.operation.grow;
 
 import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterStatus;
-import futago.cluster.model.DrbdConnection;
+import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeReport;
 import futago.command.Action;
@@ -94,7 +94,7 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
     if (status
         .report(node.name())
         .flatMap(NodeReport::drbd)
-        .filter(device -> device.isSameOnBoth() && device.connection() == DrbdConnection.CONNECTED)
+        .filter(DrbdDevice::isSameOnBoth)
         .isEmpty()) {
       return Optional.of(new Proposal.Refused(Finding.of("growth.refused.not-in-sync"), true));
     }
@@ -142,14 +142,13 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
 
   private WaitFor resynchronized() {
     String resource = cluster.spec().drbd().resource();
-    return WaitFor.until(
+    return WaitFor.untilSynchronized(
         Message.of("stage.wait.up-to-date"),
         Run.script(
                 "cat /proc/drbd; drbdsetup status \"$1\"; [ \"$(drbdadm dstate \"$1\")\" ="
                     + " UpToDate/UpToDate ]",
                 resource)
-            .withBrief(Message.of("cluster.brief.replication"), "drbdadm dstate " + resource),
-        Duration.ofDays(7));
+            .withBrief(Message.of("cluster.brief.replication"), "drbdadm dstate " + resource));
   }
 
   private Run call(String verb) {

@@ -23,9 +23,6 @@ record Destination(
     NodeSpec active,
     ImportProgram program,
     ImportState state) {
-  private static final long SMALLEST_FLOOR = 96L << 20;
-  private static final long LARGEST_FLOOR = 2L << 30;
-
   /// What the cluster's server has. See `cluster.sql`.
   ///
   /// @param started its start time
@@ -64,11 +61,6 @@ record Destination(
 
   boolean hasBothNodes() {
     return status.nodes().stream().allMatch(NodeReport::answered);
-  }
-
-  /// The free space that a load leaves alone: 5 % of the disk, within limits, as for a restore.
-  static long floorBytes(long diskBytes) {
-    return Math.clamp(diskBytes / 20, SMALLEST_FLOOR, LARGEST_FLOOR);
   }
 
   /// @param access how to reach a source; empty for the cluster's own server

@@ -5,6 +5,7 @@ import futago.command.Action;
 import futago.engine.OutputReader;
 import futago.engine.StepFailure;
 import futago.engine.Target;
+import futago.platform.program.NodeResult;
 import futago.remote.CommandResult;
 import futago.stage.StepBuilder;
 import futago.text.Message;
@@ -13,7 +14,6 @@ import java.util.Set;
 
 /// Translates the results of the node's program.
 final class ImportOutput implements OutputReader {
-  private static final String RESULT = "result: ";
 
   /// The codes of `fail_with` and `abort`. Each has the message key `import.failed.CODE`.
   static final Set<String> FAILURES =
@@ -35,66 +35,53 @@ final class ImportOutput implements OutputReader {
     return StepBuilder.of(id).readBy(new ImportOutput()).on(Target.ACT).always();
   }
 
-  /// Returns the code and the values of each result.
-  static List<List<String>> results(String output) {
-    return output
-        .lines()
-        .filter(line -> line.startsWith(RESULT))
-        .map(line -> List.of(line.substring(RESULT.length()).split("\t", -1)))
-        .toList();
-  }
-
   /// Explains a result `failed CODE SUBJECT DETAILS`.
-  static Finding failure(List<String> result) {
-    String code = FAILURES.contains(result.get(1)) ? result.get(1) : "interrupted";
-    String subject = value(result, 2).strip();
-    String details = value(result, 3).strip();
+  static Finding failure(NodeResult result) {
+    String code = FAILURES.contains(result.value(0)) ? result.value(0) : "interrupted";
+    String subject = result.value(1);
+    String details = result.value(2);
     if (code.equals("file")
         && details.matches(
             ".*(end of file|could not open (input|TOC) file|incomplete tar header).*")) {
       return Finding.of("import.file-ends-early", subject, details);
     }
-    return Finding.of("import.failed." + code, subject, details, value(result, 4).strip());
-  }
-
-  private static String value(List<String> result, int index) {
-    return index < result.size() ? result.get(index) : "";
+    return Finding.of("import.failed." + code, subject, details, result.value(3));
   }
 
   @Override
   public boolean hides(String line) {
-    return line.startsWith(RESULT);
+    return NodeResult.isResult(line);
   }
 
   @Override
   public List<Message> notices(CommandResult result) {
-    return results(result.output()).stream()
-        .filter(line -> NOTICES.contains(line.getFirst()))
+    return NodeResult.parse(result.output()).stream()
+        .filter(line -> NOTICES.contains(line.code()))
         .map(ImportOutput::notice)
         .toList();
   }
 
-  private static Message notice(List<String> result) {
-    return switch (result.getFirst()) {
-      case "moved" -> Message.of("import.result.moved", duration(result.get(1)));
-      case "rehearsed" -> Message.of("import.result.rehearsed", duration(result.get(1)));
+  private static Message notice(NodeResult result) {
+    return switch (result.code()) {
+      case "moved" -> Message.of("import.result.moved", duration(result.value(0)));
+      case "rehearsed" -> Message.of("import.result.rehearsed", duration(result.value(0)));
       case "equal" ->
           Message.of(
               "import.result.equal",
-              value(result, 1),
-              value(result, 2),
-              value(result, 3),
-              value(result, 4),
-              value(result, 5),
-              value(result, 6),
-              value(result, 7));
+              result.value(0),
+              result.value(1),
+              result.value(2),
+              result.value(3),
+              result.value(4),
+              result.value(5),
+              result.value(6));
       default ->
           Message.of(
-              "import.result." + result.getFirst(),
-              value(result, 1),
-              value(result, 2),
-              value(result, 3),
-              value(result, 4));
+              "import.result." + result.code(),
+              result.value(0),
+              result.value(1),
+              result.value(2),
+              result.value(3));
     };
   }
 
@@ -107,8 +94,8 @@ final class ImportOutput implements OutputReader {
 
   @Override
   public StepFailure explain(StepFailure failure, Action action) {
-    return results(failure.output()).stream()
-        .filter(line -> line.getFirst().equals("failed"))
+    return NodeResult.parse(failure.output()).stream()
+        .filter(line -> line.code().equals("failed"))
         .findFirst()
         .map(ImportOutput::failure)
         .map(why -> failure.explainedAs(why.what(), why.remedy()))

@@ -6,11 +6,11 @@ import futago.command.Shell;
 import futago.command.Template;
 import futago.platform.Platform;
 import futago.platform.Superuser;
+import futago.platform.program.NodeLibrary;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -64,6 +64,11 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
             Message.of("import.brief.call"), "bash " + PATH + " " + Shell.quote(List.of(words)));
   }
 
+  /// Creates the scratch directory for a dump file of this size.
+  static Run makeRoom(long bytes) {
+    return Run.asRoot("bash", PATH, "make_room", Long.toString(bytes));
+  }
+
   /// Starts the job.
   static Run start(JobVariables job) {
     return Run.asRoot("bash", PATH, "start").withInput(job.content());
@@ -86,11 +91,10 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
   private String text() {
     var parts =
         new StringBuilder(Superuser.functions())
-            .append(Template.render("backup/sandbox.sh", Map.of()));
-    for (String file : CONSTANTS) {
-      String name = file.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
-      parts.append("readonly %s=%s\n".formatted(name, Shell.quote(resource(file))));
-    }
+            .append(
+                NodeLibrary.text("result", "space", "scratch", "job", "private-server", "sandbox", "wal-size"))
+            .append(
+                NodeLibrary.constants(CONSTANTS.stream().map(file -> "import/" + file).toList()));
     PARTS.forEach(part -> parts.append(resource(part + ".sh")));
     String version = spec.postgresql().version();
     return Template.render(

@@ -1,6 +1,7 @@
 package futago.operation.importing;
 
 import futago.cluster.model.Finding;
+import futago.platform.program.NodeResult;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /// What earlier imports have left on the active node and on the data disk. See `record.sh`.
 ///
 /// @param lines the node's results
-record ImportState(List<List<String>> lines) {
+record ImportState(List<NodeResult> lines) {
   /// How far a move has come.
   enum Progress {
     /// It was interrupted, and the source is unchanged.
@@ -43,15 +44,15 @@ record ImportState(List<List<String>> lines) {
           "import.unanswered",
           result.error().strip());
     }
-    return new ImportState(ImportOutput.results(result.output()));
+    return new ImportState(NodeResult.parse(result.output()));
   }
 
-  private Stream<List<String>> all(String code) {
-    return lines.stream().filter(line -> line.getFirst().equals(code));
+  private Stream<NodeResult> all(String code) {
+    return lines.stream().filter(line -> line.code().equals(code));
   }
 
   private Optional<String> value(String code) {
-    return all(code).map(line -> line.get(1)).findFirst();
+    return all(code).map(line -> line.value(0)).findFirst();
   }
 
   /// The ID of the job that is running.
@@ -78,8 +79,8 @@ record ImportState(List<List<String>> lines) {
     return Long.parseLong(value("space").orElseThrow());
   }
 
-  long diskBytes() {
-    return Long.parseLong(all("space").findFirst().orElseThrow().get(2));
+  long floorBytes() {
+    return Long.parseLong(all("space").findFirst().orElseThrow().value(1));
   }
 
   List<Move> moves() {
@@ -87,10 +88,10 @@ record ImportState(List<List<String>> lines) {
         .map(
             line ->
                 new Move(
-                    Progress.valueOf(line.get(1).toUpperCase(Locale.ROOT).replace('-', '_')),
-                    line.get(2),
-                    line.get(3),
-                    Stream.of(line.get(4).split(","))
+                    Progress.valueOf(line.value(0).toUpperCase(Locale.ROOT).replace('-', '_')),
+                    line.value(1),
+                    line.value(2),
+                    Stream.of(line.value(3).split(","))
                         .map(
                             name ->
                                 new String(

@@ -34,7 +34,15 @@ record NodeChecks(
   private static final Set<String> UNSUPPORTED_EXTENSIONS =
       Set.of("timescaledb", "citus", "pglogical", "pg_cron");
 
-  private static final long DEFAULT_WAL_BYTES = 128L << 20;
+  private static final long DEFAULT_WAL_BYTES = 1L << 30;
+
+  /// The free bytes of the data disk, and how many of them a load leaves alone.
+  private record Space(long free, long floor) {
+    /// The file system and the reserve take about a tenth. The floor is that of `library/space.sh`.
+    static Space ofNewDisk(long bytes) {
+      return new Space(bytes / 10 * 9, Math.clamp(bytes / 20, 96L << 20, 2L << 30));
+    }
+  }
 
   /// Returns the extensions that must be installed.
   List<String> checkExtensions(List<DatabaseCopy> databases)
@@ -104,20 +112,20 @@ record NodeChecks(
 
   /// A load writes the data once as files and once as WAL, which is recycled at `max_wal_size`.
   void checkSpace(long bytes, Optional<Long> walBytes) throws InterruptedException {
-    Optional<Long> disk =
+    Optional<Space> space =
         destination.isPresent()
-            ? Optional.of(destination.get().state().diskBytes())
-            : plannedDiskBytes();
-    if (disk.isEmpty()) {
+            ? destination.map(
+                each -> new Space(each.state().freeBytes(), each.state().floorBytes()))
+            : plannedDiskBytes().map(Space::ofNewDisk);
+    if (space.isEmpty()) {
       findings.warning("import.warning.space-unknown", StorageMessages.size(bytes));
       return;
     }
-    // The file system and Futago's reserve take about a tenth of a new disk.
-    long free = destination.map(each -> each.state().freeBytes()).orElse(disk.get() / 10 * 9);
+    long free = space.get().free();
     long needed =
         bytes
-            + Math.min(bytes, walBytes.orElse(DEFAULT_WAL_BYTES))
-            + Destination.floorBytes(disk.get());
+            + Math.min(bytes, walBytes.orElse(Math.min(space.get().floor(), DEFAULT_WAL_BYTES)))
+            + space.get().floor();
     findings.add(
         needed > free ? ImportFindings.Severity.OBSTACLE : ImportFindings.Severity.NOTE,
         Message.of(

@@ -2,11 +2,11 @@ package futago.operation.importing;
 
 import futago.command.Action;
 import futago.command.Content;
+import futago.command.Run;
 import futago.operation.importing.source.DumpContents;
 import futago.spec.ClusterSpec;
 import futago.spec.DatabaseEncodings;
 import futago.spec.SystemLocale;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,16 +61,14 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
 
   /// Returns the commands that upload the files.
   List<Action> upload() {
-    var actions =
-        new ArrayList<Action>(
-            List.of(ImportProgram.call("make_room", Long.toString(dump.bytes()))));
+    var actions = new ArrayList<Action>(List.of(ImportProgram.makeRoom(dump.bytes())));
     dump.files()
         .forEach(
             (name, file) ->
                 actions.add(
                     ImportProgram.call("receive", name, Long.toString(file.toFile().length()))
                         .withInput(new Content.LocalFile(file))
-                        .within(Duration.ofDays(1))));
+                        .within(Run.NO_DEADLINE)));
     return actions;
   }
 

@@ -56,7 +56,6 @@ record Transfer(
             .set("mode", isMove ? "move" : "rehearse")
             .set("source_version", server.identity().version())
             .set("source_options", SourceControl.sessionOptions(server.identity().version()))
-            .set("floor", Destination.floorBytes(destination.state().diskBytes()))
             .set(
                 "expected_bytes",
                 Math.max(

@@ -38,6 +38,7 @@ final class ReplacementPlan {
           "backup.place",
           "backup.pgbackrest",
           "backup.program",
+          "backup.blocks",
           "backup.secrets",
           "backup.host-key");
 
@@ -178,10 +179,9 @@ final class ReplacementPlan {
     return joined(
         stageWithout("verify", List.of("verify.switchover", "verify.switch-back")),
         List.of(StepBuilder.of("replace.healthy").always().guardedBy(healthy)),
-        // The result of the last test restore was on the standby, which might be the old node.
-        StepBuilder.inOrder(BackupSteps.marker(input)),
-        only(List.of("backup.first-drill")),
-        newNode.finish());
+        newNode.finish(),
+        // The result of the last drill might have been on the old node. The timer runs a new one.
+        StepBuilder.inOrder(BackupSteps.marker(input)));
   }
 
   /// Returns these installation steps in the given order. The installation omits those that the

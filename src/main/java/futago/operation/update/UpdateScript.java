@@ -8,6 +8,7 @@ import futago.command.Template;
 import futago.platform.PackageManager;
 import futago.platform.Platform;
 import futago.platform.Platforms;
+import futago.platform.program.NodeLibrary;
 import futago.spec.BackupRepository;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
@@ -130,6 +131,7 @@ record UpdateScript(ClusterSpec spec, Platform platform) {
             "excluded", hasRepositoryHost() ? PGBACKREST : "");
     String script =
         Template.render(usesApt() ? "update/apt.sh" : "update/dnf.sh", values)
+            + NodeLibrary.text("job")
             + functions
             + Template.render("update/update.sh", values);
     return Run.asRoot(Stream.concat(Stream.of("bash", "-s", "--"), Stream.of(arguments)).toList())

@@ -108,8 +108,10 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences 
             Run.asRoot(services),
             joined(node),
             shell().online(node.name()),
-            replication("updates.wait.connected", "*/UpToDate", SETTLE),
-            replication("stage.wait.up-to-date", "UpToDate/UpToDate", Duration.ofDays(1)));
+            WaitFor.until(
+                Message.of("updates.wait.connected"), hasDiskStates("*/UpToDate"), SETTLE),
+            WaitFor.untilSynchronized(
+                Message.of("stage.wait.up-to-date"), hasDiskStates("UpToDate/UpToDate")));
   }
 
   /// Marks the update of a node as finished, as soon as the cluster is healthy.
@@ -136,17 +138,14 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences 
 
   /// Waits until the local and the peer's disk states match a shell pattern, and prints the
   /// progress.
-  private WaitFor replication(String what, String states, Duration timeout) {
+  private Run hasDiskStates(String states) {
     String resource = cluster.spec().drbd().resource();
-    return WaitFor.until(
-        Message.of(what),
-        Run.script(
-                "cat /proc/drbd; drbdsetup status \"$1\"; case $(drbdadm dstate \"$1\") in "
-                    + states
-                    + ") ;; *) exit 1 ;; esac",
-                resource)
-            .withBrief(Message.of("cluster.brief.replication"), "drbdadm dstate " + resource),
-        timeout);
+    return Run.script(
+            "cat /proc/drbd; drbdsetup status \"$1\"; case $(drbdadm dstate \"$1\") in "
+                + states
+                + ") ;; *) exit 1 ;; esac",
+            resource)
+        .withBrief(Message.of("cluster.brief.replication"), "drbdadm dstate " + resource);
   }
 
   Step switchover(NodeSpec to) {

@@ -2,7 +2,7 @@ package futago.operation.upgrade;
 
 import futago.cluster.health.StorageMessages;
 import futago.cluster.model.Finding;
-import futago.operation.upgrade.UpgradeOutput.Result;
+import futago.platform.program.NodeResult;
 import futago.remote.RemoteException;
 import futago.text.Message;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// The indexes that the resource agent rebuilds when the database moves between two releases of the
 /// operating system; see `agent/reindex.sh`.
-record CollatedIndexes(List<Result> results) {
+record CollatedIndexes(List<NodeResult> results) {
 
   private static final int LISTED = 10;
 
@@ -23,7 +23,7 @@ record CollatedIndexes(List<Result> results) {
   /// Says what a move to the node costs, and what Futago cannot rebuild.
   List<Message> announcement(String target) {
     var lines = new ArrayList<Message>();
-    List<Result> collated = ofIndexes("collated").toList();
+    List<NodeResult> collated = ofIndexes("collated").toList();
     lines.add(
         collated.isEmpty()
             ? Message.of("release.expect.switchover", target)
@@ -73,11 +73,11 @@ record CollatedIndexes(List<Result> results) {
         .map(text -> all.size() > LISTED ? text + ", +" + (all.size() - LISTED) : text);
   }
 
-  private Stream<Result> ofIndexes(String code) {
-    return of("index").map(Result::inner).filter(each -> each.code().equals(code));
+  private Stream<NodeResult> ofIndexes(String code) {
+    return of("index").map(NodeResult::inner).filter(each -> each.code().equals(code));
   }
 
-  private Stream<Result> of(String code) {
+  private Stream<NodeResult> of(String code) {
     return results.stream().filter(each -> each.code().equals(code));
   }
 }

@@ -7,7 +7,7 @@ import futago.command.Facts;
 import futago.command.Probe;
 import futago.operation.Proposal;
 import futago.operation.build.Site;
-import futago.operation.upgrade.UpgradeOutput.Result;
+import futago.platform.program.NodeResult;
 import futago.remote.RemoteException;
 import futago.spec.BackupRepository;
 import futago.spec.NodeSpec;
@@ -42,7 +42,7 @@ record Obstacles(
 
   static Obstacles find(UpgradeSite site, Site hosts, String version)
       throws RemoteException, InterruptedException {
-    List<Result> results = site.inspect("obstacles", version);
+    List<NodeResult> results = site.inspect("obstacles", version);
     List<String> extensions =
         results.stream()
             .filter(result -> result.code().equals("extension"))
@@ -130,7 +130,7 @@ record Obstacles(
             : Stream.concat(findings.stream(), ofBackups.stream()).toList());
   }
 
-  private static Finding describe(Result obstacle) {
+  private static Finding describe(NodeResult obstacle) {
     return obstacle.code().equals("space")
         ? Finding.of(
             "upgrade.obstacle.space",

@@ -5,6 +5,7 @@ import futago.command.Action;
 import futago.engine.OutputReader;
 import futago.engine.StepFailure;
 import futago.engine.Target;
+import futago.platform.program.NodeResult;
 import futago.remote.CommandResult;
 import futago.stage.StepBuilder;
 import futago.text.Message;
@@ -14,7 +15,6 @@ import java.util.Set;
 
 /// Translates the results of the node's program.
 final class UpgradeOutput implements OutputReader {
-  private static final String PREFIX = "result: ";
 
   /// The codes of `fail_with`. Each has the message key `upgrade.failed.CODE`.
   static final Set<String> FAILURES =
@@ -36,42 +36,16 @@ final class UpgradeOutput implements OutputReader {
           "resumed",
           "rows-equal");
 
-  /// One line of the program's output.
-  record Result(String code, List<String> values) {
-    /// Returns the result whose code is the first value, as in `failed CODE DETAILS`.
-    Result inner() {
-      return new Result(values.getFirst(), values.subList(1, values.size()));
-    }
-
-    String value(int index) {
-      return index < values.size() ? values.get(index).strip() : "";
-    }
-
-    long number(int index) {
-      return Long.parseLong(value(index));
-    }
-  }
-
   /// Starts a step that runs the program on the active node.
   static StepBuilder step(String id) {
     return StepBuilder.of(id).readBy(new UpgradeOutput()).on(Target.ACT).always();
   }
 
-  static List<Result> results(String output) {
-    return output
-        .lines()
-        .filter(line -> line.startsWith(PREFIX))
-        .map(
-            line ->
-                new Result("", List.of(line.substring(PREFIX.length()).split("\t", -1))).inner())
-        .toList();
-  }
-
   /// Explains the first failure in the output, which is the cause of any others.
   static Optional<Finding> failure(String output) {
-    return results(output).stream()
+    return NodeResult.parse(output).stream()
         .filter(result -> result.code().equals("failed"))
-        .map(Result::inner)
+        .map(NodeResult::inner)
         .filter(result -> FAILURES.contains(result.code()))
         .findFirst()
         .map(
@@ -81,12 +55,12 @@ final class UpgradeOutput implements OutputReader {
 
   @Override
   public boolean hides(String line) {
-    return line.startsWith(PREFIX);
+    return NodeResult.isResult(line);
   }
 
   @Override
   public List<Message> notices(CommandResult result) {
-    return results(result.output()).stream()
+    return NodeResult.parse(result.output()).stream()
         .filter(each -> NOTICES.contains(each.code()))
         .map(
             each ->

@@ -8,11 +8,11 @@ import futago.platform.Platform;
 import futago.platform.ResourceAgent;
 import futago.platform.Superuser;
 import futago.platform.program.BackupProgram;
+import futago.platform.program.NodeLibrary;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -86,11 +86,8 @@ public record UpgradeProgram(ClusterSpec spec, Platform platform) {
 
   private String text() {
     var parts = new StringBuilder(Superuser.functions());
-    for (String file : CONSTANTS) {
-      String name = file.replaceFirst(".*/", "").toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
-      parts.append(
-          "readonly %s=%s\n".formatted(name, Shell.quote(Template.render(file, Map.of()))));
-    }
+    parts.append(NodeLibrary.text("result", "space", "scratch", "job", "private-server"));
+    parts.append(NodeLibrary.constants(CONSTANTS));
     PARTS.forEach(part -> parts.append(Template.render("upgrade/" + part + ".sh", Map.of())));
     return Template.render(
         "upgrade/futago-upgrade.sh",

@@ -13,8 +13,8 @@ import futago.operation.Proposal;
 import futago.operation.action.ActionGuards;
 import futago.operation.action.ActionRequest;
 import futago.operation.action.DiskDifferences;
-import futago.operation.upgrade.UpgradeOutput.Result;
 import futago.platform.Platforms;
+import futago.platform.program.NodeResult;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
@@ -103,11 +103,11 @@ record UpgradeSite(
   }
 
   /// Returns the results of a verb that only reads the databases.
-  List<Result> inspect(String... words) throws RemoteException, InterruptedException {
+  List<NodeResult> inspect(String... words) throws RemoteException, InterruptedException {
     return ask(cluster, active, program().inspect(words));
   }
 
-  private static List<Result> ask(ClusterContext cluster, NodeSpec node, Run run)
+  private static List<NodeResult> ask(ClusterContext cluster, NodeSpec node, Run run)
       throws RemoteException, InterruptedException {
     CommandResult answer = cluster.nodes().get(node.name()).run(run);
     if (!answer.succeeded() || !("\n" + answer.output().strip()).endsWith("\nend")) {
@@ -118,7 +118,7 @@ record UpgradeSite(
       throw RemoteException.of(
           node.name(), RemoteException.Kind.PROTOCOL, null, "upgrade.unreadable", why);
     }
-    return UpgradeOutput.results(answer.output());
+    return NodeResult.parse(answer.output());
   }
 
   /// Returns a plan for both nodes.

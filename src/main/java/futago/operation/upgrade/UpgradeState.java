@@ -1,6 +1,6 @@
 package futago.operation.upgrade;
 
-import futago.operation.upgrade.UpgradeOutput.Result;
+import futago.platform.program.NodeResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +31,7 @@ record UpgradeState(
   /// A rehearsal that has passed.
   record Rehearsal(String version, long downtimeSeconds, Duration age) {}
 
-  static UpgradeState parse(List<Result> results) {
+  static UpgradeState parse(List<NodeResult> results) {
     String version = find(results, "version").orElseThrow().value(0);
     return new UpgradeState(
         version,
@@ -51,11 +51,11 @@ record UpgradeState(
     return previous.or(() -> discarded);
   }
 
-  private static Kept kept(Result result) {
+  private static Kept kept(NodeResult result) {
     return new Kept(result.value(0), result.number(1), Instant.ofEpochSecond(result.number(2)));
   }
 
-  private static Optional<Result> find(List<Result> results, String code) {
+  private static Optional<NodeResult> find(List<NodeResult> results, String code) {
     return results.stream().filter(result -> result.code().equals(code)).findFirst();
   }
 }

@@ -22,9 +22,6 @@ import java.util.function.Supplier;
 ///
 /// @param active the node that runs the database
 record DiskSteps(ClusterContext cluster, NodeSpec active) {
-  /// A terabyte takes 7 hours at the default rate.
-  private static final Duration TIMEOUT = Duration.ofDays(7);
-
   NodeSpec standby() {
     return cluster.spec().peerOf(active);
   }
@@ -33,7 +30,7 @@ record DiskSteps(ClusterContext cluster, NodeSpec active) {
   static Run call(String verb, String... arguments) {
     String shown = String.join(" ", "futago-storage", verb, String.join(" ", arguments)).strip();
     return StorageProgram.call(verb, arguments)
-        .within(TIMEOUT)
+        .within(Run.NO_DEADLINE)
         .withBrief(Message.of("storage.verify.brief"), shown);
   }
 

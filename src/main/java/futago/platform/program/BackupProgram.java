@@ -6,7 +6,6 @@ import futago.text.TimestampParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,8 +27,7 @@ public final class BackupProgram {
   public static final Duration MAX_ARCHIVE_DELAY = Duration.ofMinutes(5);
 
   private static final String ERROR_PREFIX = "futago-backup: ";
-  private static final String RESULT = "result: ";
-  private static final String WAITING = RESULT + "waiting-for-";
+  private static final String WAITING = "result: waiting-for-";
 
   /// The program's result codes. Each has the message key `backups.said.CODE`.
   static final Set<String> RESULTS =
@@ -37,6 +35,7 @@ public final class BackupProgram {
           "made",
           "holes",
           "proven",
+          "drill-delegated",
           "indexes-checked",
           "indexes-unchecked",
           "fallback",
@@ -69,11 +68,10 @@ public final class BackupProgram {
 
   private BackupProgram() {}
 
-  /// Returns a command that runs the program, with a timeout long enough for a large database and a
-  /// slow repository.
+  /// Returns a command that runs the program, which itself ends work that stops progressing.
   public static Run call(String... arguments) {
     return Run.asRoot(Stream.concat(Stream.of(PATH), Stream.of(arguments)).toList())
-        .within(Duration.ofHours(24));
+        .within(Run.NO_DEADLINE);
   }
 
   /// Extracts the program's last error message from its standard error.
@@ -96,30 +94,29 @@ public final class BackupProgram {
 
   /// Parses a result line, which consists of a code and its values, separated by tabs.
   public static Optional<Message> result(String line) {
-    if (!line.startsWith(RESULT)) {
-      return Optional.empty();
-    }
-    List<String> fields = List.of(line.substring(RESULT.length()).split("\t", -1));
-    String code = fields.getFirst();
-    if (!RESULTS.contains(code)) {
-      return Optional.empty();
-    }
-    String value = fields.size() > 1 ? fields.get(1) : "";
-    String detail = fields.size() > 2 ? fields.get(2) : "";
-    return Optional.of(
-        switch (code) {
-          case "fallback" -> Message.of("backups.said.fallback", value, detail);
-          case "rows" -> Message.of("backups.said.rows", value, detail, fields.get(3));
-          case "counted" -> Message.of("backups.said.counted", value, detail, fields.get(3));
-          case "other-collation" -> Message.of("backups.said.other-collation", value);
-          case "not-checked" -> Message.of("backups.said.not-checked", value, detail);
-          case "setting-disabled" -> Message.of("backups.said.setting-disabled", value, detail);
-          case "view-not-refreshed" -> Message.of("backups.said.view-not-refreshed", value, detail);
-          case "until" ->
-              Message.of(
-                  "backups.said.until",
-                  TimestampParser.localAndUtc(Instant.parse(value), ZoneId.systemDefault()));
-          default -> Message.of("backups.said." + code, value);
-        });
+    return NodeResult.parse(line).stream()
+        .filter(result -> RESULTS.contains(result.code()))
+        .map(BackupProgram::describe)
+        .findFirst();
+  }
+
+  private static Message describe(NodeResult result) {
+    String code = result.code();
+    String value = result.value(0);
+    String detail = result.value(1);
+    return switch (code) {
+      case "fallback" -> Message.of("backups.said.fallback", value, detail);
+      case "rows" -> Message.of("backups.said.rows", value, detail, result.value(2));
+      case "counted" -> Message.of("backups.said.counted", value, detail, result.value(2));
+      case "other-collation" -> Message.of("backups.said.other-collation", value);
+      case "not-checked" -> Message.of("backups.said.not-checked", value, detail);
+      case "setting-disabled" -> Message.of("backups.said.setting-disabled", value, detail);
+      case "view-not-refreshed" -> Message.of("backups.said.view-not-refreshed", value, detail);
+      case "until" ->
+          Message.of(
+              "backups.said.until",
+              TimestampParser.localAndUtc(Instant.parse(value), ZoneId.systemDefault()));
+      default -> Message.of("backups.said." + code, value);
+    };
   }
 }

@@ -27,7 +27,7 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
   /// The files that the main script loads.
   public static final List<String> PARTS =
       Stream.of(
-              "settings common reserve room usage state verify checksums repair metadata"
+              "settings space scratch job wal-size common reserve tidy room usage state verify checksums repair metadata"
                   .split(" "))
           .map(part -> part + ".sh")
           .toList();
@@ -39,7 +39,7 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
   /// The text of one of the program's files.
   public String text(String file) {
     return Template.render(
-        "storage/" + file,
+        NodeLibrary.resource("storage", file),
         Map.of(
             "resource", Shell.quote(spec.drbd().resource()),
             "device", Shell.quote(spec.drbd().device()),

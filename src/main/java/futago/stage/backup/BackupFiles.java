@@ -10,6 +10,7 @@ import futago.command.Template;
 import futago.command.WriteFile;
 import futago.platform.PostgresqlScripts;
 import futago.platform.program.BackupProgram;
+import futago.platform.program.NodeLibrary;
 import futago.spec.BackupRepository;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
@@ -42,6 +43,15 @@ record BackupFiles(ClusterSpec spec) {
   /// during an update.
   private static final List<String> PART_FILES =
       Stream.of(
+              "result",
+              "space",
+              "scratch",
+              "job",
+              "private-server",
+              "launcher",
+              "supervisor",
+              "partial",
+              "transfer",
               "results",
               "versions",
               "connection",
@@ -99,7 +109,9 @@ record BackupFiles(ClusterSpec spec) {
   }
 
   private static WriteFile filled(String path, Map<String, Object> values) {
-    return WriteFile.text(path, Template.render(path.replaceFirst(".*/", "backup/"), values));
+    return WriteFile.text(
+        path,
+        Template.render(NodeLibrary.resource("backup", path.replaceFirst(".*/", "")), values));
   }
 
   /// Checks whether the cluster was restored from the repository and has not replaced the original.

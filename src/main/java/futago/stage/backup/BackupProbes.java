@@ -26,6 +26,10 @@ public final class BackupProbes {
           "(?s)(now .*\\n)?end",
           "if [ -e %1$s ]; then %1$s state; else echo end; fi".formatted(BackupProgram.PATH));
 
+  /// Succeeds on a standby whose system disk was too small for the last restore drill.
+  static final Probe DRILL_DELEGATED =
+      Probe.yesOrNo("drill-delegated", "[ -e /run/futago-backup.delegated ]");
+
   /// Queries the installed pgBackRest version, or else apt's candidate version if there is one.
   static final Probe VERSION =
       Probe.text(

@@ -92,8 +92,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
         .map(each -> Message.of("backups.place", backup().to(), each));
   }
 
-  /// Installs pgBackRest from the same package repository as PostgreSQL. Adding a repository for it
-  /// would also bring in a different PostgreSQL.
+  /// Installs pgBackRest from the same package repository as PostgreSQL.
   StepBuilder pgbackrest() {
     var actions = new ArrayList<>(input.platform().packages().refresh());
     actions.addAll(input.platform().packages().install(List.of("pgbackrest")));
@@ -153,13 +152,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
     String other =
         context.all().get(input.spec().peerOf(context.node()).name()).text(BackupProbes.VERSION);
     boolean installed = mine.startsWith("pgBackRest");
-    boolean newerComes =
-        !installed
-            && !input
-                .spec()
-                .postgresql()
-                .version()
-                .equals(input.platform().distributionPostgresql());
+    boolean newerComes = !installed && input.usesPgdg();
     Matcher version = Pattern.compile(" 2\\.(\\d+)").matcher(mine);
     if (newerComes || version.find()) {
       int minor = newerComes ? CURRENT_MINOR_VERSION : Integer.parseInt(version.group(1));
@@ -171,6 +164,22 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
     return installed && other.startsWith("pgBackRest") && !mine.equals(other)
         ? context.refused("backups.version.differs", mine, other)
         : Optional.empty();
+  }
+
+  /// Older versions cannot read block-level increments, so they begin only once both nodes can.
+  StepBuilder blockIncrements() {
+    String flag = BackupProgram.SETTINGS + "/block-incremental";
+    Probe isOn = Probe.yesOrNo("block-incremental", "[ -e " + flag + " ]");
+    return StepBuilder.of("backup.blocks")
+        .probing(BackupProbes.VERSION, isOn)
+        .doneWhen(context -> context.yes(isOn))
+        .missingIf(
+            context ->
+                input.spec().nodes().stream()
+                    .map(node -> context.all().get(node.name()).text(BackupProbes.VERSION))
+                    .allMatch(VersionLimits::hasBlockIncrements),
+            "backups.missing.not-yet")
+        .runs(Run.asRoot("touch", flag));
   }
 
   StepBuilder secrets() {

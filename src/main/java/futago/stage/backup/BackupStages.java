@@ -38,7 +38,13 @@ public final class BackupStages {
     return of(
         "backup",
         step("backup.mark", BackupProgram.call("mark")),
-        step("backup.drill", BackupProgram.call("prove")).on(Target.SBY));
+        step("backup.drill", BackupProgram.call("prove")).on(Target.SBY),
+        BackupOutput.step("backup.drill-on-data-disk")
+            .on(Target.ACT)
+            .probing(BackupProbes.DRILL_DELEGATED)
+            .missingIf(
+                context -> context.anyYes(BackupProbes.DRILL_DELEGATED), "backups.missing.not-yet")
+            .runs(BackupProgram.call("prove")));
   }
 
   /// Restores a separate copy of the database, which stays available for reading.
@@ -66,7 +72,7 @@ public final class BackupStages {
             .toArray(String[]::new);
     return of(
         "restore",
-        copied(point),
+        copied(point, database),
         step("restore." + what, BackupProgram.call(arguments)),
         discarded());
   }
@@ -126,8 +132,8 @@ public final class BackupStages {
                 Stream.concat(Stream.of("forget"), directories.stream()).toArray(String[]::new))));
   }
 
-  private static StepBuilder copied(RestorePoint point) {
-    return step("restore.copy", point.call("copy"));
+  private static StepBuilder copied(RestorePoint point, String... database) {
+    return step("restore.copy", point.call("copy", database));
   }
 
   private static StepBuilder discarded() {

@@ -38,14 +38,14 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
         tools.repository(),
         tools.pgbackrest(),
         tools.program(),
+        tools.blockIncrements(),
         tools.secrets(),
         tools.hostKey(),
         recover(),
         archive(),
         restart(),
         first(),
-        tools.timer(),
-        firstDrill());
+        tools.timer());
   }
 
   /// Restores the database if the repository belongs to a different database than the nodes'.
@@ -117,6 +117,25 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
                 Message.of("stage.condition.database-here"),
                 CommonProbes.mounted(input.spec().drbd().mount()),
                 List.of(BackupProgram.call("mark"))));
+  }
+
+  /// Returns the steps that verify the first backup.
+  public List<Step> verification() {
+    StepBuilder onDataDisk =
+        BackupOutput.step("backup.drill-on-data-disk")
+            .maySkip()
+            .probing(BackupProbes.STATE, BackupProbes.DRILL_DELEGATED)
+            .missingIf(
+                context ->
+                    context.anyYes(BackupProbes.DRILL_DELEGATED)
+                        && !BackupProbes.hasStateLine(context, "proven"),
+                "backups.missing.not-yet")
+            .runs(
+                new OnlyIf(
+                    Message.of("stage.condition.database-here"),
+                    CommonProbes.mounted(input.spec().drbd().mount()),
+                    List.of(BackupProgram.call("prove"))));
+    return StepBuilder.inOrder(firstDrill(), onDataDisk);
   }
 
   private StepBuilder firstDrill() {
@@ -194,7 +213,8 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
                 .formatted(BackupFiles.ARCHIVE_PART, BackupFiles.TIMER, BackupProgram.PATH)));
     actions.add(
         Run.script(
-            "cd \"$1\" && rm -rf --one-file-system conf.d/login.conf identity known_hosts \"$2\"",
+            "cd \"$1\" && rm -rf --one-file-system conf.d/login.conf identity known_hosts"
+                + " block-incremental \"$2\"",
             BackupProgram.SETTINGS,
             BackupProgram.STATE_DIRECTORY));
     BackupFiles.ALL.forEach(file -> actions.add(FileScripts.restore(file)));

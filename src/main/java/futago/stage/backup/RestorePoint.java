@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The target of a point-in-time recovery.
 ///
@@ -33,14 +34,13 @@ public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> momen
     return call("prepare").argv().equals(of(copy).call("prepare").argv());
   }
 
-  /// Returns a `futago-backup` command with this target as its arguments.
-  Run call(String verb) {
+  /// Returns a `futago-backup` command with this target as its first arguments.
+  Run call(String verb, String... further) {
+    String target =
+        moment.map(time -> TimestampParser.EXACT.format(time) + OFFSET.format(time)).orElse("last");
     return BackupProgram.call(
-        verb,
-        label.orElse("last"),
-        moment
-            .map(time -> TimestampParser.EXACT.format(time) + OFFSET.format(time))
-            .orElse("last"));
+        Stream.concat(Stream.of(verb, label.orElse("last"), target), Stream.of(further))
+            .toArray(String[]::new));
   }
 
   /// Formats the target in local time and UTC, for display before a restore starts.

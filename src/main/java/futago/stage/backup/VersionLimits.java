@@ -3,6 +3,8 @@ package futago.stage.backup;
 import futago.spec.BackupRepository;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Detects repositories that work with OpenSSH or curl, but not with some pgBackRest versions.
 final class VersionLimits {
@@ -36,5 +38,13 @@ final class VersionLimits {
 
   private static Optional<String> when(boolean applies, String key) {
     return Optional.of(key).filter(_ -> applies);
+  }
+
+  /// pgBackRest added them in 2.46, and fixed their known faults until 2.52.1.
+  ///
+  /// @param version the output of `pgbackrest version`
+  static boolean hasBlockIncrements(String version) {
+    Matcher minor = Pattern.compile("pgBackRest 2\\.(\\d+)").matcher(version);
+    return minor.lookingAt() && Integer.parseInt(minor.group(1)) >= 53;
   }
 }

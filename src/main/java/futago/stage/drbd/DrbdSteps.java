@@ -16,6 +16,7 @@ import futago.platform.ResourceNames;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.stage.CommonProbes;
+import futago.stage.InitialSync;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import futago.text.Message;
@@ -201,7 +202,15 @@ public final class DrbdSteps {
                     device,
                     context.text(fileSystemType(context.node()))))
         .cleansUpWith(_ -> List.of(input.platform().disks().wipe(device)))
-        .runs(BlankDeviceGuard.guard(device, "mkfs.ext4", device).within(Duration.ofMinutes(30)));
+        .runs(BlankDeviceGuard.guard(device, makeFileSystem()).within(Duration.ofMinutes(30)));
+  }
+
+  /// Discarding terabytes through DRBD takes hours, and with the default number of inodes, the
+  /// kernel would initialize 16 GB of tables for each of them.
+  private String[] makeFileSystem() {
+    return InitialSync.inBackground(input).isPresent()
+        ? new String[] {"mkfs.ext4", "-E", "nodiscard", "-i", "65536", device}
+        : new String[] {"mkfs.ext4", device};
   }
 
   /// Detects the file system on the backing disk, because the DRBD device cannot be read on a

@@ -13,6 +13,7 @@ import futago.platform.DrbdSeries;
 import futago.spec.NodeSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
+import futago.stage.InitialSync;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -180,30 +181,39 @@ final class Replication {
   StepBuilder initialSync() {
     // In DRBD 9, the resync rate is a per-peer option.
     boolean nine = input.platform().drbd().series() == DrbdSeries.NINE;
+    Run raiseRate =
+        Run.asRoot(
+            "drbdadm",
+            nine ? "peer-device-options" : "disk-options",
+            "--resync-rate=" + initialRate(),
+            resource);
     return StepBuilder.of("drbd.initial-sync")
         .on(Target.ACT)
         .probing(this::probes)
         .rule(this::isSynchronous)
         .runs(
-            Run.asRoot(
-                "drbdadm",
-                nine ? "peer-device-options" : "disk-options",
-                "--resync-rate=" + initialRate(),
-                resource),
-            new OnlyIf(
-                Message.of("stage.condition.inconsistent"),
-                // Only a new cluster's data may be forced UpToDate. This node must have fresh
-                // metadata, and the peer must have no valid data either, or DRBD would already be
-                // syncing from it.
-                Run.script(
-                    """
-                    link=$(drbdadm cstate "$1") && disks=$(drbdadm dstate "$1") && data=$(drbdadm get-gi "$1") || exit 2
-                    case "$link $disks $data" in 'Connected Inconsistent/Inconsistent 0000000000000004:'*) ;; *) exit 1 ;; esac
-                    """,
-                    resource),
-                List.of(forcePrimary())),
-            Waits.upToDateOnBoth(input, Duration.ofHours(12)),
-            Run.asRoot("drbdadm", "adjust", resource));
+            InitialSync.inBackground(input).isPresent()
+                ? List.of(beginSync())
+                : List.of(
+                    raiseRate,
+                    beginSync(),
+                    Waits.upToDateOnBoth(input),
+                    Run.asRoot("drbdadm", "adjust", resource)));
+  }
+
+  private OnlyIf beginSync() {
+    return new OnlyIf(
+        Message.of("stage.condition.inconsistent"),
+        // Only a new cluster's data may be forced UpToDate. This node must have fresh
+        // metadata, and the peer must have no valid data either, or DRBD would already be
+        // syncing from it.
+        Run.script(
+            """
+            link=$(drbdadm cstate "$1") && disks=$(drbdadm dstate "$1") && data=$(drbdadm get-gi "$1") || exit 2
+            case "$link $disks $data" in 'Connected Inconsistent/Inconsistent 0000000000000004:'*) ;; *) exit 1 ;; esac
+            """,
+            resource),
+        List.of(forcePrimary()));
   }
 
   private String initialRate() {
@@ -213,7 +223,9 @@ final class Replication {
 
   private Optional<StepState> isSynchronous(CheckContext context) {
     String now = context.text(state);
-    if (context.managed() || now.contains("ds:UpToDate/UpToDate")) {
+    String enough =
+        InitialSync.inBackground(input).isPresent() ? "ds:UpToDate/" : "ds:UpToDate/UpToDate";
+    if (context.managed() || now.contains(enough)) {
       return Optional.of(StepState.satisfied());
     }
     return Optional.of(

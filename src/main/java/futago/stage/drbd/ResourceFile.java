@@ -150,6 +150,8 @@ final class ResourceFile {
             Map.entry("resource", input.spec().drbd().resource()),
             Map.entry("key", keyOf(input.spec())),
             Map.entry("resyncRate", input.spec().drbd().resyncRate().orElse("40M")),
+            Map.entry(
+                "busyRate", Math.max(1, input.spec().drbd().resyncBytesPerSecond() / 2048) + "K"),
             Map.entry("maxBuffers", maxBuffers(input.spec().drbd().resyncBytesPerSecond())),
             Map.entry("pause", timeouts.pauseSeconds()),
             Map.entry("longPause", !timeouts.equals(FailureTimeouts.DEFAULT)),

@@ -5,11 +5,11 @@ import futago.command.Probe;
 import futago.command.Run;
 import futago.engine.StepState;
 import futago.platform.Superuser;
+import futago.platform.program.NodeLibrary;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
 import futago.stage.StepBuilder;
 import futago.text.Message;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,9 @@ record DebianClusters(int port) {
   }
 
   private Run drop(String... confirmed) {
-    return Run.script(script("drop-default-database"), confirmed).within(Duration.ofHours(12));
+    return Run.script(
+            NodeLibrary.text("private-server") + script("drop-default-database"), confirmed)
+        .within(Run.NO_DEADLINE);
   }
 
   private List<Action> dropConfirmed(StepState.Conflict conflict) {

@@ -84,7 +84,7 @@ record DebianSources(PlanInput input) {
   /// source never exists without its key.
   Optional<String> pgdgSource() {
     String version = input.spec().postgresql().version();
-    return version.equals(input.platform().distributionPostgresql())
+    return !input.usesPgdg()
         ? Optional.empty()
         : Optional.of(
             input.configuration(
@@ -102,13 +102,22 @@ record DebianSources(PlanInput input) {
             "server-kept",
             "[ -d %s/release ] && [ ! -e %s ] && [ -x %s ]"
                 .formatted(NodePaths.STATE, PGDG_SOURCES, input.postgresql("postgres")));
+    // apt rejects a second entry with another key.
+    Probe addedByOwner =
+        Probe.yesOrNo(
+            "pgdg-added",
+            """
+            [ ! -e %s ] || exit 1
+            cat /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources 2>/dev/null | grep -q '^[^#]*%s-pgdg'
+            """
+                .formatted(PGDG_SOURCES, input.platform().codename()));
     var actions = new ArrayList<>(input.platform().packages().install(needed));
     pgdgSource().ifPresent(text -> actions.add(WriteFile.text(PGDG_SOURCES, text)));
     actions.addAll(input.platform().packages().refresh());
     return StepBuilder.of("install.postgresql-archive")
         .plannedIf(pgdgSource().isPresent())
-        .probing(installed, kept)
-        .doneWhen(context -> context.yes(kept))
+        .probing(installed, kept, addedByOwner)
+        .doneWhen(context -> context.yes(kept) || context.yes(addedByOwner))
         .rule(context -> RequiredPackages.missingFrom(needed, installed, context))
         .runs(actions);
   }

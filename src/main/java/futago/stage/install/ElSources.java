@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.OnlyIf;
 import futago.command.Probe;
 import futago.command.Run;
+import futago.command.WriteFile;
 import futago.engine.Step;
 import futago.engine.StepState;
 import futago.platform.Dnf;
@@ -21,6 +22,8 @@ import java.util.Optional;
 
 /// Configures the package repositories on Enterprise Linux 8 and later.
 final class ElSources {
+  static final String PGDG_ARCHIVE = "/etc/yum.repos.d/futago-pgdg-archive.repo";
+
   private final PlanInput input;
   private final RequiredPackages packages;
   private final Repositories repositories;
@@ -42,6 +45,7 @@ final class ElSources {
             KeyFingerprint.PGDG_RHEL,
             repositories.pgdg(),
             packages.postgresql()),
+        archive(),
         onePostgresql(),
         // ELRepo provides DRBD.
         repository(
@@ -177,6 +181,23 @@ final class ElSources {
         .doneWhen(context -> context.yes(isKnown))
         .rule(context -> packages.state(needed, context))
         .runs(actions);
+  }
+
+  private StepBuilder archive() {
+    String version = input.spec().postgresql().version();
+    Optional<String> url = repositories.pgdgArchive(version);
+    return StepBuilder.of("install.pgdg-archive")
+        .plannedIf(url.isPresent())
+        .probing(packages.installed())
+        .doneWhen(context -> packages.missing(packages.postgresql(), context).isEmpty())
+        .runs(
+            _ ->
+                List.of(
+                    WriteFile.text(
+                        PGDG_ARCHIVE,
+                        input.configuration(
+                            "pgdg-archive.repo",
+                            Map.of("version", version, "url", url.orElseThrow())))));
   }
 
   /// Returns a shell fragment that checks whether a repository's `.repo` file exists.

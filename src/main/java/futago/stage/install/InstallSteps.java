@@ -58,6 +58,7 @@ public final class InstallSteps {
     var software = new DatabaseSoftware(input.platform(), postgresql.version());
     return StepBuilder.inOrder(
         packages.installStopped("install.postgresql", packages.postgresql()),
+        contrib(software),
         software.locales(postgresql.content().locales()),
         software.extensions(postgresql.content().extensions()),
         samePostgresUser(input),
@@ -71,6 +72,19 @@ public final class InstallSteps {
         witness(),
         new DebianClusters(postgresql.port()).step().plannedIf(isDebian),
         stopWhatPackagesStarted());
+  }
+
+  /// Restore drills check the indexes with amcheck, which Enterprise Linux packages separately. On
+  /// a node that is in service, the package could update the running server.
+  private StepBuilder contrib(DatabaseSoftware software) {
+    List<String> contrib = software.packages().packageOf("amcheck").stream().toList();
+    Probe installed = input.platform().packages().installed(contrib);
+    return StepBuilder.of("install.contrib")
+        .plannedIf(!contrib.isEmpty())
+        .probing(installed)
+        .doneWhen(context -> !input.isNewCluster() && !input.isNewcomer(context.node()))
+        .rule(context -> RequiredPackages.missingFrom(contrib, installed, context))
+        .runs(_ -> input.platform().packages().install(contrib));
   }
 
   /// Updates the package lists if any package needs to be installed.

@@ -21,7 +21,10 @@ public final class PackagingRemoval {
     return step(
         CommonProbes.isOurs(DebianSources.CREATE_CLUSTER),
         List.of(
-            DebianSources.CREATE_CLUSTER, DebianSources.KEPT_PACKAGES, DebianSources.PGDG_SOURCES),
+            DebianSources.CREATE_CLUSTER,
+            DebianSources.KEPT_PACKAGES,
+            DebianSources.PGDG_SOURCES,
+            ElSources.PGDG_ARCHIVE),
         "");
   }
 

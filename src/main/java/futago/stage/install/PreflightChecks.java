@@ -138,19 +138,23 @@ record PreflightChecks(PlanInput input, List<Step> later) {
             + CommonProbes.shell(
                 "rehearse-dnf",
                 Map.of(
-                    "packages", wanted(),
-                    "module", input.platform().drbd().packages().getFirst(),
+                    "packages",
+                    wanted(),
+                    "module",
+                    input.platform().drbd().packages().getFirst(),
                     "off",
-                        Stream.of(repositories.addOn(), repositories.builder())
-                            .filter(each -> !each.isEmpty())
-                            .toList(),
-                    "exclude", exclude,
+                    Stream.of(repositories.addOn(), repositories.builder())
+                        .filter(each -> !each.isEmpty())
+                        .toList(),
+                    "exclude",
+                    exclude,
+                    "archive",
+                    repositories.pgdgArchive(input.spec().postgresql().version()).stream().toList(),
                     "new",
-                        List.of(
-                            plannedRepository(
-                                "pgdg",
-                                repositories.pgdgPackages(input.spec().postgresql().version())),
-                            plannedRepository("elrepo", repositories.elrepoPackages())))),
+                    List.of(
+                        plannedRepository(
+                            "pgdg", repositories.pgdgPackages(input.spec().postgresql().version())),
+                        plannedRepository("elrepo", repositories.elrepoPackages())))),
         "dnf --assumeno install " + named());
   }
 

@@ -6,6 +6,7 @@ import futago.command.WriteFile;
 import futago.platform.PostgresqlScripts;
 import futago.platform.ResourceAgent;
 import futago.platform.program.HealthProgram;
+import futago.platform.program.NodeLibrary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ public final class AgentFiles {
   private static final List<String> PARTS =
       List.of(
           "pgsql.xml",
+          "private-server.sh",
+          "scratch.sh",
           "processes.sh",
           "observe.sh",
           "monitor.sh",
@@ -33,7 +36,9 @@ public final class AgentFiles {
   public static List<WriteFile> files() {
     var files = new ArrayList<WriteFile>();
     files.add(part("superuser.sh", PostgresqlScripts.part("superuser")));
-    PARTS.forEach(name -> files.add(part(name, Template.render("agent/" + name, Map.of()))));
+    PARTS.forEach(
+        name ->
+            files.add(part(name, Template.render(NodeLibrary.resource("agent", name), Map.of()))));
     SHARED_PARTS.forEach(
         name -> files.add(part(name, Template.render("upgrade/" + name, Map.of()))));
     String program =

@@ -6,6 +6,7 @@ import futago.spec.BackupRepository;
 import futago.spec.ClusterSpec;
 import futago.spec.DiskSpec;
 import futago.spec.WitnessSpec;
+import futago.stage.NodeService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,8 @@ public record GuardFiles(ClusterSpec spec) {
   /// Returns the paths of all files on a node.
   static List<String> paths() {
     return Stream.concat(
-            SCRIPTS.stream().map(GuardFiles::path), Stream.of(UNIT, COROSYNC_RESTART, OOM_POLICY))
+            SCRIPTS.stream().map(GuardFiles::path),
+            Stream.of(NodeService.launcherPath(SERVICE), UNIT, COROSYNC_RESTART, OOM_POLICY))
         .toList();
   }
 
@@ -64,10 +66,8 @@ public record GuardFiles(ClusterSpec spec) {
   public List<WriteFile> files() {
     var files = new ArrayList<WriteFile>();
     SCRIPTS.forEach(script -> files.add(WriteFile.text(path(script), script(script))));
-    files.add(
-        WriteFile.text(
-            UNIT,
-            Template.render("guard/" + SERVICE + ".service", Map.of("program", path(SERVICE)))));
+    files.add(NodeService.launcher(SERVICE, path(SERVICE)));
+    files.add(WriteFile.text(UNIT, Template.render("guard/" + SERVICE + ".service", Map.of())));
     files.add(
         WriteFile.text(COROSYNC_RESTART, Template.render("guard/corosync-restart.conf", Map.of())));
     files.add(WriteFile.text(OOM_POLICY, Template.render("guard/pacemaker-oom.conf", Map.of())));

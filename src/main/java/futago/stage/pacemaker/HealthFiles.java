@@ -7,6 +7,7 @@ import futago.platform.ResourceAgent;
 import futago.platform.program.HealthProgram;
 import futago.platform.program.StorageProgram;
 import futago.spec.ClusterSpec;
+import futago.stage.NodeService;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -44,9 +45,11 @@ public record HealthFiles(ClusterSpec spec, String psql) {
           HealthProgram.SERVICE);
 
   static final String PROGRAM = path(HealthProgram.SERVICE);
+  private static final WriteFile LAUNCHER = NodeService.launcher(HealthProgram.SERVICE, PROGRAM);
 
   static List<String> paths() {
-    return Stream.concat(SCRIPTS.stream().map(HealthFiles::path), Stream.of(HealthProgram.UNIT))
+    return Stream.concat(
+            SCRIPTS.stream().map(HealthFiles::path), Stream.of(LAUNCHER.path(), HealthProgram.UNIT))
         .toList();
   }
 
@@ -58,7 +61,6 @@ public record HealthFiles(ClusterSpec spec, String psql) {
   public List<WriteFile> files() {
     Map<String, Object> values =
         Map.ofEntries(
-            Map.entry("program", PROGRAM),
             Map.entry("virtualIp", spec.virtualIp().address()),
             Map.entry("port", spec.postgresql().port()),
             Map.entry("psql", psql),
@@ -73,7 +75,11 @@ public record HealthFiles(ClusterSpec spec, String psql) {
             Map.entry("fullBytes", StorageProgram.FULL_BYTES),
             Map.entry("runDirectory", HealthProgram.RUN_DIRECTORY),
             Map.entry("stateDirectory", HealthProgram.STATE_DIRECTORY));
-    return paths().stream().map(path -> WriteFile.text(path, text(path, values))).toList();
+    return paths().stream()
+        .map(
+            path ->
+                path.equals(LAUNCHER.path()) ? LAUNCHER : WriteFile.text(path, text(path, values)))
+        .toList();
   }
 
   /// Futago's commands check the configuration and the standby with the same scripts.

@@ -56,7 +56,7 @@ public final class Parameters {
     if (postgresql.access().requiresTls()) {
       wanted.put("ssl", "on");
     }
-    var target = new RecoveryTimeTarget(input.spec().failover(), input.dataDirectory());
+    var target = RecoveryTimeTarget.of(input);
     if (target.isSetByUser()) {
       wanted.put("max_wal_size", target.size());
     }
@@ -121,7 +121,10 @@ public final class Parameters {
     if (!server.canBeQueried() || !input.hosts().hasDatabase()) {
       return List.of();
     }
-    Facts facts = ProbeRunner.runOrFail(List.of(server.probe()), active);
+    var target = RecoveryTimeTarget.of(input);
+    Facts facts =
+        ProbeRunner.runOrFail(
+            Stream.concat(Stream.of(server.probe()), target.probes().stream()).toList(), active);
     if (!facts.isAnswered(server.probe())) {
       return List.of();
     }
@@ -134,7 +137,13 @@ public final class Parameters {
         changes(
             report,
             name -> !name.equals(PORT) && (!isWritten(report, name) || !isLive(report, name)));
-    return Stream.concat(settings.stream(), archiving(report).stream()).toList();
+    var all = new ArrayList<>(settings);
+    archiving(report).ifPresent(all::add);
+    target
+        .changeOfDefault(facts)
+        .filter(change -> !wanted().containsKey(change.field()))
+        .ifPresent(all::add);
+    return all;
   }
 
   /// Whether this is the change for which the backup stage restarts PostgreSQL.

@@ -195,7 +195,7 @@ public final class PostgresqlSteps {
   /// Limits the crash recovery time, but keeps the user's own `max_wal_size`. If `cluster.json`
   /// sets a recovery time target, [Parameters] overrides the value and shows both.
   private StepBuilder recoveryTarget() {
-    var target = new RecoveryTimeTarget(input.spec().failover(), data);
+    var target = RecoveryTimeTarget.of(input);
     return StepBuilder.of("postgresql.recovery-target")
         .plannedIf(input.platform().name().hasCorosync())
         .on(Target.ACT)

@@ -1,21 +1,36 @@
 package futago.stage.postgresql;
 
 import futago.command.EditFile;
+import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Shell;
 import futago.spec.FailoverSpec;
+import futago.stage.Change;
+import futago.stage.PlanInput;
+import futago.text.Message;
 import java.util.List;
+import java.util.Optional;
 
 /// Bounds crash recovery, which is most of a failover under load. Recovery replays the WAL written
 /// since the last checkpoint began, and `max_wal_size` limits how much that is.
 ///
 /// @param failover holds the user's target, if there is one
 /// @param data the data directory
-record RecoveryTimeTarget(FailoverSpec failover, String data) {
-  private static final int DEFAULT_SECONDS = 1;
+/// @param diskBytes the size of the data disk, if it is known
+record RecoveryTimeTarget(FailoverSpec failover, String data, Optional<Long> diskBytes) {
+  /// This gives PostgreSQL's own default of 1 GB.
+  private static final int DEFAULT_SECONDS = 8;
+
+  /// The default takes at most this fraction of a small disk.
+  private static final int DISK_FRACTION = 20;
 
   /// Measured with `FailoverBenchmark`; see docs/benchmarks.md.
   private static final int REPLAYED_MEGABYTES_PER_SECOND = 128;
+
+  static RecoveryTimeTarget of(PlanInput input) {
+    return new RecoveryTimeTarget(
+        input.spec().failover(), input.dataDirectory(), input.hosts().diskBytes());
+  }
 
   /// Recovery also begins by flushing the data directory, by default one file at a time.
   ///
@@ -34,8 +49,50 @@ record RecoveryTimeTarget(FailoverSpec failover, String data) {
 
   /// The value of `max_wal_size`.
   String size() {
-    return failover.recoverySeconds().orElse(DEFAULT_SECONDS) * REPLAYED_MEGABYTES_PER_SECOND
+    return failover.recoverySeconds().orElseGet(this::defaultSeconds)
+            * REPLAYED_MEGABYTES_PER_SECOND
         + "MB";
+  }
+
+  private int defaultSeconds() {
+    long megabytes = (diskBytes.orElse(0L) >> 20) / DISK_FRACTION;
+    return Math.clamp(megabytes / REPLAYED_MEGABYTES_PER_SECOND, 1, DEFAULT_SECONDS);
+  }
+
+  /// The probes that [#changeOfDefault] needs.
+  List<Probe> probes() {
+    return List.of(editedByUser(), overridden(), written());
+  }
+
+  /// Returns the change that a running cluster gets although `cluster.json` does not ask for it.
+  Optional<Change> changeOfDefault(Facts facts) {
+    if (isSetByUser()
+        || !probes().stream().allMatch(facts::isAnswered)
+        || facts.yes(editedByUser())
+        || facts.yes(overridden())) {
+      return Optional.empty();
+    }
+    return facts
+        .text(written())
+        .lines()
+        .findFirst()
+        .filter(before -> !before.replace("1GB", "1024MB").equals(size()))
+        .map(
+            before ->
+                new Change(
+                    "max_wal_size",
+                    Optional.of(before),
+                    Optional.of(size()),
+                    Change.Impact.NONE,
+                    Optional.of(Message.of("change.note.wal-size", defaultSeconds()))));
+  }
+
+  private Probe written() {
+    return Probe.text(
+        "wal-size",
+        "(?s).*",
+        "[ ! -e %1$s ] || sed -n 's/^max_wal_size = \\([0-9]*[MG]B\\).*/\\1/p' %1$s"
+            .formatted(Shell.quote(data + "/postgresql.conf")));
   }
 
   boolean isSetByUser() {

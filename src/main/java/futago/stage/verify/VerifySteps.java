@@ -6,9 +6,11 @@ import futago.command.OnlyIf;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Secret;
+import futago.command.Shell;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
 import futago.engine.Step;
+import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.DiskProgram;
 import futago.platform.ResourceNames;
@@ -16,6 +18,7 @@ import futago.platform.Superuser;
 import futago.spec.NodeSpec;
 import futago.stage.AppliedSpec;
 import futago.stage.CommonProbes;
+import futago.stage.InitialSync;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -24,6 +27,8 @@ import futago.text.Message;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Verifies that the cluster accepts writes and can switch over (slide "動作確認"). A verified
 /// configuration is not verified again, so a later run with no changes causes no switchover.
@@ -65,9 +70,9 @@ public final class VerifySteps {
   public List<Step> inOrder() {
     return List.of(
         verificationStep("verify.online").maySkip().runs(Waits.bothOnline(input)),
-        verificationStep("verify.replication")
+        needingRedundancy("verify.replication", List.of(verified))
             .maySkip()
-            .runs(Waits.upToDateOnBoth(input, Duration.ofHours(12))),
+            .runs(Waits.upToDateOnBoth(input)),
         write(),
         // The targets come from the spec, because an interrupted run can leave the database on
         // either node, or on its way to one.
@@ -87,6 +92,32 @@ public final class VerifySteps {
     return StepBuilder.of(id)
         .probing(verified)
         .doneWhen(context -> context.allYes(verified))
+        .orMissing("stage.missing.not-verified");
+  }
+
+  /// Starts a step that is left out while a large disk is being copied.
+  ///
+  /// @param marks the step is done if both nodes have one of them
+  private StepBuilder needingRedundancy(String id, List<Probe> marks) {
+    Optional<Probe> isCopying =
+        InitialSync.inBackground(input)
+            .map(
+                _ ->
+                    Probe.yesOrNo(
+                        "standby-incomplete",
+                        "[ -e /proc/drbd ] || exit 1; drbdadm dstate %s | grep -q Inconsistent"
+                            .formatted(Shell.quote(input.spec().drbd().resource()))));
+    return StepBuilder.of(id)
+        .probing(_ -> Stream.concat(marks.stream(), isCopying.stream()).toList())
+        .doneWhen(context -> marks.stream().anyMatch(context::allYes))
+        .rule(
+            context ->
+                isCopying
+                    .filter(context::allYes)
+                    .map(
+                        _ ->
+                            new StepState.Satisfied(
+                                Optional.of(Message.of("stage.found.synchronizing")))))
         .orMissing("stage.missing.not-verified");
   }
 
@@ -129,14 +160,11 @@ public final class VerifySteps {
   /// IP. This is skipped for a cluster that was verified before: it has clients, and a changed
   /// setting does not justify disconnecting them twice.
   private StepBuilder switchOver(String id, NodeSpec target) {
-    return StepBuilder.of(id)
+    return needingRedundancy(id, List.of(verified, BEFORE))
         .on(target.equals(input.act()) ? Target.SBY : Target.ACT)
-        .probing(verified, BEFORE)
-        .doneWhen(context -> context.allYes(BEFORE) || context.allYes(verified))
-        .orMissing("stage.missing.not-verified")
         .runs(
             // Never switch over to a node whose disk is not UpToDate.
-            Waits.upToDateOnBoth(input, Duration.ofMinutes(10)),
+            Waits.upToDateOnBoth(input),
             input
                 .platform()
                 .shell()

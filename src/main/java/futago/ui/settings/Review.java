@@ -7,6 +7,8 @@ import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
+import futago.spec.PlatformName;
+import futago.stage.InitialSync;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,16 +102,16 @@ record Review(ClusterSpec spec, ConnectModel model) {
         spec.diskOf(spec.act()) instanceof DiskSpec.Image(_, int mib)
             ? Optional.of((long) mib << 20)
             : disk(0).map(HostReport.Disk::bytes);
-    return bytes
-        .map(
-            size ->
-                Message.of(
-                    "wizard.review.time",
-                    roughly(STEPS.plus(syncTime(size))),
-                    StorageMessages.size(size)))
-        .orElse(
-            Message.of(
-                "wizard.review.time.unknown", roughly(STEPS), roughly(syncTime(100L << 30))));
+    if (bytes.isEmpty()) {
+      return Message.of("wizard.review.time.unknown", roughly(STEPS));
+    }
+    var sync = new InitialSync(spec, bytes.get());
+    return sync.isLong() && spec.platform().map(PlatformName::hasCorosync).orElse(true)
+        ? Message.of("wizard.review.time.background", roughly(STEPS), sync.notice())
+        : Message.of(
+            "wizard.review.time",
+            roughly(STEPS.plus(syncTime(bytes.get()))),
+            StorageMessages.size(bytes.get()));
   }
 
   private static Duration syncTime(long bytes) {

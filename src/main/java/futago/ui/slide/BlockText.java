@@ -52,7 +52,8 @@ record BlockText(Texts texts, boolean full) {
         }
       }
       case SlideLine.Wait wait -> {
-        caption(pieces, depth, "slide.wait", wait.what(), Durations.format(wait.timeout(), texts));
+        caption(
+            pieces, depth, "slide.wait", wait.what(), Durations.formatLimit(wait.timeout(), texts));
         command(wait.poll(), depth, pieces);
       }
       case SlideLine.Condition condition -> {

@@ -71,6 +71,7 @@ class ReplacementPlanTest {
             Optional.of(new Replacement(spec.act(), spec.sby(), old, progress)),
             Map.of("alice", 0, "bob", 1),
             false,
+            Optional.empty(),
             Optional.empty());
     PlanInput fresh = TalkFixture.input(spec, platform);
     return new PlanInput(

@@ -3,6 +3,7 @@ package futago.operation.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.health.StorageMessages;
+import futago.platform.program.NodeResult;
 import futago.text.Message;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ class CollatedIndexesTest {
 
   private static CollatedIndexes of(String... lines) {
     return new CollatedIndexes(
-        UpgradeOutput.results(
+        NodeResult.parse(
             Stream.of(lines)
                 .map(line -> "result: " + line.replace(' ', '\t'))
                 .collect(Collectors.joining("\n"))));

@@ -3,6 +3,7 @@ package futago.operation.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Template;
+import futago.platform.program.NodeResult;
 import futago.text.Texts;
 import java.util.Locale;
 import java.util.Map;
@@ -55,7 +56,6 @@ class UpgradeOutputTest {
   }
 
   private static UpgradeState state(String... results) {
-    return UpgradeState.parse(
-        UpgradeOutput.results("result: " + String.join("\nresult: ", results)));
+    return UpgradeState.parse(NodeResult.parse("result: " + String.join("\nresult: ", results)));
   }
 }

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Measures the overhead of backups with pgbench(1), for docs/benchmarks.md. All files are on
 /// tmpfs, so the results show only the CPU cost.
@@ -42,5 +44,23 @@ class BackupBenchmark {
     long start = System.nanoTime();
     here.must("futago-backup " + words);
     System.out.printf("%s: %.1f s%n", words, (System.nanoTime() - start) / 1e9);
+  }
+
+  /// A system disk of 4 MiB shows that nothing there grows with the data.
+  @ParameterizedTest
+  @ValueSource(ints = {10, 100})
+  void growthWithTheData(int scale, @TempDir Path home) throws Exception {
+    var here = new LocalDatabase(home, "9g");
+    try {
+      here.limitSystemDisk("4m");
+      here.must(
+          "pgbench -i -I dtGvp -s %d; psql -c CHECKPOINT; futago-backup flush".formatted(scale));
+      timed(here, "make ''");
+      timed(here, "copy last last postgres; futago-backup tables _old postgres pgbench_accounts");
+      assertThat(here.sql("postgres", "SELECT count(*) FROM pgbench_accounts_old"))
+          .isEqualTo(scale + "00000");
+    } finally {
+      here.end();
+    }
   }
 }

@@ -173,6 +173,13 @@ final class LocalDatabase {
     must("$as pg_ctl restart -m fast -l socket/log");
   }
 
+  /// Puts the program's own directory on a file system of this size.
+  void limitSystemDisk(String size) throws Exception {
+    must(
+        "mount -t tmpfs -o size=%s,uid=postgres,mode=700 tmpfs var/lib/futago-backup"
+            .formatted(size));
+  }
+
   /// Replaces functions of the program.
   void override(String functions) throws Exception {
     Files.writeString(home.resolve("usr/local/lib/futago-backup/z.sh"), functions);
@@ -180,10 +187,12 @@ final class LocalDatabase {
   }
 
   Backups state() throws Exception {
-    return BackupStatusQuery.read("nas", Map.of("here", must("futago-backup state")));
+    return BackupStatusQuery.read("nas", Map.of("here", must("futago-backup state room")));
   }
 
   void end() throws Exception {
-    must("set +e; futago-backup discard; $as pg_ctl stop -m immediate; umount -l disk nas");
+    must(
+        "set +e; futago-backup discard; $as pg_ctl stop -m immediate; umount -lq"
+            + " var/lib/futago-backup; umount -l disk nas");
   }
 }
