@@ -91,10 +91,10 @@ test_deb() {
   .ci/bare-debian target/packages/futago_*.deb "$1"
 }
 
-# PostGIS and pgvector, for Debian's PostgreSQL 15 and conda-forge's 18. Debian 12 has no pgvector.
+# PostGIS and pgvector, for Debian's PostgreSQL 15 and conda-forge's 18. Debian 12 has no pgvector. Also pg_cron.
 install_extensions() {
   local cache=/var/cache/futago
-  install_packages postgresql-15-postgis-3
+  install_packages postgresql-15-postgis-3 postgresql-15-cron
   install_old_postgresql 18
   (
     umask 022

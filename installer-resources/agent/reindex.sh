@@ -2,26 +2,33 @@
 # shellcheck disable=SC2154 # The other parts of the agent set the variables.
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # During a system upgrade, the nodes can sort text differently. Whichever node starts the database, and for whatever
-# reason, first rebuilds the indexes that other libraries have sorted. No client can reach the server meanwhile.
+# reason, first checks the indexes that other libraries have sorted, and rebuilds those that are not known to be in
+# order. No client can reach the server meanwhile.
 
 # These leave time for the real start within the timeout of "op start".
-readonly REINDEX_SECONDS=3000 CHECK_SECONDS=240
+readonly CHECK_SECONDS=2000 REINDEX_SECONDS=3000
+# A large database must not use up the time of the small ones after it.
+readonly LEAST_CHECK_SECONDS=10
 read_uptime
-readonly REINDEX_DEADLINE=$((now + REINDEX_SECONDS))
+readonly CHECK_DEADLINE=$((now + CHECK_SECONDS)) REINDEX_DEADLINE=$((now + REINDEX_SECONDS))
 readonly REINDEX_DIRECTORY=$SOCKET_DIRECTORY/futago-reindex
 readonly REINDEX_LOG=$DATA/futago-reindex.log
 
-# Its first line sets :files. A rebuilt index has another file.
-readonly LIST_STATEMENTS="SELECT format('\\set files %s', array_agg(pg_relation_filenode(id))) FROM unnest(:'indexes'::oid[]) id
-    HAVING count(*) > 0;
-  SELECT format('REINDEX INDEX %s;', id::regclass) FROM unnest(:'indexes'::oid[]) id"
-# A prepared transaction blocks a rebuild, but not this check. It prints the files whose order is still right.
-readonly CHECK_REMAINING="BEGIN;
-  SELECT 'CREATE EXTENSION IF NOT EXISTS amcheck SCHEMA pg_catalog'
-    FROM pg_class WHERE relfilenode = ANY (:'files'::oid[]) LIMIT 1 \\gexec
-  SELECT format('SELECT %s FROM %s.bt_index_check(%s, true)', relfilenode, extnamespace::regnamespace, c.oid)
-    FROM pg_class c, pg_extension WHERE extname = 'amcheck' AND relfilenode = ANY (:'files'::oid[]) ORDER BY relpages \\gexec
+# Prints the command that sets :files. A rebuilt index has another file.
+readonly LIST_FILES="SELECT format('\\set files %s', array_agg(pg_relation_filenode(id))) FROM unnest(:'indexes'::oid[]) id
+  HAVING count(*) > 0"
+# Prints the files whose order is still right. Only an expression can give other entries for the rows. No check finds
+# the entries that a condition now excludes. A prepared transaction blocks the thorough check, and a rebuild too.
+readonly CHECK_INDEXES="BEGIN; SET LOCAL session_replication_role = replica;
+  CREATE EXTENSION IF NOT EXISTS amcheck SCHEMA pg_catalog;
+  SELECT format('SELECT %s FROM %s.%s(%s, %L)', relfilenode, extnamespace::regnamespace,
+      CASE WHEN is_locked THEN 'bt_index_check' ELSE 'bt_index_parent_check' END, c.oid, indexprs IS NOT NULL)
+    FROM pg_class c JOIN pg_index ON indexrelid = c.oid, pg_extension,
+      LATERAL (SELECT indrelid IN (SELECT relation FROM pg_locks WHERE pid IS NULL AND mode ~ 'Exclusive') IS TRUE) l (is_locked)
+    WHERE extname = 'amcheck' AND relfilenode = ANY (:'files'::oid[]) AND indpred IS NULL ORDER BY relpages \\gexec
   ROLLBACK"
+readonly LIST_REBUILDS="SELECT format('REINDEX INDEX %s;', oid::regclass) FROM pg_class
+  WHERE relfilenode = ANY (:'files'::oid[]) AND relfilenode <> ALL (:'sound'::oid[]) ORDER BY array_position(:'files'::oid[], relfilenode)"
 # The planner ignores an invalid index, so one that might be wrong neither stops the database nor misleads a query.
 readonly INVALIDATE_REMAINING="UPDATE pg_index SET indisvalid = false FROM pg_class c
   WHERE c.oid = indexrelid AND relfilenode = ANY (:'files'::oid[]) AND relfilenode <> ALL (:'sound'::oid[])
@@ -61,7 +68,7 @@ log_reindexing() {
   as_postgres $((REINDEX_SECONDS + 600)) tee -a "$REINDEX_LOG" >/dev/null
 }
 
-# Sets databases and statements, and changes nothing. One database that fails must not keep the others down.
+# Sets databases and variables, and changes nothing. One database that fails must not keep the others down.
 plan_reindexing() {
   local database names name list
   for database in postgres template1; do
@@ -71,8 +78,8 @@ plan_reindexing() {
   [ -n "$names" ] || return
   for name in $names; do
     IFS= read -r -d '' database < <(base64 -d <<<"$name")
-    if list=$(private_sql 600 -v ON_ERROR_STOP=1 -f "$PARTS/collated-indexes.sql" -f - <<<"$LIST_STATEMENTS"); then
-      databases+=("$database") statements+=("$list")
+    if list=$(private_sql 600 -v ON_ERROR_STOP=1 -f "$PARTS/collated-indexes.sql" -f - <<<"$LIST_FILES"); then
+      databases+=("$database") variables+=("$list")
     else
       is_complete=false
       log_reindexing <<<"The indexes of the database $database could not be listed. The next start tries again."
@@ -86,18 +93,29 @@ reset_private_server() {
     WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()" >/dev/null || start_reindexing_server
 }
 
-# reindex_database STATEMENTS: an index's function can depend on the settings that clients get.
-reindex_database() {
+# check_database NUMBER: adds :sound to its variables. An index's function can depend on the settings that clients get.
+check_database() {
+  local database=${databases[$1]} seconds sound
+  [ -n "${variables[$1]}" ] || return 0
   read_uptime
-  local remaining=$((REINDEX_DEADLINE - now)) set_files=${1%%$'\n'*} styles='DateStyle IntervalStyle' sound='' invalid
+  seconds=$((CHECK_DEADLINE - now > LEAST_CHECK_SECONDS ? CHECK_DEADLINE - now : LEAST_CHECK_SECONDS))
+  sound=$(inherited='DateStyle IntervalStyle' private_sql "$seconds" -v ON_ERROR_ROLLBACK=on \
+    <<<"${variables[$1]}"$'\n'"$CHECK_INDEXES" 2>/dev/null) || reset_private_server || return
+  variables[$1]+=$'\n'"\\set sound {${sound//$'\n'/,}}"$'\n'
+}
+
+# reindex_database VARIABLES
+reindex_database() {
+  local statements invalid
   [ -n "$1" ] || return 0
-  if ((remaining > 0)); then
-    inherited="search_path $styles" private_sql "$remaining" <<<"$1" 2>&1 | log_reindexing
+  statements=$(private_sql 60 -v ON_ERROR_STOP=1 <<<"$1$LIST_REBUILDS") || return
+  [ -n "$statements" ] || return 0
+  read_uptime
+  if ((now < REINDEX_DEADLINE)); then
+    inherited='search_path DateStyle IntervalStyle' private_sql $((REINDEX_DEADLINE - now)) <<<"$statements" 2>&1 | log_reindexing
     reset_private_server || return
-    sound=$(inherited=$styles private_sql "$CHECK_SECONDS" -v ON_ERROR_ROLLBACK=on <<<"$set_files"$'\n'"$CHECK_REMAINING" 2>/dev/null) ||
-      reset_private_server || return
   fi
-  invalid=$(private_sql 60 -v ON_ERROR_STOP=1 -v "sound={${sound//$'\n'/,}}" <<<"$set_files"$'\n'"$INVALIDATE_REMAINING") || return
+  invalid=$(private_sql 60 -v ON_ERROR_STOP=1 <<<"$1$INVALIDATE_REMAINING") || return
   [ -z "$invalid" ] || { log_reindexing <<<"$invalid"; echo "$invalid" >&2; }
 }
 
@@ -108,14 +126,18 @@ record_collations() {
 
 # reindex_all CURRENT UNCHANGED: until the first index changes, the peer can take over without rebuilding anything.
 reindex_all() {
-  local databases=() statements=() database i libc=true icu=true is_complete=true
+  local databases=() variables=() database i libc=true icu=true is_complete=true
   [[ $2 != *libc* ]] || libc=false
   [[ $2 != *icu* ]] || icu=false
-  plan_reindexing && record_collations "$2" || return
+  plan_reindexing || return
+  for i in "${!databases[@]}"; do
+    check_database "$i" || return
+  done
+  record_collations "$2" || return
   echo "$(date '+%F %T %Z'): rebuilding the indexes for ${1//$'\n'/, }" | log_reindexing
   for i in "${!databases[@]}"; do
     database=${databases[i]}
-    reindex_database "${statements[i]}" || return
+    reindex_database "${variables[i]}" || return
     private_sql 300 -f "$PARTS/refresh-collations.sql" 2>&1 | log_reindexing
   done
   ! $is_complete || record_collations "$1"

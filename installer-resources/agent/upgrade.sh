@@ -44,25 +44,34 @@ break_hold() {
   flock --timeout 60 "$HOLD" rm -f "$HOLD"
 }
 
-# Between the two renames of a switch, there is no data directory. The old version is complete at that point.
+# former_directory MARK: prints the directory that served before the switch. An earlier release's mark is empty.
+former_directory() {
+  if [ "$(<"$UPGRADE_DIRECTORY/$1")" = discarded ]; then echo discarded; else echo previous; fi
+}
+
+# Between the two renames of a switch, there is no data directory. The former one is complete at that point.
 undo_interrupted_switch() {
   [ -e "$UPGRADE_DIRECTORY/switching" ] || return 0
   if [ ! -e "$DATA" ]; then
-    rm -f "$UPGRADE_DIRECTORY/untried" && mv -T "$UPGRADE_DIRECTORY/previous" "$DATA" || return
+    rm -f "$UPGRADE_DIRECTORY/untried" && mv -T "$UPGRADE_DIRECTORY/$(former_directory switching)" "$DATA" || return
   fi
   rm "$UPGRADE_DIRECTORY/switching" && sync -f "$DATA"
 }
 
-# If the very first start of the new version fails, no client has written to it, and the old version takes its place.
+# If the very first start after an upgrade or a rollback fails, no client has written, and the former version returns.
 start_or_undo_upgrade() {
+  local former failed=next
   undo_interrupted_switch || fail "$OCF_ERR_GENERIC" "The data directory of an interrupted upgrade cannot be renamed"
   choose_programs
   if [ -e "$UPGRADE_DIRECTORY/untried" ]; then
-    rm "$UPGRADE_DIRECTORY/untried" && sync -f "$DATA" || return
+    former=$(former_directory untried)
+    [ "$former" = previous ] || failed=previous
+    # A rename works on a full disk.
+    mv "$UPGRADE_DIRECTORY/untried" "$UPGRADE_DIRECTORY/tried" && sync -f "$DATA" || return
     ! start_or_roll_back || return 0
-    if [ -d "$UPGRADE_DIRECTORY/previous" ] && [ -z "$(server_processes)" ]; then
+    if [ -d "$UPGRADE_DIRECTORY/$former" ] && [ -z "$(server_processes)" ]; then
       failure_reason >"$UPGRADE_DIRECTORY/undone"
-      touch "$UPGRADE_DIRECTORY/switching" && sync -f "$DATA" && mv -T "$DATA" "$UPGRADE_DIRECTORY/next" &&
+      mv "$UPGRADE_DIRECTORY/tried" "$UPGRADE_DIRECTORY/switching" && sync -f "$DATA" && mv -T "$DATA" "$UPGRADE_DIRECTORY/$failed" &&
         undo_interrupted_switch || return
       choose_programs
     fi

@@ -18,6 +18,7 @@ declare -grA WARNINGS=(
   [connections]="capacity:connections health.warning.connections"
   [wraparound]="capacity:wraparound health.warning.wraparound"
   [slot]="capacity:slot health.warning.slot"
+  [invalid-index]="capacity:invalid-index health.warning.invalid-index"
   [configuration]="cluster:configuration health.warning.configuration"
   [limited]="monitoring:limited health.warning.limited"
   [local-login]="monitoring:local-login health.warning.local-login"

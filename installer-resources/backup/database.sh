@@ -2,7 +2,7 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # Restores one database from the copy into the live server. It gets its name only when it is complete.
 
-readonly ALL_RELATIONS='SELECT oid FROM pg_class WHERE oid >= 16384'
+readonly ALL_RELATIONS="SELECT oid FROM pg_class WHERE oid >= 16384 AND relkind IN ('r', 'p', 'm')"
 
 rename_database() {
   alter_database "$1" 'RENAME TO :"new"' -v "new=$2"
@@ -16,7 +16,7 @@ drop_unfinished_databases() {
     PGDATABASE=$(maintenance_database "$name") sql "DROP DATABASE $name WITH (FORCE)" || return
     result unfinished-dropped "$name"
   done
-  server_sql "DROP ROLE IF EXISTS $FUNCTION_RUNNER" && rm -f "$notes/loading"
+  server_sql "DROP ROLE IF EXISTS $function_runner" && rm -f "$notes/loading"
 }
 
 # The timer calls this, because a failover can have interrupted a load.
@@ -41,17 +41,33 @@ dump_database() {
   in_server_encoding in_copy pg_dump --format=custom --compress=0 --no-subscriptions "$@"
 }
 
-# load_database as-owner|unprivileged: streams $PGDATABASE from the copy, and prints its row counts. Only superusers
-# can connect to it until it is finished, so nobody else sees the changes to its functions.
-load_database() {
+# list_section SECTION
+list_section() {
+  pg_restore --list "--section=$1" "$own/copy/schema"
+}
+
+stream_rows() {
+  dump_database --section=data | target_restore
+}
+
+# Streams $PGDATABASE from the copy, and prints its row counts. Only superusers can connect to it until it is finished.
+stream_database() {
   local -x PGOPTIONS="$PGOPTIONS -c session_replication_role=replica"
-  local maintenance options=(--exit-on-error ${tablespaces:+"$tablespaces"})
-  drop_unfinished_databases >/dev/null && : >"$notes/loading" && maintenance=$(maintenance_database) &&
-    dump_database --section=pre-data --create | PGDATABASE=$maintenance pg_restore "${options[@]}" --create --dbname= &&
-    sql "$(print_first_confinement "$1")" &&
-    dump_database --section=data --section=post-data | pg_restore "${options[@]}" "--dbname=$PGDATABASE" &&
-    count_rows "$USER_TABLES" &&
-    sql "$(print_release "$1")"
+  local maintenance dump=$own/copy/schema
+  : >"$notes/loading" && maintenance=$(maintenance_database) &&
+    dump_database --section=pre-data --section=post-data --create "--file=$dump" &&
+    pg_restore --list --create "$dump" | grep -aE '^[0-9; ]+((ACL|COMMENT|SECURITY LABEL) - )?DATABASE ' >"$dump.create" &&
+    PGDATABASE=$maintenance target_restore ${tablespaces:+"$tablespaces"} --create "--use-list=$dump.create" "$dump" >/dev/null &&
+    load_database list_section stream_rows ${tablespaces:+"$tablespaces"} "$dump" >/dev/null &&
+    count_rows "$USER_TABLES" && release_functions
+}
+
+# The rows are back, so a difference is reported, and does not fail the restore.
+report_changed_behavior() {
+  local before after changes
+  before=$(in_copy sql "$BEHAVIOR_SQL" -F ' ' -v hidden=^pg_) && after=$(sql "$BEHAVIOR_SQL" -F ' ' -v hidden=^pg_) || exit
+  changes=$(printf '%s\n' "$before" "$after" | sed '/^$/d' | sort | uniq -u | sed -n "1,${MAXIMUM_REPORTED_OBJECTS}p")
+  [ -z "$changes" ] || result behavior-changed "$(comma_separated <<<"$changes")"
 }
 
 # database SUFFIX DATABASE: if the name is in use, the restored database gets the suffix.
@@ -80,8 +96,8 @@ restore_database() {
     in_copy alter_database "$unfinished" 'ALLOW_CONNECTIONS true CONNECTION LIMIT 0 IS_TEMPLATE false' || exit
   trap 'drop_unfinished_databases >/dev/null' EXIT
   export PGDATABASE=$unfinished
-  { list_functions "$ALL_RELATIONS" && defer_materialized_views "$ALL_RELATIONS"; } 2>"$own/copy/errors" || load_failed
-  load_with_functions load_database || load_failed
+  plan_restore "$ALL_RELATIONS" 2>"$own/copy/errors" || load_failed
+  guarded_load stream_database || load_failed
   restored=$(<"$own/copy/loaded")
   subscriptions=$(in_copy sql "SELECT subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid
     WHERE datname = current_database()") || exit
@@ -89,6 +105,7 @@ restore_database() {
   source=$(in_copy count_rows "$USER_TABLES") || exit
   [ "$source" = "$restored" ] || fail_with rows-differ "$(diff <(echo "$source") <(echo "$restored") | head -n 10)"
   refresh_materialized_views
+  report_changed_behavior
   rename_database "$unfinished" "$name" && alter_database "$name" "$access" || exit
 
   result restored "$name"

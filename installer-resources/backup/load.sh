@@ -13,17 +13,53 @@ in_copy() {
   PGHOST=$own/copy "$@"
 }
 
+# What library/loader.sh needs.
+load_directory=$own/copy function_runner=futago_restore_functions
+
+source_sql() {
+  in_copy sql "$@"
+}
+
+target_script() {
+  psql -XAtqw -v ON_ERROR_STOP=1
+}
+
+# PostGIS adds its schemas to the search path that the session began with. pg_restore itself does not use that path.
+# The script of a later pg_restore has to be adapted to this server.
+target_restore() {
+  local -x PGOPTIONS=" $PGOPTIONS"
+  superuser_inherit search_path
+  if is_copy_newer; then
+    pg_restore --file=- "$@" | keeping_settings | target_script
+  else
+    pg_restore --exit-on-error --dbname= "$@"
+  fi
+}
+
+# After the rollback of an upgrade.
+is_copy_newer() {
+  (($(<"$own/copy/data/PG_VERSION") > $(<"$data/PG_VERSION")))
+}
+
+# plan_restore QUERY
+plan_restore() {
+  local path
+  path=$(in_copy sql "SELECT setting FROM pg_file_settings WHERE name = 'search_path' ORDER BY seqno DESC LIMIT 1") &&
+    plan_load "$1" "$path" || return
+  # The queries on the copy must not inline a function that needs a search path. The dump takes this setting along.
+  in_copy sql "SET session_replication_role = replica; $(variable functions "$(<"$own/copy/functions")")
+    SELECT format('ALTER FUNCTION %s SET search_path = $PLACEHOLDER_PATH', p.oid::regprocedure)
+    FROM pg_proc p JOIN pg_namespace n ON n.oid = pronamespace
+      JOIN json_to_recordset(:'functions') listed (nspname name, proname name) USING (nspname, proname)
+    WHERE prokind = 'f' AND prosrc <> '' AND proconfig IS NULL AND prolang = (SELECT oid FROM pg_language WHERE lanname = 'sql') \\gexec"
+}
+
 # suffixed EXPRESSION: SQL for that name with :'suffix' appended, within PostgreSQL's 63 bytes. A name that has to be
 # shortened gets a hash, so that it stays distinct.
 suffixed() {
   echo "(SELECT shortened FROM generate_series(63, 1, -1) n,
       concat(left($1, n), CASE WHEN n < length($1) THEN '_' || left(md5($1), 4) END, :'suffix') shortened
     WHERE octet_length(shortened) < 64 ORDER BY n DESC LIMIT 1)"
-}
-
-# variable NAME VALUE: psql's command for a value that may be too long for an argument.
-variable() {
-  printf "\\\\set %s '%s'\n" "$1" "$(printf %s "$2" | sed -z "s/['\\\\]/&&/g; s/\n/\\\\n/g")"
 }
 
 # in_server_encoding COMMAND...: converting to UTF-8 and back would change or reject some characters.
@@ -59,6 +95,7 @@ need_copy_of() {
   { [ -e "$own/copy/ready" ] && cd "$own/copy"; } || fail_with no-copy "$own/copy"
   need_login
   (($(<"$own/copy/data/PG_VERSION") >= $(<"$data/PG_VERSION"))) || connect_as_version_of "$own/copy/data"
+  ! is_copy_newer || { use_programs_of "$own/copy/data" && connect_as_version_of "$data"; }
   in_copy has_database "$1" || fail_with no-table "$1"
 }
 
@@ -162,28 +199,11 @@ tablespace_option() {
   [ "$present" = t ] || echo --no-tablespaces
 }
 
-# Prints the statements that fill the materialized views among the relations of a query, in the order of their creation.
-# A dump of the copy then leaves them empty, so that one that cannot be refreshed does not fail the whole load.
-defer_materialized_views() {
-  in_copy sql "WITH deferred AS (UPDATE pg_class SET relispopulated = false
-      WHERE relkind = 'm' AND relispopulated AND oid IN ($1) RETURNING oid)
-    SELECT format('REFRESH MATERIALIZED VIEW %s', oid::regclass) FROM deferred ORDER BY oid" -0 >"$own/copy/refresh.sql"
+report_empty_view() {
+  result view-not-refreshed "REFRESH MATERIALIZED VIEW $1" "$(gist "$2")"
 }
 
-# A view may be based on a later one, so those that fail are tried again for as long as others succeed.
+# One that cannot be refreshed does not fail the whole restore.
 refresh_materialized_views() {
-  local statements statement failed errors index
-  mapfile -d '' -t statements <"$own/copy/refresh.sql"
-  while [ ${#statements[@]} != 0 ]; do
-    failed=() errors=()
-    for statement in "${statements[@]}"; do
-      load_with_functions run_confined "$statement" && continue
-      failed+=("$statement") errors+=("$(gist "$(<"$own/copy/errors")")")
-    done
-    [ ${#failed[@]} != ${#statements[@]} ] || break
-    statements=("${failed[@]}")
-  done
-  for index in "${!statements[@]}"; do
-    result view-not-refreshed "${statements[index]}" "${errors[index]}"
-  done
+  refresh_views report_empty_view guarded_load refresh_view
 }

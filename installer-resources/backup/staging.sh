@@ -71,12 +71,11 @@ stage_extensions() {
     FROM pg_extension WHERE extnamespace = ANY ($(oid_array "${gone_schemas[@]}")) ORDER BY oid"
 }
 
-# Rows alone need no functions in the live database.
 stage_functions() {
   local views
   views="SELECT oid FROM pg_class WHERE relkind = 'm' AND relnamespace = ANY ($(oid_array "${gone_schemas[@]}"))"
-  list_functions "$(returning_tables) UNION ($(with_descendants "${beside_tables[@]}")) UNION $views" &&
-    defer_materialized_views "$views" || return
+  plan_restore "$(returning_tables) UNION ($(with_descendants "${beside_tables[@]}")) UNION $views" || return
+  # Rows alone need no functions in the live database.
   [ -z "$rows_only" ] || echo '[]' >"$own/copy/functions"
 }
 

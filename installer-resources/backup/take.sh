@@ -46,13 +46,8 @@ dump_selection() {
 print_definitions() {
   local dump
   for dump in "${dumps[@]}"; do
-    pg_restore --file=- --use-list="$dump.$1" ${tablespaces:+"$tablespaces"} "${@:2}" "$dump" | keeping_settings || return
+    print_entries ${tablespaces:+"$tablespaces"} "${@:2}" "$dump" <"$dump.$1" || return
   done
-}
-
-# Passes a dump on, but keeps the lock timeout that it switches off, and undoes its change of the encoding.
-keeping_settings() {
-  sed '0,/^SET lock_timeout = 0;$/{//d}' && echo "SET client_encoding = 'UTF8';"
 }
 
 print_rows() {
@@ -94,7 +89,6 @@ print_row_checks() {
     ORDER BY relname \\gexec"
 }
 
-# print_transaction as-owner|unprivileged: see functions.sh.
 # COMMIT is printed only if everything before it was. The objects are created by a role that exists only in this
 # transaction, so that nobody's default privileges are added to those that they had. Event triggers stay off.
 print_transaction() {
@@ -105,30 +99,30 @@ print_transaction() {
     print_definitions schemas &&
     echo "RESET ROLE;" &&
     cat "$own/copy/extensions.sql" &&
-    print_first_confinement "$1" &&
+    print_confinement all &&
     echo "SET ROLE $creator;" &&
     print_definitions first --section=pre-data &&
     echo "RESET ROLE;" &&
-    print_confinement "$1" &&
+    print_confinement all &&
     print_rows &&
     print_row_checks &&
     print_definitions first --section=post-data &&
     print_locking &&
     print_definitions last &&
     cat "$own/copy/attach.sql" &&
-    print_release "$1" &&
+    print_release &&
     echo "DROP ROLE $creator; COMMIT; SELECT 'committed';"
 }
 
 load_selection() {
-  print_transaction "$1" | psql -XAtqw -v ON_ERROR_STOP=1
+  print_transaction | target_script
 }
 
 # A key whose referenced rows were deleted since stays NOT VALID, which still checks new rows.
 validate_foreign_keys() {
   local statement
   while IFS= read -r statement; do
-    run_confined "$statement" as-owner 2>/dev/null || result key-not-valid "$statement"
+    run_confined "$statement" all 2>/dev/null || result key-not-valid "$statement"
   done <"$own/copy/validate.sql"
 }
 
@@ -175,7 +169,7 @@ restore_tables() {
 
   consume_copy
   { stage_selection && in_server_encoding dump_selection; } 2>"$own/copy/errors" || fail_with not-taken "$(gist "$(<"$own/copy/errors")")"
-  load_with_functions load_selection || load_failed
+  guarded_load load_selection || load_failed
   grep -qx committed "$own/copy/loaded" || fail_with not-taken "the transaction did not commit"
   report_tables
   validate_foreign_keys

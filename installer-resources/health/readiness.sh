@@ -43,7 +43,7 @@ configuration_has_changed() {
 
 # Reads the output of list-requirements.
 configuration_warnings() {
-  local kind name line message
+  local kind name line message invalid=
   while IFS='|' read -r kind name line message; do
     name=${name//[[:cntrl:]]/ } message=${message//[[:cntrl:]]/ }
     if [ "$kind" = error ]; then
@@ -52,8 +52,11 @@ configuration_warnings() {
       return
     elif [ "$kind" = unchecked ]; then
       warn unchecked today "${name:0:300}"
+    elif [ "$kind" = invalid ]; then
+      invalid+=${invalid:+, }$name
     fi
   done
+  [ -z "$invalid" ] || warn invalid-index today "${invalid:0:300}"
 }
 
 # A check that fails, or that cannot read the databases, leaves the last list in place.

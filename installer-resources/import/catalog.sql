@@ -1,6 +1,7 @@
 -- Prints the objects with their owners and grants, the sequences and the large objects. Runs on PostgreSQL 9.2 and later.
+-- The variables hidden and skipped match the schemas and extensions to leave out.
 -- What an extension or PostgreSQL itself creates is left out, because it differs between versions.
-WITH schemas AS (SELECT oid, nspname, nspowner, nspacl FROM pg_namespace WHERE nspname !~ '^pg_' AND nspname <> 'information_schema'),
+WITH schemas AS (SELECT oid, nspname, nspowner, nspacl FROM pg_namespace WHERE nspname !~ :'hidden' AND nspname <> 'information_schema'),
 relations AS (
   SELECT c.oid, nspname || '.' || relname AS name, relkind, relowner, relacl FROM pg_class c JOIN schemas n ON n.oid = relnamespace
   WHERE relkind <> 'c' AND NOT EXISTS (SELECT 1 FROM pg_index WHERE indexrelid = c.oid AND NOT indisvalid)
@@ -28,7 +29,8 @@ candidates (class, id, kind, name, owner, privileges) AS (
   UNION ALL SELECT t.tableoid, t.oid, 'trigger', name || '.' || tgname, NULL, NULL
     FROM pg_trigger t JOIN relations r ON r.oid = tgrelid WHERE NOT tgisinternal
   UNION ALL SELECT 0, 0, 'rule', name || '.' || rulename, NULL, NULL FROM pg_rewrite JOIN relations r ON r.oid = ev_class
-  UNION ALL SELECT 0, 0, 'extension', extname::text, NULL, NULL FROM pg_extension WHERE extname <> 'plpgsql'
+  UNION ALL SELECT 0, 0, 'extension', extname::text, NULL, NULL FROM pg_extension WHERE extname <> 'plpgsql' AND extname !~ :'skipped'
+    AND (extnamespace = 11 OR extnamespace IN (SELECT oid FROM schemas))
   UNION ALL SELECT tableoid, oid, 'server', srvname::text, srvowner, coalesce(srvacl, acldefault('S', srvowner)) FROM pg_foreign_server
   UNION ALL SELECT 0, 0, 'default privileges ' || defaclobjtype::text, coalesce(nspname::text, ''), defaclrole, defaclacl
     FROM pg_default_acl LEFT JOIN schemas n ON n.oid = defaclnamespace WHERE defaclnamespace = 0 OR n.oid IS NOT NULL
@@ -46,13 +48,13 @@ UNION ALL SELECT 'grant', name, privilege_type || CASE WHEN bool_or(is_grantable
 
 SELECT format('SELECT ''sequence'', %L, last_value, is_called FROM %s', translate(nspname || '.' || relname, E'\t\n\r', '???'), c.oid::regclass)
 FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-WHERE relkind = 'S' AND nspname !~ '^pg_' AND (c.oid IN (SELECT unnest(extconfig) FROM pg_extension)
+WHERE relkind = 'S' AND nspname !~ :'hidden' AND (c.oid IN (SELECT unnest(extconfig) FROM pg_extension WHERE extname !~ :'skipped')
   OR NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype = 'e')) \gexec
 
 SELECT :SERVER_VERSION_NUM >= 90400 AS has_lo_get, :SERVER_VERSION_NUM >= 90500 AS has_policies \gset
 \if :has_policies
 SELECT 'object', translate('policy ' || schemaname || '.' || tablename || '.' || policyname, E'\t\n\r', '???'), '' FROM pg_policies
-WHERE NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'e' AND objid = (
+WHERE schemaname !~ :'hidden' AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'e' AND objid = (
   SELECT c.oid FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname = schemaname AND relname = tablename));
 \endif
 

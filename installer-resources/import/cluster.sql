@@ -10,4 +10,5 @@ SELECT row_to_json(r) FROM (
     -- This session overrides many settings, so they are read from the files.
     (SELECT json_object_agg(lower(name), coalesce((SELECT f.setting FROM pg_file_settings f
         WHERE lower(f.name) = lower(s.name) ORDER BY seqno DESC LIMIT 1), boot_val, setting))
-      FROM pg_settings s WHERE context IN ('user', 'superuser') OR name = 'shared_preload_libraries') AS settings) r;
+      FROM pg_settings s WHERE context IN ('user', 'superuser') OR name = 'shared_preload_libraries') AS settings,
+    (SELECT json_object_agg(lower(name), setting) FROM pg_settings WHERE context NOT IN ('user', 'superuser')) AS "serverSettings") r;

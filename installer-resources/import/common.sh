@@ -10,20 +10,21 @@ fail_with() {
   exit 1
 }
 
-# Joins the first lines of a program's errors. The statements are left out, because they can contain passwords.
+# summary_of FILE [LINES]: joins the first lines of a program's errors. The statements are left out, because they can contain passwords.
 summary_of() {
   awk '/^pg_(restore|dump): / { in_statement = 0 } /^Command was/ { in_statement = 1 }
-    !in_statement && !/^(LINE [0-9]*:| *\^|$)/' "$1" | head -n 8 | cut -b 1-600 | tr -s ' \n' ' '
+    !in_statement && !/^(LINE [0-9]*:| *\^|$)/' "$1" | head -n "${2:-8}" | cut -b 1-600 | tr -s ' \n' ' '
 }
 
 # The variables that Futago assigns. The arrays below source_files have one element for each database.
 read_job() {
   id='' mode='' stops_writers=false abandons_source=false source_label='' source_password='' source_options='' source_version=0
   source_environment=() source_files=() maintenance_database='' expected_bytes=1
-  names=() targets=() copies=() encodings=() load_options=() search_paths=() setup_sql=() keeps_unlogged=false
+  names=() targets=() copies=() encodings=() load_options=() path_options=() search_paths=() setup_sql=() keeps_unlogged=false
   create_sql='' settings_sql='' password_sql='' rename_sql='' stop_sql='' close_sql='' reopen_sql=''
   database='' statements='' format='' transcoding='' rewriting='' locales=() locale=C encoding=UTF8 default_owner=''
   is_pg_dump=false drops_oids=false creates_postgres=false login_password='' virtual_ip=''
+  hidden_schemas='^pg_' skipped_extensions='^$' skipped_objects='' libraries=''
   job=$(cat)
   eval "$job"
 }
@@ -41,7 +42,7 @@ sql() {
 on_cluster() (
   superuser_environment "$version" session_replication_role=replica row_security=off log_statement=none \
     log_min_duration_statement=-1 log_min_error_statement=panic
-  export PGHOST=/var/run/postgresql PGPORT=$port PGDATABASE=$1 PGAPPNAME=$SESSION_NAME
+  export PGHOST=${trial_socket:-/var/run/postgresql} PGPORT=$port PGDATABASE=$1 PGAPPNAME=$SESSION_NAME
   "${@:2}"
 )
 

@@ -14,23 +14,30 @@ SET search_path = pg_catalog;
 SET statement_timeout = '4min';
 
 WITH tables AS (
-  SELECT c.oid, nspname || '.' || relname AS name, relkind, relpersistence, reltablespace, relowner, n.oid AS schema,
+  SELECT c.oid, nspname || '.' || relname AS name, relkind, relpersistence, reltablespace, relowner, relacl, n.oid AS schema,
     row_to_json(c)::text AS catalog
   FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-  WHERE relkind IN ('r', 'p', 'S') AND nspname !~ '^pg_' AND nspname <> 'information_schema'
+  WHERE relkind IN ('r', 'p', 'S') AND nspname !~ {{hidden}} AND nspname <> 'information_schema'
     AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype = 'e')),
 notable (what, name) AS (
-  SELECT 'unlogged'::text, name FROM tables WHERE relpersistence = 'u' AND relkind = 'r'
+  SELECT 'unlogged'::text, name FROM tables WHERE relpersistence = 'u'
   UNION ALL SELECT 'oids', name FROM tables WHERE catalog LIKE '%"relhasoids":true%'
   UNION ALL SELECT 'tablespace', name FROM tables WHERE reltablespace <> 0
   UNION ALL SELECT 'unreadable', name FROM tables
     WHERE NOT (has_schema_privilege(schema, 'USAGE') AND has_table_privilege(oid, 'SELECT'))
     {{#hasPolicies}}OR relkind <> 'S' AND row_security_active(oid){{/hasPolicies}}
   UNION ALL SELECT 'unlockable', name FROM tables WHERE relkind <> 'S' AND NOT has_table_privilege(oid, 'UPDATE, DELETE, TRUNCATE')
-  UNION ALL SELECT 'removed-type', name || '.' || attname || ' (' || format_type(atttypid, NULL) || ')'
-    FROM tables JOIN pg_attribute ON attrelid = tables.oid JOIN pg_type t ON t.oid = atttypid
-    WHERE NOT attisdropped AND attnum > 0 AND ARRAY[t.oid, typelem, typbasetype] && ARRAY(
-      SELECT oid FROM pg_type WHERE oid < 16384 AND typname IN ('abstime', 'reltime', 'tinterval', 'unknown'))
+  UNION ALL SELECT CASE WHEN indisunique AND indisready THEN 'invalid-unique' ELSE 'invalid' END, indexrelid::regclass::text
+    FROM pg_index JOIN tables ON tables.oid = indrelid WHERE NOT indisvalid AND relkind = 'r'
+  UNION ALL SELECT 'of-postgres', name FROM tables WHERE relkind <> 'S' AND pg_get_userbyid(relowner) = 'postgres' AND relacl IS NULL
+  UNION ALL SELECT 'extension-owner', extname || ' (' || rolname || ')' FROM pg_extension JOIN pg_roles r ON r.oid = extowner
+    WHERE NOT rolsuper AND extname <> 'plpgsql' AND extname !~ {{skipped}}
+  UNION ALL SELECT 'foreign-server', srvname || ' (' || array_to_string(ARRAY(
+      SELECT entry FROM unnest(srvoptions) entry WHERE entry ~ '^(host|hostaddr|port|dbname)=[^=@]*$'), ' ') || ')'
+    FROM pg_foreign_server
+  {{#hasPolicies}}
+  UNION ALL SELECT 'event-trigger', evtname::text FROM pg_event_trigger
+  {{/hasPolicies}}
   UNION ALL SELECT 'library', proname || ' (' || probin || ')' FROM pg_proc p
     WHERE oid >= 16384 AND probin IS NOT NULL AND probin <> '-' AND probin <> '$libdir/plpgsql'
       AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = p.tableoid AND objid = p.oid AND deptype = 'e')
@@ -53,7 +60,8 @@ SELECT row_to_json(r) FROM (
     SELECT min(attrelid::regclass::text || '.' || attname) FROM pg_depend JOIN pg_attribute ON atttypid = objid
       JOIN pg_class c ON c.oid = attrelid AND relkind = 'r'
     WHERE classid = 'pg_type'::regclass AND refobjid = e.oid AND deptype = 'e' AND NOT attisdropped) AS "column"
-  FROM pg_extension e WHERE extname <> 'plpgsql' ORDER BY extname) r;
+  FROM pg_extension e WHERE extname <> 'plpgsql' AND extname !~ {{skipped}}
+    AND extnamespace NOT IN (SELECT oid FROM pg_namespace WHERE nspname ~ {{hidden}} AND nspname !~ '^pg_') ORDER BY extname) r;
 
 -- The collations that need a locale of the operating system.
 SELECT row_to_json(r) FROM (
@@ -61,3 +69,26 @@ SELECT row_to_json(r) FROM (
   FROM pg_collation c
   WHERE collcollate::text NOT IN ('', 'C', 'POSIX') AND row_to_json(c)::text NOT LIKE '%"collprovider":"i"%'
     AND (collnamespace <> 11 OR c.oid IN (SELECT refobjid FROM pg_depend WHERE refclassid = c.tableoid))) r;
+
+-- The schemas and extensions that the owner has left out.
+SELECT row_to_json(r) FROM (
+  SELECT 'excluded'::text AS kind, nspname AS name FROM pg_namespace WHERE nspname ~ {{hidden}} AND nspname !~ '^pg_'
+  UNION ALL SELECT 'excluded', extname FROM pg_extension WHERE extname ~ {{skipped}}) r;
+
+-- The materialized views that read another database through a foreign table.
+WITH RECURSIVE readers (oid, database) AS (
+  SELECT ftrelid, (SELECT substring(entry FROM '^dbname=([^=@]*)$') FROM unnest(srvoptions) entry WHERE entry ~ '^dbname=')
+    FROM pg_foreign_table JOIN pg_foreign_server s ON s.oid = ftserver
+  UNION SELECT ev_class, database FROM readers JOIN pg_depend ON refclassid = 'pg_class'::regclass AND refobjid = readers.oid
+    JOIN pg_rewrite w ON (w.tableoid, w.oid) = (classid, objid))
+SELECT row_to_json(r) FROM (
+  SELECT 'remote-view'::text AS kind, c.oid::regclass::text AS name, database
+  FROM readers JOIN pg_class c ON c.oid = readers.oid JOIN pg_namespace n ON n.oid = relnamespace
+  WHERE relkind = 'm' AND database IS NOT NULL AND nspname !~ {{hidden}} AND row_to_json(c)::text LIKE '%"relispopulated":true%') r;
+{{#readsFiles}}
+
+-- An application's own settings in postgresql.conf, which pg_settings does not show.
+SELECT row_to_json(r) FROM (
+  SELECT 'default'::text AS kind, name, setting AS value FROM pg_file_settings
+  WHERE name ~ '[.]' AND applied AND lower(name) NOT IN (SELECT lower(name) FROM pg_settings)) r;
+{{/readsFiles}}

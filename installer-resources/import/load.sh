@@ -1,54 +1,94 @@
 # shellcheck shell=bash
 # Copies the databases under temporary names. The rows stream from pg_dump to pg_restore, so they need no other space.
 
-readonly VIEW_ROWS='^[0-9]+; [0-9]+ [0-9]+ MATERIALIZED VIEW DATA '
+# What library/loader.sh needs. Each function works on the database with the number $index.
+function_runner=futago_import_functions
 
-# dump INDEX OPTION...
-dump() {
-  on_source "${names[$1]}" with_options "$CANONICAL_TEXT" pg_dump --no-password --format=custom --compress=0 \
-    --no-subscriptions --no-sync --lock-wait-timeout=300000 "--encoding=${encodings[$1]}" \
-    "--snapshot=$(<"$work/$1/snapshot")" "${@:2}"
+source_sql() {
+  on_source "${names[index]}" sql "$@" -v "hidden=$hidden_schemas" -v "skipped=$skipped_extensions"
 }
 
-# restore INDEX OPTION...: the owner's functions get the time zone and the styles that they have on the source.
-restore() {
-  on_cluster "${copies[$1]}" with_options "${load_options[$1]} -c synchronous_commit=off ${more_options:-}" \
-    pg_restore --no-password --exit-on-error --no-tablespaces "--dbname=${copies[$1]}" "${@:2}"
+# in_target COMMAND...: the owner's functions get the time zone and the styles that they have on the source.
+in_target() {
+  on_cluster "${copies[index]}" with_options "${load_options[index]} -c synchronous_commit=off ${more_options:-}" "$@"
+}
+
+target_script() {
+  in_target psql -XAtqw -v ON_ERROR_STOP=1
+}
+
+# PostGIS adds its schemas to the search path that the session began with. pg_restore itself does not use that path.
+run_pg_restore() {
+  in_target with_options "${path_options[index]}" pg_restore --no-password "--dbname=${copies[index]}" "$@"
+}
+
+target_restore() {
+  run_pg_restore --exit-on-error "$@"
+}
+
+# dump OPTION...: the file "options" has the snapshot, and what to leave out.
+dump() {
+  local options
+  mapfile -d '' -t options <"$load_directory/options"
+  on_source "${names[index]}" with_options "$CANONICAL_TEXT" pg_dump --no-password --format=custom --compress=0 \
+    --no-subscriptions --no-sync --lock-wait-timeout=300000 "--encoding=${encodings[index]}" "${options[@]}" "$@"
 }
 
 copy_rows() {
-  dump "$1" --section=data | restore "$1"
+  dump --section=data | target_restore
 }
 
-# in_copy INDEX STATEMENTS [OPTION...]
-in_copy() {
-  step load "${names[$1]}" on_cluster "${copies[$1]}" sql "${@:2}"
+# Only a superuser can own an event trigger or a foreign-data wrapper. If the owner is none in the target, such as a
+# provider's role, the object stays with the loading user. This adds them to the loader's list of paths.
+list_ownerless_objects() {
+  local superusers
+  superusers=$(target_script <<<'SELECT array_agg(rolname) FROM pg_roles WHERE rolsuper') || return
+  source_sql "SELECT classid || ' ' || objid || ' no-owner' FROM (
+      SELECT tableoid, oid, fdwowner FROM pg_foreign_data_wrapper
+      \\if :has_event_triggers
+      UNION ALL SELECT tableoid, oid, evtowner FROM pg_event_trigger
+      \\endif
+    ) objects (classid, objid, owner) WHERE pg_get_userbyid(owner) <> ALL (:'superusers')" \
+    -v "superusers=$superusers" -v "has_event_triggers=$((source_version >= 90300))" >>"$load_directory/paths"
+}
+
+# dump_schema [OPTION]: reads everything but the rows from the source. The option is for each pg_dump.
+dump_schema() {
+  source_sql "$EXCLUDED_SQL" -v "entries=$load_directory/excluded" >"$load_directory/options" &&
+    { (($# == 0)) || printf '%s\0' "$1" >>"$load_directory/options"; } &&
+    dump --section=pre-data --section=post-data "--file=$load_directory/schema" &&
+    plan_load "SELECT c.oid FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+      WHERE c.oid >= 16384 AND relkind IN ('r', 'p', 'm') AND nspname !~ :'hidden'" "${search_paths[index]}" &&
+    list_ownerless_objects
+}
+
+# list_section SECTION
+list_section() {
+  pg_restore --list "--section=$1" "$load_directory/schema" | grep -avFf "$load_directory/excluded"
+}
+
+# load_objects COPIER
+load_objects() {
+  target_script <<<"${setup_sql[index]}" &&
+    load_database list_section "$1" --no-tablespaces "$load_directory/schema" &&
+    release_functions && target_script <<<"ALTER DATABASE ${copies[index]} RESET search_path"
+}
+
+# Empty tables become logged at no cost.
+copy_logged_rows() {
+  { $keeps_unlogged || target_script <<<"$LOGGED_SQL"; } && copy_rows
+}
+
+abort_with_view() {
+  abort load "${names[index]}" "$1: $(summary_of - <<<"$2")"
 }
 
 # load INDEX: amounts of money are dumped and loaded in the C locale, but materialized views are computed in their own.
 load() {
-  local name=${names[$1]} directory=$work/$1 more_options='-c lc_monetary=C' jobs
-  step dump "$name" dump "$1" --section=pre-data --section=post-data "--file=$directory/schema"
-  in_copy "$1" "${setup_sql[$1]}" >/dev/null
-  step load "$name" restore "$1" --section=pre-data "$directory/schema"
-  $keeps_unlogged || in_copy "$1" "$LOGGED_SQL"
-  in_copy "$1" "$FUNCTIONS_SQL" -v "path=${search_paths[$1]}" -v "after_rows=$directory/after-rows.sql" \
-    -v "after_load=$directory/after-load.sql"
-
-  step load "$name" copy_rows "$1"
-  in_copy "$1" "\\i '$directory/after-rows.sql'"
-
-  pg_restore --list "$directory/schema" >"$directory/list" || exit
-  grep -aEv "$VIEW_ROWS" "$directory/list" >"$directory/definitions"
-  jobs=$(nproc)
-  step load "$name" restore "$1" --section=post-data "--jobs=$((jobs < 4 ? jobs : 4))" \
-    "--use-list=$directory/definitions" "$directory/schema"
-  if grep -aE "$VIEW_ROWS" "$directory/list" >"$directory/views"; then
-    more_options=
-    step load "$name" restore "$1" "--use-list=$directory/views" "$directory/schema"
-  fi
-  step load "$name" on_cluster "${copies[$1]}" with_options "${load_options[$1]}" sql ANALYZE
-  in_copy "$1" "\\i '$directory/after-load.sql'"
+  local index=$1 load_directory=$work/$1
+  step dump "${names[index]}" dump_schema "--snapshot=$(<"$load_directory/snapshot")"
+  more_options='-c lc_monetary=C' step load "${names[index]}" load_objects copy_logged_rows >/dev/null
+  refresh_views abort_with_view refresh_view
 }
 
 # Creates the roles without a login, and the empty databases. The settings are tried now, so that one that

@@ -15,3 +15,8 @@ SELECT format('ALTER EVENT TRIGGER %I OWNER TO postgres', evtname) FROM pg_event
 UNION ALL SELECT format('ALTER FOREIGN DATA WRAPPER %I OWNER TO postgres', fdwname) FROM pg_foreign_data_wrapper
   WHERE pg_get_userbyid(fdwowner) = current_user \gexec
 REASSIGN OWNED BY CURRENT_USER TO :"owner";
+
+-- Before PostgreSQL 17, that leaves the former owner in the initial privileges of extensions, and so in the next dump.
+UPDATE pg_init_privs SET initprivs = ARRAY(
+    SELECT replace(item::text, current_user, quote_ident(:'owner'))::aclitem FROM unnest(initprivs) item)
+  WHERE strpos(initprivs::text, current_user) > 0;

@@ -5,17 +5,18 @@
 readonly CANONICAL_TEXT='-c TimeZone=GMT -c DateStyle=ISO,MDY -c IntervalStyle=postgres -c bytea_output=hex -c lc_monetary=C'
 readonly SHOWN_TABLES=2000 SHOWN_DIFFERENCES=10
 
-# read_facts INDEX: runs the statements of standard input.
+# read_facts INDEX [BEGIN]: runs the statements of standard input.
 read_facts() {
   [ "${encodings[$1]}" != SQL_ASCII ] || local -x PGCLIENTENCODING=SQL_ASCII
-  with_options "$CANONICAL_TEXT" psql -XAtqw -F $'\t' -v ON_ERROR_STOP=1 -v "source_version=$source_version"
+  with_options "$CANONICAL_TEXT" psql -XAtqw -F $'\t' -v ON_ERROR_STOP=1 -v "source_version=$source_version" \
+    -v "hidden=$hidden_schemas" -v "skipped=$skipped_extensions" -v "begin=${2:-BEGIN}"
 }
 
 # hash_source INDEX [SNAPSHOT]
 hash_source() {
-  step compare "${names[$1]}" on_source "${names[$1]}" read_facts "$1" >"$work/$1/source.rows" \
-    <<<"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; ${2:+"SET TRANSACTION SNAPSHOT '$2';"}
-      $ALL_SCHEMAS_SQL $ROWS_SQL"
+  step compare "${names[$1]}" on_source "${names[$1]}" read_facts "$1" \
+    "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY${2:+"; SET TRANSACTION SNAPSHOT '$2'"}" \
+    <<<"$ALL_SCHEMAS_SQL $ROWS_SQL" >"$work/$1/source.rows"
 }
 
 hash_copy() {
@@ -39,7 +40,7 @@ compare() {
   # Reading the large objects again takes no longer than the load did.
   await_file "$directory/cataloged" $((2 * SECONDS + SOURCE_TIMEOUT_SECONDS))
   step compare "$name" copy_sequences "$1"
-  step compare "$name" on_cluster "${copies[$1]}" read_facts "$1" >"$directory/copy.catalog" <<<"$CATALOG_SQL"
+  step compare "$name" on_cluster "${copies[$1]}" read_facts "$1" >"$directory/copy.catalog" <<<"$BEHAVIOR_SQL $CATALOG_SQL"
   for side in source copy; do
     {
       sort "$directory/$side.rows" "$directory/$side.catalog" >"$directory/$side.all" &&

@@ -56,7 +56,7 @@ drop_unfinished() {
   cluster_sql "SELECT format('DROP DATABASE %I WITH (FORCE)', datname) FROM pg_database
       WHERE datname ~ '^futago_import_[0-9]+\$' \\gexec
     SELECT format('DROP ROLE %I', rolname) FROM pg_roles
-      WHERE shobj_description(oid, 'pg_authid') = '$UNFINISHED_ROLE' \\gexec"
+      WHERE shobj_description(oid, 'pg_authid') = '$UNFINISHED_ROLE' OR rolname = '$function_runner' \\gexec"
 }
 
 # reopen_source DATABASE STATEMENTS: also ends the sessions of a node that has failed, which still hold their locks.

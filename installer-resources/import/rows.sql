@@ -8,6 +8,8 @@ SET extra_float_digits = :digits;
 SELECT CASE WHEN :SERVER_VERSION_NUM >= 110000 THEN 'SELECT partrelid FROM pg_partitioned_table WHERE partstrat = ''h'''
   ELSE 'SELECT 0::oid' END AS hashed \gset
 
+-- Each table has a transaction of its own, which begins with :begin. One for all would run out of locks.
+:begin;
 WITH RECURSIVE partitions (oid) AS (
   SELECT inhrelid FROM pg_inherits WHERE inhparent IN (:hashed)
   UNION SELECT inhrelid FROM pg_inherits JOIN partitions ON inhparent = partitions.oid),
@@ -15,9 +17,9 @@ tables AS (
   SELECT c.oid, translate(nspname || '.' || relname, E'\t\n\r', '???') AS name, dumped.condition,
     CASE relkind WHEN 'r' THEN 'ONLY' END AS scope
   FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-    LEFT JOIN (SELECT unnest(extconfig) AS oid, unnest(extcondition) AS condition FROM pg_extension) dumped ON dumped.oid = c.oid
+    LEFT JOIN (SELECT unnest(extconfig) AS oid, unnest(extcondition) AS condition FROM pg_extension WHERE extname !~ :'skipped') dumped ON dumped.oid = c.oid
   WHERE (relkind = 'r' OR c.oid IN (:hashed)) AND c.oid NOT IN (SELECT oid FROM partitions)
-    AND nspname !~ '^pg_' AND nspname <> 'information_schema'
+    AND nspname !~ :'hidden' AND nspname <> 'information_schema'
     AND (dumped.oid IS NOT NULL
       OR NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype = 'e'))),
 -- The columns. For an older source, domains and composite types are resolved down to their fields.
@@ -42,7 +44,8 @@ fields AS (
     WHEN typcategory = 'G' AND type < 16384 THEN format('%s(%s)', typsend, expression)
     ELSE expression END AS value
   FROM parts JOIN pg_type t ON t.oid = type WHERE NOT (:'by_bits' AND typtype = 'd'))
-SELECT statement FROM (SELECT '' AS name, :'use_all_schemas'::text AS statement UNION ALL
+SELECT CASE WHEN name <> '' THEN :'begin'::text END, statement, 'COMMIT' FROM (
+SELECT '' AS name, :'use_all_schemas'::text AS statement UNION ALL
 SELECT name, format('SELECT ''table'', %L, count(*),
     left(md5(coalesce(sum((''x''::text || left(md5(ROW(%s)::text), 16))::bit(64)::bigint), 0)::text), 16)
     FROM (SELECT * FROM %s %s %s) t', name, list, scope, tables.oid::regclass, condition)
@@ -54,6 +57,7 @@ RESET search_path;
 -- pg_dump leaves out the other tables of extensions, which get their rows from the extension's own script.
 SELECT format('SELECT ''extension-table'', %L, count(*) FROM ONLY %s', translate(nspname || '.' || relname, E'\t\n\r', '???'), c.oid::regclass)
 FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace JOIN pg_depend ON classid = c.tableoid AND objid = c.oid
-WHERE relkind = 'r' AND deptype = 'e' AND c.oid NOT IN (SELECT unnest(extconfig) FROM pg_extension)
+WHERE relkind = 'r' AND deptype = 'e' AND nspname !~ :'hidden' AND refobjid IN (SELECT oid FROM pg_extension WHERE extname !~ :'skipped')
+  AND c.oid NOT IN (SELECT unnest(extconfig) FROM pg_extension)
   AND has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(c.oid, 'SELECT') \gexec
 SELECT 'end';

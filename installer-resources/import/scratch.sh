@@ -57,7 +57,7 @@ do_sandboxed() {
 
 work_stage() {
   until [ -s "$scratch/loaded" ]; do
-    [ ! -e "$scratch/failed" ] || abort file '' "$(summary_of "$scratch/outcome")"
+    [ ! -e "$scratch/failed" ] || abort file '' "$(summary_of "$scratch/outcome" 50)"
     if ! is_scratch_running; then
       [[ ! -e $scratch/outcome && -d $scratch ]] || abort no-database
       abort sandbox '' "$(summary_of "$sandbox_job/log")"
@@ -90,12 +90,17 @@ generate_locales() {
   done
 }
 
+# start_scratch_server PORT: in the directory "data". Nothing in it has to survive a crash.
+start_scratch_server() {
+  start_private_server "${PATH%%:*}" data "$version" "$scratch" "$1" fsync=off full_page_writes=off wal_level=minimal \
+    max_wal_senders=0 max_wal_size=128MB max_locks_per_transaction=1024 log_min_messages=fatal log_min_error_statement=panic
+}
+
 # Starts an empty server with the roles of the file "roles".
 start_empty_server() {
   [ ! -e data/postmaster.pid ] || pg_ctl stop -s -m immediate -D data || return
   rm -rf data && cp -a empty data || return
-  start_private_server "${PATH%%:*}" data "$version" "$scratch" 5432 fsync=off full_page_writes=off wal_level=minimal \
-    max_wal_senders=0 max_wal_size=128MB max_locks_per_transaction=1024 log_min_messages=panic || return
+  start_scratch_server 5432 || return
   PGUSER=postgres sql "CREATE ROLE $LOADER SUPERUSER LOGIN; ALTER DATABASE template0 ALLOW_CONNECTIONS true" -d template1 || return
   # A dump says only how the schema "public" differs from the default of its own version.
   ((source_version >= 150000)) || sql 'ALTER SCHEMA public OWNER TO postgres; GRANT ALL ON SCHEMA public TO PUBLIC' -d template0 || return
@@ -123,9 +128,17 @@ run_file() {
   local statuses
   start_empty_server || exit
   print_sql "$1" 2>reader-errors | psql -Xqw --echo-errors --file=- -d "$UNNAMED" 2>&1 >/dev/null |
-    awk -v drops_oids="$drops_oids" -v goes_on="$([ "$1" = all ] || echo yes)" "$ERRORS_AWK" >errors
+    SKIPPED=$skipped_objects awk -v drops_oids="$drops_oids" -v goes_on="$([ "$1" = all ] || echo yes)" \
+      "$STATEMENTS_AWK $ERRORS_AWK" >errors
   statuses=${PIPESTATUS[*]}
   [ "$statuses" = '0 0 0' ]
+}
+
+# The pass with the rows has ended at its first error. One without them finds the others.
+print_file_errors() {
+  cat reader-errors errors >first-errors
+  run_file schema
+  awk '!seen[$0]++' first-errors errors
 }
 
 # A dump of one database does not create its roles. A pass without the rows finds nearly all of them.
@@ -140,7 +153,7 @@ load_file() {
   while :; do
     known=$(sort -u roles)
     run_file all && [ "$known" = "$(sort -u roles)" ] && break
-    [ "$known" != "$(sort -u roles)" ] || { cat reader-errors errors && return 1; }
+    [ "$known" != "$(sort -u roles)" ] || { print_file_errors; return 1; }
   done
   rm -rf input empty
   # The file can leave the owners out, and then the loader owns everything.

@@ -36,7 +36,7 @@ print_holder_script() {
   fi
   printf '%s\n' "SELECT pg_export_snapshot() \\g '$1/snapshot'" "\\! touch '$1/held'"
   print_heartbeats_until "$status/loaded"
-  printf '%s\n' "\\! rm '$1/heartbeat'" "\\o '$1/source.catalog'" "$CATALOG_SQL" '\o' "\\! touch '$1/cataloged'"
+  printf '%s\n' "\\! rm '$1/heartbeat'" "\\o '$1/source.catalog'" "$BEHAVIOR_SQL" "$CATALOG_SQL" '\o' "\\! touch '$1/cataloged'"
   # The locks outlast the commit. The job ends this session.
   print_heartbeats_until "$status/never"
 }

@@ -40,6 +40,12 @@ DATABASE_QUERY="
     FROM pg_ts_dict, regexp_matches(dictinitoption, '(dictfile|afffile|stopwords|synonyms|rules) = ''([^'']*)''', 'g') AS option
     WHERE oid >= 16384"
 
+# The resource agent marks an index as invalid if it cannot rebuild it. So does CREATE INDEX CONCURRENTLY while it runs.
+! grep -qs 'is now invalid$' "$data/futago-reindex.log" || DATABASE_QUERY="$DATABASE_QUERY
+  UNION SELECT 'invalid', current_database() || ': ' || indexrelid::regclass, '' FROM pg_index JOIN pg_class c ON c.oid = indexrelid
+    WHERE relkind = 'i' AND indisready AND NOT indisvalid
+      AND NOT EXISTS (SELECT FROM pg_stat_progress_create_index WHERE relid = indrelid AND datname = current_database())"
+
 # Prints the rows of a query with three columns. No name can add a column or a line.
 query_items() {
   query "SET lock_timeout = '3s'" "SELECT kind, translate(name, E'|\\n\\r', '???'), translate(purpose, E'|\\n\\r', '???')

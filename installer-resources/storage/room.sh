@@ -73,6 +73,11 @@ prove_commit() {
   emit committed
 }
 
+# For the rollback of an upgrade, which has to start a server before it can free anything.
+do_release_if_full() {
+  ! has_less_than "$FULL_BYTES" || release_reserve_file || release_root_blocks
+}
+
 # make-room PEER
 do_make_room() {
   local reserve ban=

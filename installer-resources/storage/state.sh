@@ -14,9 +14,12 @@ replay_bytes() {
 }
 
 do_state() {
-  local bytes
+  local bytes file
   is_mounted || return 0
   emit reserve "$(reserve_state)"
   last_verification | grep '^verified'
+  for file in "$MOUNT"/futago-upgrade/{previous,discarded}/PG_VERSION; do
+    [ ! -f "$file" ] || emit kept "$(head -c 2 "$file" | tr -cd 0-9)"
+  done
   if bytes=$(replay_bytes); then emit replay "$bytes"; fi
 }

@@ -31,7 +31,7 @@ do_delete_copy() {
 
 # A restore of everything keeps its finished copy until the owner has decided. A large copy can take several rounds.
 delete_copies() {
-  local directory directories=("$MOUNT"/futago-scratch/* /var/lib/futago-backup/{copy,drill} /var/lib/futago-import/scratch)
+  local directory directories=("$MOUNT"/futago-scratch/* /var/lib/futago-backup/{copy,drill} /var/lib/futago-import/{scratch,trial})
   [ -e "$MOUNT/futago-backup/next/ready" ] || directories+=("$MOUNT/futago-backup/next")
   for directory in "${directories[@]}"; do
     [[ ! -d $directory || -L $directory ]] || as_postgres timeout 120 /usr/local/sbin/futago-storage delete-copy "$directory"

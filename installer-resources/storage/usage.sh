@@ -48,7 +48,15 @@ report_wal() {
     emit unreadable pg_wal
 }
 
+report_kept_data() {
+  local directory
+  for directory in "$MOUNT"/futago-upgrade/{previous,discarded} "$MOUNT"/futago-backup/replaced-* "$MOUNT/futago-split-brain"; do
+    [ ! -d "$directory" ] || emit kept-data "$(du -sbx "$directory" | cut -f 1)" "${directory//[[:cntrl:]]/?}"
+  done
+}
+
 report_usage() {
+  report_kept_data
   report_tables
   report_wal
 }

@@ -50,7 +50,7 @@ refresh_lists() {
 
 # Prints LABEL:ARCHIVE=CODENAME for each source of the distribution that belongs to another release than the given one.
 other_releases() {
-  apt-cache policy | awk -F , -v release="$1" '
+  apt-cache "${APT_OPTIONS[@]}" policy | awk -F , -v release="$1" '
     sub(/^ +release /, "") {
       split("", field)
       for (i = 1; i <= NF; i++) field[substr($i, 1, 1)] = substr($i, 3)

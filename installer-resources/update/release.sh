@@ -60,6 +60,8 @@ has_all_fence_agents() {
 # In the new release, the package fence-agents brings every agent, with 800 MB of cloud libraries. A minus removes it.
 full_upgrade() {
   local packages=("${EXTRA_PACKAGES[@]}")
+  # Without this package, nothing would unlock an encrypted disk at boot.
+  ! grep -qsE '^[[:blank:]]*[^#[:space:]]' /etc/crypttab || packages+=(systemd-cryptsetup)
   ! has_all_fence_agents || packages+=(fence-agents-)
   apt_with_pins --no-install-recommends -o APT::Get::AutomaticRemove=false "$@" full-upgrade "${packages[@]}"
 }
@@ -115,6 +117,26 @@ print_dropped_configuration() {
   return 0
 }
 
+# A source that names the old release by another word, such as "oldstable-security", would stay with it.
+print_stale_sources() {
+  other_releases "$NEW_RELEASE" | tr , '\n' | sed -n "s/^.*:\(.*\)=$OLD_RELEASE.*/stale \1/p" | sort -u
+}
+
+# The new release's apt rejects a key that is certified only with SHA-1. Without gpg, no vendor's key can be examined.
+print_weak_keys() {
+  local file home
+  home=$(mktemp -d) || return
+  for file in /etc/apt/trusted.gpg{,.d/*} $(grep -rihoP 'signed-by[=:] *\K/[^] ,]+' "$CANDIDATE"/sources.list*); do
+    [[ -s $file && $file != */debian-archive-* ]] || continue
+    gpg --homedir "$home" --list-packets "$file" 2>/dev/null | awk '
+      /^:public key packet/ { keys++ }
+      /sigclass/ { certifies = /sigclass 0x1[03]/ }
+      certifies && /digest algo (8|9|10|11),/ && !strong[keys]++ { sound++ }
+      END { exit !(keys && sound == keys) }' || echo "weak-key $file"
+  done | sort -u
+  rm -rf "$home"
+}
+
 print_simulation() {
   local simulation
   if ! simulation=$(full_upgrade --simulate 2>&1); then
@@ -140,16 +162,17 @@ do_release_state() {
   echo end
 }
 
-# release-survey: tries the upgrade on the candidate sources. ReleaseObstacles.java reads this output.
+# release-survey: tries the upgrade on the candidate sources. ReleaseSurvey.java reads this output.
 do_release_survey() {
   local errors
   wait_for_installation
   echo "architecture $(dpkg --print-architecture)"
   apt-mark showhold | sed 's/^/held /' && print_dropped_configuration || exit
   ! is_half_installed || echo interrupted
+  [ ! -e "${PG_BIN%/bin}/lib/plpython3.so" ] || echo plpython
   write_candidate_sources && use_candidate || exit
   if errors=$(refresh_lists 2>&1 >/dev/null); then
-    print_simulation || exit
+    print_stale_sources && print_weak_keys && print_simulation || exit
   else
     # An address can contain a password.
     sed -E 's,://[^/@ ]*@,://,g; s/^E: /source /p; d' <<<"$errors" | head -n 5 | grep . || echo "source apt-get update"

@@ -4,7 +4,7 @@
 
 readonly PRIVATE_PORT=50432 SHOWN_DIFFERENCES=10 SHUTDOWN_SECONDS=80
 # What is compared while clients wait. The catalog's last query reads every large object.
-readonly QUICK_FACTS_SQL="${CATALOG_SQL%WITH RECURSIVE chunks*} $SIZES_SQL"
+readonly QUICK_FACTS_SQL="$BEHAVIOR_SQL ${CATALOG_SQL%WITH RECURSIVE chunks*} $SIZES_SQL"
 # Files of the old data directory that are neither data nor configuration.
 readonly NOT_CARRIED_OVER='^(PG_VERSION|postmaster\..*|backup_(label.*|manifest)|tablespace_map.*|current_logfiles|(pg_)?log|core(\..*)?)$'
 
@@ -12,12 +12,12 @@ readonly NOT_CARRIED_OVER='^(PG_VERSION|postmaster\..*|backup_(label.*|manifest)
 # effect, so that the new version is tested with it.
 server_arguments() {
   echo "$(version_of "$1") $work $PRIVATE_PORT data_directory=$1"
-  # With archive_mode off, the live directory would lose the WAL that is waiting to be archived.
-  if [ "$1" != "$data" ]; then
+  # With archive_mode off, a directory that serves would lose the WAL that is waiting to be archived.
+  if [[ $1 == "$work"/* ]]; then
     echo archive_mode=off
   else
     echo archive_command=
-    ((old_version < 15)) || echo archive_library=
+    (($(version_of "$1") < 15)) || echo archive_library=
   fi
 }
 
@@ -82,7 +82,8 @@ run_pg_upgrade() {
 
 describe_database() {
   local name=${PGDATABASE//[[:cntrl:]]/?} line
-  sql "$1" -v "source_version=${old_version}0000" | while IFS= read -r line; do printf '%s\t%s\n' "$name" "$line"; done
+  sql "$1" -v "source_version=${old_version}0000" -v hidden=^pg_ -v 'skipped=^$' -v begin=BEGIN |
+    while IFS= read -r line; do printf '%s\t%s\n' "$name" "$line"; done
 }
 
 # describe old|new STATEMENTS: writes the facts of the private server, one per line.
@@ -120,6 +121,23 @@ rebuild_icu_indexes() {
     -v libc=false -v icu=true | results reindexed
 }
 
+# From 18 on, text search and pg_trgm lowercase by the database's locale provider, and no longer by the C library.
+# pg_upgrade does not copy the files of PGroonga.
+rebuild_search_indexes() {
+  sql "SELECT coalesce(array_agg(c.oid), '{}') AS indexes FROM pg_class c JOIN pg_am a ON a.oid = relam
+      WHERE relkind = 'i' AND c.oid >= 16384 AND (amname = 'pgroonga' OR $(changes_text_search) AND EXISTS (
+        SELECT FROM pg_index JOIN pg_opclass o ON o.oid = ANY (indclass::oid[]) WHERE indexrelid = c.oid
+          AND (opcname ~ 'trgm' OR indexprs IS NOT NULL AND opcname ~ 'tsvector' OR pg_get_indexdef(c.oid) ~ 'to_ts(vector|query)'))) \\gset
+    SELECT format('REINDEX INDEX %s', id::regclass) FROM unnest(:'indexes'::oid[]) id \\gexec
+    SELECT current_database(), cardinality(:'indexes'::oid[]) WHERE cardinality(:'indexes'::oid[]) > 0" | results search-reindexed
+}
+
+# Prints SQL for whether that change affects the current database.
+changes_text_search() {
+  echo "($old_version < 18 AND $new_version >= 18
+    AND (SELECT to_jsonb(d) ->> 'datlocprovider' <> 'c' FROM pg_database d WHERE datname = current_database()))"
+}
+
 # convert DIRECTORY [OPTION...]: compares the result with old.facts, and leaves its server running.
 convert() {
   local flush
@@ -134,6 +152,7 @@ convert() {
   compare_facts
   # The two servers can be linked to different versions of ICU, which sort differently.
   [ "$(icu_version "$old_version")" = "$(icu_version "$new_version")" ] || step reindex for_each_database rebuild_icu_indexes
+  step reindex for_each_database rebuild_search_indexes
   [ ! -e "$work/new/$COLLATION_RECORD" ] || step reindex sed -i "s/^icu .*/$(icu_version "$new_version")/" "$work/new/$COLLATION_RECORD"
   wait "$flush" || fail_with flush
 }
@@ -171,32 +190,41 @@ do_convert() {
   stop_server "$work/new"
 }
 
+# analyze_each_table [KINDS]
 analyze_each_table() {
   try_each "SELECT oid::regclass, format('ANALYZE %s', oid::regclass) FROM pg_class
-    WHERE relkind IN ('r', 'm') AND oid >= 16384 AND relpersistence <> 't'"
+    WHERE relkind = ANY ('{${1:-r,m}}') AND oid >= 16384 AND relpersistence <> 't'"
 }
 
 list_outdated_extensions() {
   sql "SELECT current_database(), string_agg(name, ', ' ORDER BY name) FROM pg_available_extensions
-    WHERE installed_version <> default_version HAVING count(*) > 0" | results outdated
+    WHERE CASE WHEN installed_version <> default_version THEN EXISTS (SELECT FROM pg_extension_update_paths(name)
+      WHERE (source, target) = (installed_version, default_version) AND path IS NOT NULL) END
+    HAVING count(*) > 0" | results outdated
 }
 
 # pg_upgrade keeps no statistics before 18. The first stage gives the planner something within seconds.
 do_analyze() {
+  local options=(--all --quiet --analyze-in-stages)
   connect_to_live_server
+  ((old_version < 18)) || options+=(--missing-stats-only)
   # vacuumdb stops at the first error.
-  program "$old_version" vacuumdb --all --quiet --analyze-in-stages ||
+  program "$old_version" vacuumdb "${options[@]}" ||
     for_each_database analyze_each_table | cut -f 2- | results not-analyzed || fail_with no-database
+  # Neither vacuumdb nor autovacuum analyzes a partitioned table.
+  for_each_database analyze_each_table p | cut -f 2- | results not-analyzed || fail_with no-database
   for_each_database list_outdated_extensions || fail_with no-database
 }
 
 # Ends the servers and programs of a job, and deletes its files.
 do_clean_up() {
+  local directory
   stop_scratch "$work"
   # The agent would take a private server in the live directory for the real one.
-  if [ "$(sed -n 4p "$data/postmaster.pid" 2>/dev/null)" = "$PRIVATE_PORT" ]; then
-    program "$(version_of "$data")" pg_ctl stop -s -w -t 60 -m fast -D "$data" 2>/dev/null
-  fi
+  for directory in "$data" "$upgrade/previous"; do
+    [ "$(sed -n 4p "$directory/postmaster.pid" 2>/dev/null)" != "$PRIVATE_PORT" ] ||
+      program "$(version_of "$directory")" pg_ctl stop -s -w -t 60 -m fast -D "$directory" 2>/dev/null
+  done
   [ ! -d "$work" ] || find "$work" -xdev -mindepth 1 -delete
 }
 

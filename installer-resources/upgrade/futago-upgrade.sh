@@ -12,6 +12,7 @@ port={{port}}
 programs_pattern={{programs}}
 hold={{hold}}
 backup_program={{backupProgram}}
+storage_program=/usr/local/sbin/futago-storage
 # In memory, so that a full disk cannot keep a job from noting its failure.
 status=${self%/*}/status
 data=$mount/data

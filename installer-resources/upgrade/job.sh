@@ -34,8 +34,9 @@ root_cancel() {
 # supervise VERB [ARGUMENT...]: runs a verb as postgres, and ends it if it endangers the database. It does not get
 # the hold's lock, because a server that it starts would keep that.
 supervise() {
-  local worker floor reason=
-  floor=$(floor_bytes "$mount")
+  local worker floor=0 reason=
+  # A rollback copies nothing, and must work on a full disk.
+  [ "$(<"$status/mode")" = rollback ] || floor=$(floor_bytes "$mount")
   "${AS_POSTGRES[@]}" "$@" 8>&- &
   worker=$!
   while [ -z "$reason" ] && kill -0 "$worker" 2>/dev/null; do
@@ -73,11 +74,13 @@ resume_live_server() {
   result resumed "$(version_of "$data")" $((($(milliseconds) - stopped_at + 500) / 1000))
 }
 
-# switch_to DIRECTORY KEPT: the two renames that decide which version serves, on either node.
+# switch_to DIRECTORY KEPT: the two renames that decide which version serves, on either node. If they are interrupted,
+# or if the first start fails, the resource agent returns to the directory that the marks name.
 switch_to() {
   {
-    [[ -d $1 && ! -L $1 ]] && version_of "$1" >"$upgrade/unfinished" && touch "$upgrade/switching" && sync -f "$upgrade" &&
-      mv -T "$data" "$2" && mv -T "$1" "$data" && rm "$upgrade/switching" && sync -f "$upgrade"
+    [[ -d $1 && ! -L $1 ]] && rm -f "$upgrade/undone" && version_of "$1" >"$upgrade/unfinished" && date +%s >"$2.since" &&
+      echo "${2##*/}" >"$upgrade/mark" && ln -f "$upgrade/mark" "$upgrade/switching" && mv "$upgrade/mark" "$upgrade/untried" &&
+      sync -f "$upgrade" && mv -T "$data" "$2" && mv -T "$1" "$data" && rm "$upgrade/switching" && sync -f "$upgrade"
   } || fail_with switch
   touch "$status/switched"
 }
@@ -96,15 +99,18 @@ job_upgrade() {
   supervise convert "$1"
   # From here on, postgres cannot replace the directory with a link.
   mv -T "$work/new" "$upgrade/next" || fail_with switch
-  rm -f "$upgrade/rehearsed" "$upgrade/undone"
-  touch "$upgrade/untried" || fail_with switch
+  rm -f "$upgrade/rehearsed"
   switch_to "$upgrade/next" "$upgrade/previous"
 }
 
 job_rollback() {
+  local since
   [[ $(version_of "$upgrade/previous") == "$1" && ! -e $upgrade/discarded ]] || fail_with changed
   is_installed "$1" || fail_with not-installed "$1"
-  rm -f "$upgrade/undone" "$upgrade/untried"
+  "$storage_program" release-if-full >/dev/null 2>&1
+  # An earlier release has not recorded the time, and the trial changes the file that shows it.
+  [ -s "$upgrade/previous.since" ] || { since=$(kept_since previous) && echo "$since" >"$upgrade/previous.since"; } || fail_with disk-full
+  supervise try_previous
   stop_live_server immediate
   switch_to "$upgrade/previous" "$upgrade/discarded"
 }

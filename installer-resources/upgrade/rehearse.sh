@@ -58,5 +58,7 @@ do_rehearse() {
   compare_facts
   result rows-equal "$(count_facts table)" "$(awk -F '\t' '$2 == "table" { rows += $4 } END { printf "%.0f", rows }' "$work/new.facts")"
   check_maintenance
+  check_indexes_and_partitions
+  report_caveats
   result rehearsed $(((downtime + 500) / 1000))
 }

@@ -15,6 +15,11 @@ bytes_in() {
   du -sbx --exclude=pg_wal "$1" 2>/dev/null | awk '{ bytes = $1 } END { printf "%.0f\n", bytes }'
 }
 
+# kept_since NAME: when that data was taken out of service. Earlier releases left only the time of its last shutdown.
+kept_since() {
+  grep -sx '[0-9]\+' "$upgrade/$1.since" || stat -c %Y "$upgrade/$1/global/pg_control"
+}
+
 # Needs no running server.
 root_state() {
   local name version seconds
@@ -22,7 +27,7 @@ root_state() {
   result version "$(version_of "$data")"
   for name in previous discarded; do
     [ ! -d "$upgrade/$name" ] ||
-      result "$name" "$(version_of "$upgrade/$name")" "$(bytes_in "$upgrade/$name")" "$(stat -c %Z "$upgrade/$name")"
+      result "$name" "$(version_of "$upgrade/$name")" "$(bytes_in "$upgrade/$name")" "$(kept_since "$name")"
   done
   [ ! -e "$upgrade/unfinished" ] || result unfinished "$(<"$upgrade/unfinished")"
   if read -r version seconds 2>/dev/null <"$upgrade/rehearsed"; then
@@ -57,6 +62,8 @@ database_obstacles() {
     SELECT 'column', current_database(), c.oid::regclass || '.' || quote_ident(attname), atttypid::regtype::text
     FROM pg_attribute JOIN pg_class c ON c.oid = attrelid
     WHERE atttypid IN (TABLE types) AND NOT attisdropped AND relkind IN ('r', 'm', 'i') AND c.oid >= 16384 AND relpersistence <> 't'
+    UNION ALL SELECT 'invalid-index', current_database(), indexrelid::regclass::text, ''
+    FROM pg_index JOIN pg_class c ON c.oid = indexrelid WHERE relkind = 'i' AND indisready AND NOT indisvalid
     UNION ALL SELECT 'removed-extension', current_database(), extname::text, '' FROM pg_extension
     WHERE extname IN ($REMOVED_EXTENSIONS) AND $new_version >= 17" | results obstacle
 }

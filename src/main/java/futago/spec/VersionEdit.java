@@ -76,4 +76,16 @@ public final class VersionEdit {
       return false;
     }
   }
+
+  /// Whether [#rewrite] can replace the file, and leave a copy beside it.
+  public static boolean canRewrite(Path file) {
+    try {
+      Path real = file.toRealPath();
+      return Files.isRegularFile(real)
+          && Files.isWritable(real)
+          && Files.isWritable(real.getParent());
+    } catch (IOException _) {
+      return false;
+    }
+  }
 }

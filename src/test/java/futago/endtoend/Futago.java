@@ -173,6 +173,11 @@ final class Futago implements Contender {
 
   /// Starts `futago-health` on both hosts. Its slow checks and retries come every few seconds.
   void startHealthService() throws Exception {
+    startHealthService("s/(READINESS|FETCH|REFUSED|REFUSED_RETRY)_SECONDS=[0-9]+/\\1_SECONDS=4/");
+  }
+
+  /// @param change a sed(1) script for its files
+  void startHealthService(String change) throws Exception {
     apply("pacemaker", "pacemaker.health");
     for (String host : hosts.on()) {
       hosts
@@ -180,10 +185,10 @@ final class Futago implements Contender {
           .sh(
               """
               cd %s; mkdir %s
-              sed -Ei 's/(READINESS|FETCH|REFUSED|REFUSED_RETRY)_SECONDS=[0-9]+/\\1_SECONDS=4/' *.sh
+              sed -Ei '%s' *.sh
               setsid -f bash "$PWD/futago-health.sh" watch </dev/null >>/var/log/guard.log 2>&1
               """
-                  .formatted(HealthProgram.DIRECTORY, HealthProgram.RUN_DIRECTORY));
+                  .formatted(HealthProgram.DIRECTORY, HealthProgram.RUN_DIRECTORY, change));
     }
   }
 

@@ -87,7 +87,7 @@ class ImportInputsTest {
       textBlock =
           """
           10-extension-gone | members | chkpass .for example in the column public.logins.secret
-          12-with-oids      | legacy  | visits.at .abstime.*have OIDs.*public.cards
+          12-with-oids      | legacy  | have OIDs.*public.cards.*TABLE visits.*abstime
           14-newer-source   | modern  | "postgresql.version": "18"
           20-damaged-source | worn    | Key .parent.=.7. is not present
           """)

@@ -111,7 +111,7 @@ class ImportTest {
     assertThat(findings)
         .contains(
             "public.cards",
-            "public.visits.at",
+            "TABLE visits",
             "database app, which is not empty",
             "The import needs",
             "lock them out: 10.9.9.9",

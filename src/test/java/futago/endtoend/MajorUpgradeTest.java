@@ -2,12 +2,16 @@ package futago.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.command.Content;
 import futago.command.Run;
 import futago.operation.upgrade.UpgradeProgram;
 import futago.platform.Platforms;
+import futago.platform.ResourceAgent;
+import futago.platform.program.NodeResult;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,6 +71,15 @@ class MajorUpgradeTest {
         .sh(
             "cd %s && install -d -o postgres conf.d && echo \"application_name = 'kept'\" >conf.d/own.conf && echo \"include_dir 'conf.d'\" >>postgresql.conf"
                 .formatted(DATA));
+    asClient(
+        """
+        CREATE TABLE notes AS SELECT U&'\\00D6sterreich' AS word;
+        CREATE INDEX ON notes USING gin (to_tsvector('simple', word));
+        CREATE TABLE events (n int) PARTITION BY LIST (n); CREATE TABLE first_events PARTITION OF events FOR VALUES IN (1);
+        INSERT INTO events VALUES (1);
+        CREATE TABLE unused (name text); CREATE INDEX untried ON unused (shout(name));
+        """);
+    futago.sql("CREATE ROLE manager CREATEROLE");
     hash = asClient(HASH);
   }
 
@@ -89,13 +102,16 @@ class MajorUpgradeTest {
     asClient(
         """
         CREATE TABLE hooks (handlers regproc[]);
+        CREATE UNIQUE INDEX one_hook ON hooks (cardinality(handlers));
         CREATE FUNCTION loud(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN shout($1); END';
         CREATE INDEX ON person (loud(name));
         """);
 
+    asSuperuser(
+        "app", "UPDATE pg_index SET indisvalid = false WHERE indexrelid = 'one_hook'::regclass");
     assertThat(obstacles())
         .map(line -> line.split("\t", -1)[1])
-        .containsExactlyInAnyOrder("closed", "setting", "column", "search-path");
+        .containsExactlyInAnyOrder("closed", "setting", "column", "search-path", "invalid-index");
 
     futago.sql("DROP DATABASE closed");
     futago.sql("ALTER ROLE app RESET ALL");
@@ -105,7 +121,7 @@ class MajorUpgradeTest {
 
   @Test
   @Order(2)
-  void aRehearsalFindsAViewThatCouldNoLongerBeRefreshed() throws Exception {
+  void aRehearsalFindsABrokenViewAndMisplacedRows() throws Exception {
     String server = futago.server();
     asClient(
         """
@@ -116,7 +132,23 @@ class MajorUpgradeTest {
     assertThat(job("rehearse", "18").output()).contains("failed\tsearch-path", "app.public.totals");
 
     asClient("ALTER FUNCTION total SET search_path = public");
-    assertThat(succeeds("rehearse", "18")).contains("rows-equal", "rehearsed");
+    asClient(
+        """
+        CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
+        CREATE TABLE logins (name text COLLATE any_case) PARTITION BY HASH (name);
+        CREATE TABLE logins_0 PARTITION OF logins FOR VALUES WITH (MODULUS 2, REMAINDER 0);
+        CREATE TABLE logins_1 PARTITION OF logins FOR VALUES WITH (MODULUS 2, REMAINDER 1);
+        INSERT INTO logins SELECT 'user' || n FROM generate_series(1, 100) n;
+        """);
+    assertThat(job("rehearse", "18").output()).contains("failed\tpartitions", "logins_0");
+
+    asClient("DROP TABLE logins");
+    assertThat(succeeds("rehearse", "18"))
+        .contains(
+            "rows-equal",
+            "rehearsed",
+            "role-creators\tmanager",
+            "empty-tables\tapp\tpublic.untried");
     assertThat(futago.server()).isEqualTo(server);
     assertThat(activeHost().sh("ls -A /mnt/pgsql-data/futago-upgrade/work")).isBlank();
   }
@@ -173,6 +205,9 @@ class MajorUpgradeTest {
   void anUpgradeKeepsDataAndSettingsOnBothNodes() throws Exception {
     asClient("TRUNCATE cache; INSERT INTO cache VALUES (1)");
 
+    futago.sql("CREATE DATABASE maps");
+    asSuperuser("maps", Files.readString(LabMachines.RESOURCES.resolve("maps-and-vectors.sql")));
+    succeeds("rehearse", "18");
     String output = succeeds("upgrade", "18");
 
     assertThat(output).contains("equal", "resumed\t18", "reindexed\tapp\t");
@@ -185,17 +220,57 @@ class MajorUpgradeTest {
         .isEqualTo("5MB|1");
     assertThat(futago.sql("SELECT setting FROM pg_file_settings WHERE name = 'application_name'"))
         .isEqualTo("kept");
+    assertThat(asSuperuser("maps", "TABLE answers")).isEqualTo("4|7");
+    assertThat(output).contains("search-reindexed\tapp\t1");
+    assertThat(
+            asClient(
+                "SET enable_seqscan = off; SELECT count(*) FROM notes WHERE to_tsvector('simple',"
+                    + " word) @@ to_tsquery('simple', U&'\\00D6sterreich')"))
+        .isEqualTo("1");
+    assertThat(asClient("SELECT count(*) FROM pg_stats WHERE tablename = 'events'")).isEqualTo("1");
   }
 
   @Test
   @Order(7)
-  void aRollbackDiscardsLaterChanges() throws Exception {
+  void theWorkingVersionStaysIfTheOldOneDoesNotStart() throws Exception {
+    String settings = "/mnt/pgsql-data/futago-upgrade/previous/postgresql.auto.conf";
+    String server = futago.server();
+    String since = keptSince();
+
+    activeHost().sh("echo 'shared_preload_libraries = gone' >>" + settings);
+    assertThat(job("rollback", "15").output()).contains("failed\tstart", "gone");
+    assertThat(futago.server()).isEqualTo(server);
+
+    // Only the real start uses this setting.
+    activeHost().sh("sed -i \"\\$c listen_addresses = '192.0.2.1'\" " + settings);
+    assertThat(job("rollback", "15").output()).contains("failed\tundone");
+    assertServes("18");
+
+    activeHost().sh("sed -i '$d' " + settings);
+    assertThat(keptSince()).isEqualTo(since);
+  }
+
+  private static String keptSince() throws Exception {
+    activeHost().run(program.install());
+    return NodeResult.parse(activeHost().run(UpgradeProgram.call("state")).answer()).stream()
+        .filter(result -> result.code().equals("previous"))
+        .findFirst()
+        .orElseThrow()
+        .value(2);
+  }
+
+  @Test
+  @Order(8)
+  void aRollbackDiscardsLaterChangesEvenOnANearlyFullDisk() throws Exception {
     asClient("UPDATE person SET name = name || '!'");
     futago.awaitCondition(
         "the statistics have the change",
         () -> activeHost().run(program.inspect("changes")).output().contains("changed\tapp\t100"));
 
+    activeHost()
+        .sh("cd /mnt/pgsql-data; fallocate -l $(($(stat -f -c '%a * %S' .) - 60000000)) ballast");
     succeeds("rollback", "15");
+    activeHost().sh("rm /mnt/pgsql-data/ballast");
 
     assertServes("15");
     assertThat(activeHost().run(UpgradeProgram.call("delete_kept")).status()).isZero();
@@ -204,7 +279,7 @@ class MajorUpgradeTest {
 
   /// The record stands in for a node with other libraries.
   @Test
-  @Order(8)
+  @Order(9)
   void aStartRebuildsOnlyWhatAnotherLibraryHasSorted() throws Exception {
     futago.sql("ALTER SYSTEM SET max_prepared_transactions = 2");
     futago.sql("ALTER DATABASE app SET datestyle = 'ISO, DMY'");
@@ -222,6 +297,9 @@ class MajorUpgradeTest {
         CREATE INDEX by_list ON odd (list);
         CREATE INDEX by_row ON odd (id) WHERE (day, day) > ('a', 'b');
         CREATE INDEX by_number ON odd (id) WHERE id > 0;
+        CREATE FUNCTION drift(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1; END';
+        CREATE INDEX drifted ON broken (drift(name));
+        CREATE OR REPLACE FUNCTION drift(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN upper($1); END';
         CREATE TABLE locked (name text PRIMARY KEY);
         """);
     assertThat(activeHost().run(program.install()).status()).isZero();
@@ -241,14 +319,7 @@ class MajorUpgradeTest {
     assertThat(indexFiles())
         .filteredOn(line -> !before.contains(line))
         .map(line -> line.split("\\|", -1)[0])
-        .containsExactlyInAnyOrder(
-            "person_name_key",
-            "person_shout_idx",
-            "person_loud_idx",
-            "by_day",
-            "by_span",
-            "by_list",
-            "by_row");
+        .containsExactlyInAnyOrder("by_span", "notes_to_tsvector_idx", "drifted");
     assertThat(asClient("SELECT indexrelid::regclass FROM pg_index WHERE NOT indisvalid"))
         .isEqualTo("fragile");
     assertThat(
@@ -260,6 +331,35 @@ class MajorUpgradeTest {
         .contains("index\tinvalid\tapp\tpublic.fragile");
     assertThat(activeHost().sh("cat %s/futago-collations".formatted(DATA)))
         .doesNotContainPattern("icu 1\\b");
+  }
+
+  @Test
+  @Order(10)
+  void afterTheTimeLimitASoundIndexStaysValidAndAnInvalidOneIsReported() throws Exception {
+    for (String host : hosts.on()) {
+      hosts
+          .host(host)
+          .sh(
+              "sed -i 's/CHECK_SECONDS=2000 REINDEX_SECONDS=3000/CHECK_SECONDS=0 REINDEX_SECONDS=0/' %s/reindex.sh"
+                  .formatted(ResourceAgent.PARTS_DIRECTORY));
+    }
+    activeHost().sh("sed -i 's/^icu .*/icu 1/' %s/futago-collations".formatted(DATA));
+    futago.switchOver();
+    assertServes("15");
+    futago.startHealthService();
+
+    assertThat(asClient("SELECT indexrelid::regclass FROM pg_index WHERE NOT indisvalid").lines())
+        .containsExactlyInAnyOrder("fragile", "by_span", "notes_to_tsvector_idx");
+    futago.awaitCondition(
+        "the health check warns",
+        () ->
+            activeHost()
+                    .run(
+                        Run.script(
+                            "grep 'invalid-index.*app: public.by_span'"
+                                + " /run/futago-health/*.warnings"))
+                    .status()
+                == 0);
   }
 
   private static List<String> indexFiles() throws Exception {
@@ -333,5 +433,15 @@ class MajorUpgradeTest {
     return hosts
         .network()
         .run(Run.asRoot("/usr/lib/postgresql/15/bin/psql", "-XAtq", target, "-c", statement));
+  }
+
+  private static String asSuperuser(String database, String statements) throws Exception {
+    KernelNode.Result result =
+        activeHost()
+            .run(
+                Run.as("postgres", "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", database)
+                    .withInput(new Content.Text(statements)));
+    assertThat(result.status()).as(result.output()).isZero();
+    return result.answer().strip();
   }
 }

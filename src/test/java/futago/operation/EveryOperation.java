@@ -16,7 +16,7 @@ public record EveryOperation(
       "corrupt-copy corrupt-0a1b2c3d last last app.t: invalid page";
 
   public static List<EveryOperation> all() {
-    return Stream.of(builds(), imports(), actions(), upkeep(), backups())
+    return Stream.of(builds(), imports(), actions(), upkeep(), backups(), EveryUpgrade.first())
         .flatMap(List::stream)
         .toList();
   }

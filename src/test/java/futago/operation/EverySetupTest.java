@@ -43,7 +43,7 @@ class EverySetupTest {
   @TempDir private Path home;
 
   static Stream<EveryOperation> operations() {
-    return Stream.concat(EveryOperation.all().stream(), EveryUpgrade.all().stream());
+    return Stream.concat(EveryOperation.all().stream(), EveryUpgrade.later().stream());
   }
 
   @ParameterizedTest

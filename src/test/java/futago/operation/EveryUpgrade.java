@@ -11,17 +11,41 @@ final class EveryUpgrade {
 
   private EveryUpgrade() {}
 
-  static List<EveryOperation> all() {
+  /// The phases that are compared between the front ends, and with golden plans.
+  static List<EveryOperation> first() {
     return List.of(
-        system("first-node", "--os", DEBIAN_12, DEBIAN_12),
+        clicking("upgrade-system-start", system("first-node", "--os", DEBIAN_12, DEBIAN_12)),
+        clicking(
+            "upgrade-to-17 upgrade-rehearse", major("rehearsal", "--postgresql 17 --rehearse", "")),
+        clicking(
+            "upgrade-to-17 upgrade-start",
+            major("switch", "--postgresql 17", "result: rehearsed\t17\t20\t60\n")),
+        clicking("upgrade-rollback", major("rollback", "--rollback", KEPT)),
+        clicking("upgrade-delete", major("deletion", "--delete-old-data", KEPT)));
+  }
+
+  static List<EveryOperation> later() {
+    return List.of(
         system("second-node", "--os", DEBIAN_13, DEBIAN_12),
         system("completion", "--os", DEBIAN_13, DEBIAN_13),
         system("rollback", "--os --rollback", DEBIAN_13, DEBIAN_12),
-        major("rehearsal", "--postgresql 17 --rehearse", ""),
-        major("switch", "--postgresql 17", "result: rehearsed\t17\t20\t60\n"),
-        major("completion", "--postgresql 15", KEPT + "result: unfinished\t15\n"),
-        major("rollback", "--rollback", KEPT),
-        major("deletion", "--delete-old-data", KEPT));
+        major("completion", "--postgresql 15", KEPT + "result: unfinished\t15\n"));
+  }
+
+  /// The run ends at its first change, because the later steps would wait for a real cluster.
+  private static EveryOperation clicking(String clicks, EveryOperation phase) {
+    return new EveryOperation(
+        phase.name(),
+        () ->
+            phase
+                .hosts()
+                .call()
+                .both(
+                    node ->
+                        node.on("/run/futago-upgrade/program", 1, "not scripted")
+                            .on("release-download", 1, "not scripted")),
+        phase.commandWith("--confirm", "pgha"),
+        List.of(clicks.split(" ")));
   }
 
   private static EveryOperation system(

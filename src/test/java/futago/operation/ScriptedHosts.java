@@ -81,7 +81,8 @@ public final class ScriptedHosts {
   public static ScriptedHosts besideOldServer() {
     return in("healthy")
         .prints("futago-import", Template.render("operation/old-server.jsonl", Map.of()))
-        .prints(" state", "result: space\t8589934592\t10737418240\nend")
+        .prints(" state", "result: space\t8589934592\t536870912\nend")
+        .prints(" try", "result: tried")
         .prints("/run/futago-import/program", "")
         .prints("unset HOME", "end")
         .prints(

@@ -13,6 +13,7 @@ import futago.operation.importing.ImportFindings;
 import futago.operation.importing.ImportRequest;
 import futago.operation.importing.ImportRequest.Choice;
 import futago.operation.importing.ImportRequest.Mode;
+import futago.operation.importing.catalog.Exclusions;
 import futago.operation.importing.source.ServerUri;
 import futago.text.TerminalText;
 import java.util.List;
@@ -47,6 +48,15 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Option(names = "--as", paramLabel = "NAME", descriptionKey = "import-as")
   private Optional<String> newName = Optional.empty();
+
+  @Option(names = "--exclude-schema", paramLabel = "NAME", descriptionKey = "import-exclude-schema")
+  private List<String> excludedSchemas = List.of();
+
+  @Option(
+      names = "--exclude-extension",
+      paramLabel = "NAME",
+      descriptionKey = "import-exclude-extension")
+  private List<String> excludedExtensions = List.of();
 
   @Option(names = "--check", descriptionKey = "import-check")
   private boolean check;
@@ -89,7 +99,14 @@ public final class ImportCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ImportRequest request =
-        new ImportRequest.Typed(from, Optional.empty(), databases, newName, locale, choices())
+        new ImportRequest.Typed(
+                from,
+                Optional.empty(),
+                databases,
+                newName,
+                locale,
+                choices(),
+                new Exclusions(excludedSchemas, excludedExtensions))
             .validate(mode(), cli.context().home());
     if (request.source() instanceof ServerUri uri && uri.password().isPresent()) {
       cli.report("cli.import.password-in-uri");

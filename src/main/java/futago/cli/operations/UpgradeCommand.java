@@ -14,7 +14,6 @@ import futago.operation.upgrade.MajorUpgrade.Mode;
 import futago.operation.upgrade.Rollback;
 import futago.operation.upgrade.SystemUpgrade;
 import futago.text.AsciiNormalizer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -89,12 +88,6 @@ public final class UpgradeCommand implements Callable<Integer> {
       return new DeleteKeptData();
     }
     Path file = Path.of(options.file().typed());
-    if (!check
-        && !rehearse
-        && (options.file().typed().equals("-")
-            || (Files.exists(file) && !Files.isWritable(file)))) {
-      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.upgrade.unwritable", file.toString());
-    }
     if (rollback) {
       return new Rollback(file);
     }

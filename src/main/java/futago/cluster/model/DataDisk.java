@@ -13,12 +13,14 @@ import java.util.Optional;
 /// @param verification the last complete comparison of the two disks
 /// @param walSinceCheckpointBytes WAL since the last checkpoint's redo point; empty if PostgreSQL
 ///   did not answer in time
+/// @param keptVersion the version of the data that an upgrade or its rollback has kept
 public record DataDisk(
     long sizeBytes,
     long availableBytes,
     Optional<Reserve> reserve,
     Optional<Verification> verification,
-    Optional<Long> walSinceCheckpointBytes) {
+    Optional<Long> walSinceCheckpointBytes,
+    Optional<String> keptVersion) {
   /// The disk space that is reserved for recovering from a full disk.
   public enum Reserve {
     HELD,

@@ -19,6 +19,7 @@ final class DataDiskQuery {
   private static final Pattern RESERVE = Pattern.compile("(?m)^reserve\t(held|released|absent)$");
   private static final Pattern VERIFIED =
       Pattern.compile("(?m)^verified\t(\\d{1,11})\t(\\d{1,15})$");
+  private static final Pattern KEPT = Pattern.compile("(?m)^kept\t(\\d+)$");
   private static final Pattern REPLAY = Pattern.compile("(?m)^replay\t(\\d{1,18})$");
 
   private DataDiskQuery() {}
@@ -49,7 +50,8 @@ final class DataDiskQuery {
                         .map(line -> line.group(1).toUpperCase(Locale.ROOT))
                         .map(DataDisk.Reserve::valueOf),
                     find(VERIFIED, answer).map(DataDiskQuery::verification),
-                    find(REPLAY, answer).map(line -> number(line, 1))));
+                    find(REPLAY, answer).map(line -> number(line, 1)),
+                    find(KEPT, answer).map(line -> line.group(1))));
   }
 
   private static DataDisk.Verification verification(MatchResult line) {

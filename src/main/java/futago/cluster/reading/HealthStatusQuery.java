@@ -45,6 +45,7 @@ final class HealthStatusQuery {
       Map.ofEntries(
           Map.entry("connections", "health.warning.connections"),
           Map.entry("wraparound", "health.warning.wraparound"),
+          Map.entry("invalid-index", "health.warning.invalid-index"),
           Map.entry("slot", "health.warning.slot"),
           Map.entry("configuration", HealthReport.Warning.CONFIGURATION),
           Map.entry("limited", "health.warning.limited"),

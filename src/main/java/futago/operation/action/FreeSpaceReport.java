@@ -20,6 +20,9 @@ record FreeSpaceReport(StorageOutput output) {
     tables(lines);
     wal(lines);
     output
+        .all("kept-data", BYTES + "\t.+")
+        .forEach(kept -> lines.add(Message.of("storage.room.kept", size(kept), kept.get(1))));
+    output
         .all("unreadable", ".+")
         .forEach(name -> lines.add(Message.of("storage.room.unreadable", name.getFirst())));
     lines.add(Message.of("storage.room.next"));

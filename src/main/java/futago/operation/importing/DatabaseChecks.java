@@ -38,13 +38,6 @@ record DatabaseChecks(
     if (isReadOnly || (database.source().connectionLimit() == 0 && !request.has(Choice.WRITABLE))) {
       findings.warning("import.warning.read-only", name, Choice.WRITABLE.label());
     }
-    database.contents().collations().stream()
-        .filter(
-            collation -> !collation.predefined() && LocaleMapping.isForeign(collation.collate()))
-        .forEach(
-            collation ->
-                findings.obstacle(
-                    "import.obstacle.collation", name, collation.name(), collation.collate()));
     checkObjects(name);
     if (request.stopsWriters()) {
       checkStopping(name);
@@ -57,7 +50,21 @@ record DatabaseChecks(
   }
 
   private void checkObjects(String name) {
-    with("removed-type", list -> findings.obstacle("import.obstacle.removed-type", name, list));
+    with("invalid-unique", list -> findings.obstacle("import.obstacle.invalid-index", name, list));
+    with("invalid", list -> findings.warning("import.warning.invalid-index", name, list));
+    with("foreign-server", list -> findings.warning("import.warning.foreign-server", name, list));
+    if (!request.isFile()) {
+      with(
+          "extension-owner",
+          list -> findings.warning("import.warning.extension-owner", name, list));
+    }
+    if (request.isFile() || !server.identity().superuser()) {
+      with("event-trigger", list -> findings.warning("import.warning.event-trigger", name, list));
+    }
+    if (!database.contents().excluded().isEmpty()) {
+      findings.warning(
+          "import.warning.excluded", name, String.join(", ", database.contents().excluded()));
+    }
     with(
         "unreadable",
         list ->

@@ -140,14 +140,20 @@ record DatabaseCopy(
   String loadOptions() {
     return LOAD_SETTINGS.stream()
         .filter(settings::containsKey)
-        .map(
-            setting ->
-                "-c " + setting + "=" + settings.get(setting).replaceAll("[\\\\\\s]", "\\\\$0"))
+        .map(setting -> option(setting, settings.get(setting)))
         .collect(Collectors.joining(" "));
   }
 
   String searchPath() {
-    return Sql.schemas(settings.getOrDefault("search_path", "\"$user\", public"));
+    return settings.getOrDefault("search_path", "\"$user\", public");
+  }
+
+  String pathOption() {
+    return option("search_path", searchPath());
+  }
+
+  private static String option(String setting, String value) {
+    return "-c " + setting + "=" + value.replaceAll("[\\\\\\s]", "\\\\$0");
   }
 
   Stream<String> configuration() {

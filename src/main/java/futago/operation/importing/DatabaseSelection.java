@@ -91,7 +91,7 @@ record DatabaseSelection(
       return Optional.empty();
     }
     try {
-      DatabaseContents contents = reader.contents(database.name());
+      DatabaseContents contents = reader.contents(database.name(), request.exclusions());
       boolean isUnused =
           isUnnamed(database)
               ? !contents.summary().used()

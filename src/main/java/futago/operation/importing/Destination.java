@@ -29,13 +29,15 @@ record Destination(
   /// @param walBytes `max_wal_size`
   /// @param rolesInUse the roles that own, or were granted, something inside a database
   /// @param settings the settings that a database or role can have, by lowercase name
+  /// @param serverSettings all other settings, in their base units
   record Server(
       String started,
       long walBytes,
       List<String> databases,
       List<String> roles,
       List<String> rolesInUse,
-      Map<String, String> settings) {}
+      Map<String, String> settings,
+      Map<String, String> serverSettings) {}
 
   static Destination of(ClusterContext cluster, ClusterStatus status)
       throws RemoteException, InterruptedException {

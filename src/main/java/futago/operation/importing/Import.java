@@ -26,7 +26,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /// Checks, rehearses, makes or cancels an import. The same request continues an interrupted one.
 ///
@@ -35,6 +34,7 @@ public final class Import implements Operation, AutoCloseable {
   private final ImportRequest request;
   private final Optional<SourceConnector> connector;
   private final RolePasswords passwords = new RolePasswords();
+  private final SchemaTrial trial = new SchemaTrial();
   private Optional<DumpContents> dump = Optional.empty();
   private Optional<Destination> scratchHost = Optional.empty();
   private boolean hasStaged;
@@ -131,9 +131,8 @@ public final class Import implements Operation, AutoCloseable {
               || state.interrupted().isPresent()
               || state.staged().isPresent();
       return hasLeftovers
-          ? undo(
-              destination,
-              ready -> ready.concluding(() -> List.of(Message.of("import.done.cancel"))))
+          ? earlier(destination)
+              .undo(ready -> ready.concluding(() -> List.of(Message.of("import.done.cancel"))))
           : new Proposal.NothingToDo(Message.of("import.nothing-to-cancel"));
     }
     Optional<Staging> staging =
@@ -148,54 +147,18 @@ public final class Import implements Operation, AutoCloseable {
     if (state.running().isEmpty() && state.interrupted().isPresent()) {
       Move interrupted = state.interrupted().get();
       if (request.mode() != Mode.CHECK && !hasUndone) {
-        return undo(destination, ready -> ready.withoutConsent().followedBy(this::afterUndoing));
+        return earlier(destination)
+            .undo(ready -> ready.withoutConsent().followedBy(this::afterUndoing));
       }
       if (interrupted.progress() == Progress.SOURCE_STOPPED) {
         return Proposal.refused("import.interrupted", interrupted.source());
       }
     }
-    Optional<Move> move =
-        state.moves().stream()
-            .filter(each -> each.id().equals(id()))
-            .filter(each -> state.running().isPresent() || each.progress() != Progress.UNFINISHED)
-            .findFirst();
-    if (move.isPresent() && move.get().progress() == Progress.FINISHED) {
-      String databases = String.join(", ", move.get().databases());
-      return isReopened(move.get(), destination)
-          ? Proposal.refused("import.reopened", databases, move.get().source())
-          : new Proposal.NothingToDo(Message.of("import.already", databases, move.get().source()));
+    Optional<Proposal> resumed = earlier(destination).continuation();
+    if (request.isFile() && request.mode() == Mode.REHEARSE) {
+      scratchHost = Optional.of(destination);
     }
-    if (!destination.hasBothNodes()) {
-      return new Proposal.Refused(
-          Finding.of("import.no-standby", destination.standby().name()), true);
-    }
-    Optional<Proposal> resumed = resumption(destination, move);
     return resumed.isPresent() ? resumed.get() : start(destination, staging);
-  }
-
-  /// Returns what is left of a job or a move of the same request, if there is one.
-  private Optional<Proposal> resumption(Destination destination, Optional<Move> move)
-      throws InterruptedException {
-    ImportState state = destination.state();
-    boolean isRunning = state.running().equals(Optional.of(id()));
-    if (move.isPresent()) {
-      Optional<SourceAccess> access =
-          isRunning && request.stopsWriters() ? accessIfReachable(destination) : Optional.empty();
-      return Optional.of(
-          proposals(destination)
-              .resume(
-                  move.get().databases(), !isRunning, access, fromStandby(access, destination)));
-    }
-    if (request.mode() == Mode.REHEARSE
-        && (isRunning || state.succeeded().equals(Optional.of(id())))) {
-      scratchHost = Optional.of(destination).filter(_ -> request.isFile());
-      return Optional.of(
-          proposals(destination).resume(List.of(), false, Optional.empty(), Optional.empty()));
-    }
-    // The job has no record during its first moments, and while it undoes a failure.
-    return Optional.<Proposal>of(
-            new Proposal.Refused(Finding.of("import.busy", destination.active().name()), true))
-        .filter(_ -> isRunning);
   }
 
   private Proposal start(Destination destination, Optional<Staging> staging)
@@ -205,7 +168,7 @@ public final class Import implements Operation, AutoCloseable {
         .failure()
         .ifPresent(why -> findings.warning("import.warning.last-attempt", why.what()));
     if (staging.isEmpty()) {
-      SourceConnector.Connection connection = connect(destination);
+      SourceConnector.Connection connection = source().connect(destination);
       return transfer(destination, connection.reader(), connection.access().orElseThrow());
     }
     staging.get().check(findings);
@@ -250,12 +213,17 @@ public final class Import implements Operation, AutoCloseable {
     }
     Optional<Transfer> transfer =
         inspect(reader, destination.cluster(), program.platform(), Optional.of(destination));
-    if (transfer.isEmpty() || request.mode() == Mode.CHECK) {
+    if (transfer.isPresent() && !request.isFile()) {
+      trial.runIfPossible(transfer.get(), access, destination, findings);
+    }
+    if (transfer.isEmpty() || findings.hasObstacles() || request.mode() == Mode.CHECK) {
       return verdict();
     }
     Optional<SourceAccess> fromStandby =
-        fromStandby(Optional.of(access).filter(_ -> transfer.get().stopsWriters()), destination);
-    return proposals(destination).transfer(transfer.get(), findings, access, fromStandby);
+        source()
+            .fromStandby(
+                Optional.of(access).filter(_ -> transfer.get().stopsWriters()), destination);
+    return proposals(destination).transfer(transfer.get(), findings, access, fromStandby, trial);
   }
 
   private Optional<Transfer> inspect(
@@ -277,89 +245,12 @@ public final class Import implements Operation, AutoCloseable {
     return transfer;
   }
 
-  /// A job that is running reopens its source itself.
-  private Proposal undo(Destination destination, UnaryOperator<Proposal.Ready> refinement)
-      throws SourceConnector.UnreachableException, InterruptedException {
-    ImportState state = destination.state();
-    Optional<Move> stopped =
-        state.interrupted().filter(move -> move.progress() == Progress.SOURCE_STOPPED);
-    if (stopped.isPresent()
-        && request.mode() == Mode.CANCEL
-        && request.has(ImportRequest.Choice.WRITERS_STOPPED)) {
-      return refinement.apply(proposals(destination).abandon(stopped.get().source()));
-    }
-    boolean isSameSource =
-        connector.isPresent()
-            && stopped.filter(move -> move.source().equals(request.source().label())).isPresent();
-    if (stopped.isPresent() && !isSameSource) {
-      return Proposal.refused("import.interrupted", stopped.get().source());
-    }
-    Optional<SourceAccess> access =
-        isSameSource && state.running().isEmpty()
-            ? Optional.of(accessToReopen(destination))
-            : Optional.empty();
-    Proposal.Ready ready = refinement.apply(proposals(destination).undo(access));
-    return state
-        .failure()
-        .map(why -> ready.warning(Message.of("import.warning.last-attempt", why.what())))
-        .orElse(ready);
+  private SourceLink source() {
+    return new SourceLink(request, connector);
   }
 
-  private SourceAccess accessToReopen(Destination destination)
-      throws SourceConnector.UnreachableException, InterruptedException {
-    try {
-      return connect(destination).access().orElseThrow();
-    } catch (SourceConnector.UnreachableException e) {
-      throw new SourceConnector.UnreachableException(
-          Message.of("import.obstacle.cannot-reopen", e.problem));
-    }
-  }
-
-  /// Whether the user has taken the way back, so that the source can have newer rows than its copy.
-  private boolean isReopened(Move move, Destination destination)
-      throws RemoteException, InterruptedException {
-    if (!request.stopsWriters()) {
-      return false;
-    }
-    List<String> names =
-        request.newName().isPresent() ? request.namedDatabases() : move.databases();
-    try {
-      return connect(destination).reader().server().databases().stream()
-          .anyMatch(database -> names.contains(database.name()) && database.allowsConnections());
-    } catch (SourceConnector.UnreachableException | QueryException _) {
-      // The old server can be switched off by now. The message says that later writes are missing.
-      return false;
-    }
-  }
-
-  private SourceConnector.Connection connect(Destination destination)
-      throws SourceConnector.UnreachableException, InterruptedException {
-    return connector
-        .orElseThrow()
-        .connectFrom(destination.active(), destination.cluster(), destination.program());
-  }
-
-  private Optional<SourceAccess> accessIfReachable(Destination destination)
-      throws InterruptedException {
-    try {
-      return connect(destination).access();
-    } catch (SourceConnector.UnreachableException _) {
-      return Optional.empty();
-    }
-  }
-
-  private Optional<SourceAccess> fromStandby(Optional<SourceAccess> access, Destination destination)
-      throws InterruptedException {
-    return access.isEmpty()
-        ? access
-        : Optional.of(
-            connector
-                .orElseThrow()
-                .accessAfterFailover(
-                    access.get(),
-                    destination.standby(),
-                    destination.cluster(),
-                    destination.program()));
+  private EarlierAttempt earlier(Destination destination) {
+    return new EarlierAttempt(request, id(), destination, source());
   }
 
   private ImportProposals proposals(Destination destination) {

@@ -10,6 +10,7 @@ import futago.platform.program.NodeLibrary;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -22,14 +23,16 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
 
   private static final String PATH = "/run/futago-import/program";
   private static final List<String> PARTS =
-      List.of("common", "record", "job", "source", "load", "proof", "move", "scratch");
+      List.of("common", "record", "job", "source", "load", "proof", "move", "scratch", "trial");
 
   /// Each of these files becomes a constant of the program, such as `IS_EMPTY_SQL`.
   private static final List<String> CONSTANTS =
       List.of(
           "lock.sql",
           "logged.sql",
-          "functions.sql",
+          "excluded.sql",
+          "statements.awk",
+          "trial.awk",
           "all-schemas.sql",
           "rows.sql",
           "catalog.sql",
@@ -76,6 +79,15 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
 
   /// Calls a verb without installing the program, for inspections that must change nothing.
   Run callDirectly(String verb, JobVariables job) {
+    return callDirectly(AS_POSTGRES, verb, job);
+  }
+
+  /// Loads the schemas into a sandbox, which only root can create.
+  Run trySchemas(JobVariables job) {
+    return callDirectly(List.of("bash", "--norc"), "try", job).within(Duration.ofHours(6));
+  }
+
+  private Run callDirectly(List<String> shell, String verb, JobVariables job) {
     String program = text();
     List<String> words =
         List.of(
@@ -84,7 +96,7 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
             "futago-import",
             Integer.toString(program.getBytes(StandardCharsets.UTF_8).length),
             verb);
-    return Run.asRoot(Stream.concat(AS_POSTGRES.stream(), words.stream()).toList())
+    return Run.asRoot(Stream.concat(shell.stream(), words.stream()).toList())
         .withInput(job.after(program));
   }
 
@@ -92,7 +104,17 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
     var parts =
         new StringBuilder(Superuser.functions())
             .append(
-                NodeLibrary.text("result", "space", "scratch", "job", "private-server", "sandbox", "wal-size"))
+                NodeLibrary.text(
+                    "result",
+                    "space",
+                    "scratch",
+                    "job",
+                    "private-server",
+                    "sandbox",
+                    "wal-size",
+                    "functions",
+                    "loader",
+                    "behavior"))
             .append(
                 NodeLibrary.constants(CONSTANTS.stream().map(file -> "import/" + file).toList()));
     PARTS.forEach(part -> parts.append(resource(part + ".sh")));

@@ -44,8 +44,14 @@ record ImportProposals(ImportRequest request, String id, Destination destination
       Transfer transfer,
       ImportFindings findings,
       SourceAccess access,
-      Optional<SourceAccess> fromStandby) {
+      Optional<SourceAccess> fromStandby,
+      SchemaTrial trial) {
     var all = new ArrayList<>(steps().preparation(transfer));
+    if (!request.isFile() && !trial.hasPassed(transfer)) {
+      all.add(
+          ImportOutput.step("importing.trial")
+              .guardedBy(trial.later(transfer, access, destination)));
+    }
     all.addAll(
         jobAndConclusion(Optional.of(transfer.job(id, access, destination)), transfer.names()));
     all.addAll(steps().afterFailure(access.variables(), fromStandby.map(SourceAccess::variables)));

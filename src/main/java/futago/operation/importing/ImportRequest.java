@@ -2,6 +2,7 @@ package futago.operation.importing;
 
 import futago.command.Secret;
 import futago.operation.PlanningException;
+import futago.operation.importing.catalog.Exclusions;
 import futago.operation.importing.source.DumpFile;
 import futago.operation.importing.source.ImportSource;
 import futago.operation.importing.source.ServerUri;
@@ -27,7 +28,8 @@ public record ImportRequest(
     List<String> databases,
     Optional<String> newName,
     Optional<SystemLocale> locale,
-    Set<Choice> choices) {
+    Set<Choice> choices,
+    Exclusions exclusions) {
   private static final int LONGEST_NAME_BYTES = 63;
 
   /// How far the import goes.
@@ -71,7 +73,8 @@ public record ImportRequest(
       List<String> databases,
       Optional<String> newName,
       Optional<String> locale,
-      Set<Choice> choices) {
+      Set<Choice> choices,
+      Exclusions exclusions) {
     /// Validates the input.
     ///
     /// @param home the directory that `~` expands to
@@ -91,6 +94,9 @@ public record ImportRequest(
                       || name.indexOf('\0') >= 0)
           .forEach(
               name -> problems.add(Message.of("import.source.name", name, LONGEST_NAME_BYTES)));
+      exclusions.names().stream()
+          .filter(name -> !Exclusions.isSupported(name))
+          .forEach(name -> problems.add(Message.of("import.source.exclusion", name)));
       try {
         ImportSource found = ImportSource.parse(source, home);
         if (found instanceof ServerUri uri && password.isPresent()) {
@@ -98,7 +104,13 @@ public record ImportRequest(
         }
         if (problems.isEmpty()) {
           return new ImportRequest(
-              mode, found, databases.stream().distinct().toList(), newName, parsed, choices);
+              mode,
+              found,
+              databases.stream().distinct().toList(),
+              newName,
+              parsed,
+              choices,
+              exclusions);
         }
       } catch (PlanningException e) {
         problems.addAll(0, e.problems());

@@ -28,7 +28,7 @@ record Inspection(
     ImportFindings findings) {
   private static final int OLDEST_SOURCE = 90_200;
 
-  /// Returns the transfer; empty if there are obstacles.
+  /// Returns the transfer; empty if the source cannot be inspected.
   Optional<Transfer> run(CatalogReader reader) throws RemoteException, InterruptedException {
     int version = reader.identity().version();
     if (!request.isFile()) {
@@ -41,7 +41,7 @@ record Inspection(
       return Optional.empty();
     }
     try {
-      return Optional.of(inspect(reader, reader.server())).filter(_ -> !findings.hasObstacles());
+      return Optional.of(inspect(reader, reader.server()));
     } catch (QueryException e) {
       findings.obstacle("import.obstacle.catalog", e.getMessage());
       return Optional.empty();
@@ -113,6 +113,10 @@ record Inspection(
             .getOrDefault(CatalogReader.LIBRARIES, "");
     databases.forEach(database -> nodes.checkLibraries(database, libraries));
 
+    if (!request.isFile()) {
+      new LossChecks(request, reader, server, databases, findings)
+          .run(own, cluster.spec().postgresql().settings());
+    }
     var control = new SourceControl(server, databases, maintenanceDatabase(reader, databases));
     var logins = new LoginChecks(cluster.spec(), server, roles, findings);
     logins.checkClients(databases.stream().map(database -> database.source().name()).toList());
@@ -122,6 +126,8 @@ record Inspection(
             .toList();
     boolean asks = request.mode() == ImportRequest.Mode.MOVE && !findings.hasObstacles();
     Map<String, Secret> given = passwords.obtain(unknown, cluster.secrets(), asks);
+    logins.checkDrivers(unknown);
+    logins.checkSuperuser(databases);
     logins.checkRoles(unknown.stream().filter(role -> !given.containsKey(role)).toList());
     return new Transfer(
         request,

@@ -66,11 +66,41 @@ record LoginChecks(
         names ->
             findings.warning(
                 "import.warning.local-clients", names, spec.postgresql().clientsInOneLine()));
-    if (clients.stream().anyMatch(client -> client.role().equals("postgres"))) {
-      findings.warning(
-          spec.postgresql().access().superuserIsLocal()
-              ? "import.warning.postgres-local"
-              : "import.warning.postgres-password");
+  }
+
+  /// @param getScram the roles whose password Futago has to set
+  void checkDrivers(List<String> getScram) {
+    report(getScram.stream(), names -> findings.warning("import.warning.scram", names));
+  }
+
+  /// The application might be stopped now, so tables that only postgres can use count too.
+  void checkSuperuser(List<DatabaseCopy> databases) {
+    for (DatabaseCopy database : databases) {
+      String name = database.source().name();
+      boolean ownsAll =
+          database
+              .contents()
+              .notable("of-postgres")
+              .filter(tables -> tables.count() >= database.contents().summary().tables())
+              .isPresent();
+      if (ownsAll
+          || server.clients().stream()
+              .anyMatch(
+                  client -> client.role().equals("postgres") && client.database().equals(name))) {
+        findings.warning(
+            spec.postgresql().access().superuserIsLocal()
+                ? "import.warning.postgres-local"
+                : "import.warning.postgres-password",
+            database.name());
+      }
+      report(
+          server.settings().stream()
+              .filter(
+                  setting ->
+                      setting.role().equals("postgres")
+                          && List.of("", name).contains(setting.database()))
+              .map(SourceServer.Setting::name),
+          names -> findings.warning("import.warning.postgres-settings", database.name(), names));
     }
   }
 

@@ -96,6 +96,8 @@ record SourceControl(SourceServer server, List<DatabaseCopy> databases, String d
                 "row_security=off",
                 90_600,
                 "idle_in_transaction_session_timeout=0",
+                110_000,
+                "jit=off",
                 140_000,
                 "idle_session_timeout=0",
                 170_000,

@@ -32,7 +32,7 @@ final class Sql {
   }
 
   /// A search path must be given as one literal for each schema.
-  static String schemas(String path) {
+  private static String schemas(String path) {
     String list =
         LIST_ITEM
             .matcher(path)

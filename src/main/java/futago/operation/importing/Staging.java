@@ -21,7 +21,7 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
           + " \\(.*\\);$/UPDATE pg_catalog.pg_class SET relispopulated = true WHERE oid ="
           + " $futago$\\1$futago$::regclass;/";
 
-  /// `pg_dump` clears the search path, but the functions in indexes and constraints might need one.
+  /// `pg_dump` clears the search path, but operators and the functions in indexes might need one.
   private static final String USE_ALL_SCHEMAS =
       "SELECT set_config('search_path', string_agg(quote_ident(nspname), ',' ORDER BY nspname <>"
           + " 'public', oid), false) FROM pg_namespace WHERE nspname !~ '^pg_' HAVING"
@@ -56,7 +56,11 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
   /// Identifies the content of the scratch server.
   String id() {
     return Import.digest(
-        "stage", dump.digest(), request.locale(), request.has(ImportRequest.Choice.DROP_OIDS));
+        "stage",
+        dump.digest(),
+        request.locale(),
+        request.has(ImportRequest.Choice.DROP_OIDS),
+        request.exclusions());
   }
 
   /// Returns the commands that upload the files.
@@ -78,6 +82,7 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
     return new JobVariables()
         .set("id", id())
         .set("mode", "stage")
+        .set("skipped_objects", request.exclusions().objectPattern())
         .set("format", dump.format().name().toLowerCase(Locale.ROOT).replace('_', '-'))
         .set("transcoding", dump.text().recodedFrom().orElse(""))
         .set("rewriting", rewriting(rules))
@@ -153,11 +158,13 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
     if (dump.text().hasCarriageReturns()) {
       script.add("s/\\r$//");
     }
+    script.addAll(request.exclusions().rowDeletions());
     script.add("/^COPY .* FROM stdin;$/,/^\\\\\\.$/b");
     if (dump.text().recodedFrom().isPresent()) {
       script.add("s/^SET client_encoding = '[A-Za-z0-9_]*';$/SET client_encoding = 'UTF8';/");
     }
-    script.add("/^-- Name: .*; Type: FUNCTION; /i " + USE_ALL_SCHEMAS);
+    script.add(
+        "/^-- Name: .*; Type: \\(FUNCTION\\|DOMAIN\\|TABLE\\|.*VIEW\\); /i " + USE_ALL_SCHEMAS);
     script.add(SKIP_REFRESH);
     // The grantor of a membership was the first superuser there, but is not here.
     script.add("s/^\\(GRANT .*\\) GRANTED BY .*;$/\\1;/");

@@ -46,16 +46,36 @@ record Transfer(
     return Stream.concat(hashes, passwords.values().stream()).collect(Collectors.toSet());
   }
 
-  JobVariables job(String id, SourceAccess access, Destination destination) {
+  /// Returns what the load of the schemas needs.
+  ///
+  /// @param first the statements that precede the creation of the roles and databases
+  JobVariables schemas(SourceAccess access, Destination destination, Stream<String> first) {
     int clusterVersion = Integer.parseInt(destination.spec().postgresql().version());
+    Stream<String> creation =
+        Stream.concat(roles.creation(), databases.stream().flatMap(DatabaseCopy::creation));
+    return access
+        .variables()
+        .set("source_version", server.identity().version())
+        .set("source_options", SourceControl.sessionOptions(server.identity().version()))
+        .set("hidden_schemas", request.exclusions().schemaPattern())
+        .set("skipped_extensions", request.exclusions().extensionPattern())
+        .list("names", each(database -> database.source().name()))
+        .list("targets", names())
+        .list("copies", each(DatabaseCopy::temporaryName))
+        .list("encodings", each(database -> database.source().encoding()))
+        .list("load_options", each(DatabaseCopy::loadOptions))
+        .list("path_options", each(DatabaseCopy::pathOption))
+        .list("search_paths", each(DatabaseCopy::searchPath))
+        .list("setup_sql", each(database -> database.setup(clusterVersion)))
+        .set("create_sql", Sql.script(Stream.concat(first, creation)));
+  }
+
+  JobVariables job(String id, SourceAccess access, Destination destination) {
     boolean isMove = request.mode() == ImportRequest.Mode.MOVE;
     JobVariables job =
-        access
-            .variables()
+        schemas(access, destination, Stream.empty())
             .set("id", id)
             .set("mode", isMove ? "move" : "rehearse")
-            .set("source_version", server.identity().version())
-            .set("source_options", SourceControl.sessionOptions(server.identity().version()))
             .set(
                 "expected_bytes",
                 Math.max(
@@ -64,18 +84,6 @@ record Transfer(
                         .mapToLong(database -> database.contents().summary().bytes())
                         .sum()))
             .set("keeps_unlogged", request.has(ImportRequest.Choice.KEEP_UNLOGGED))
-            .list("names", each(database -> database.source().name()))
-            .list("targets", names())
-            .list("copies", each(DatabaseCopy::temporaryName))
-            .list("encodings", each(database -> database.source().encoding()))
-            .list("load_options", each(DatabaseCopy::loadOptions))
-            .list("search_paths", each(DatabaseCopy::searchPath))
-            .list("setup_sql", each(database -> database.setup(clusterVersion)))
-            .set(
-                "create_sql",
-                Sql.script(
-                    Stream.concat(
-                        roles.creation(), databases.stream().flatMap(DatabaseCopy::creation))))
             .secret("settings_sql", Secret.of(configuration));
     if (isMove) {
       boolean writable = request.has(ImportRequest.Choice.WRITABLE);

@@ -58,6 +58,8 @@ public record ReleaseSurvey(List<Finding> obstacles, List<Message> notes) {
     }
     joined(survey.values("held"))
         .ifPresent(names -> found.add(Finding.of("release.obstacle.held", node, names)));
+    joined(survey.values("stale"))
+        .ifPresent(names -> found.add(Finding.of("release.obstacle.stale", node, names)));
     joined(survey.values("dropped"))
         .ifPresent(names -> found.add(Finding.of("release.obstacle.dropped", node, names)));
     joined(survey.values("needed"))
@@ -94,6 +96,11 @@ public record ReleaseSurvey(List<Finding> obstacles, List<Message> notes) {
         .forEach(notes::add);
     joined(survey.values("removed").filter(name -> !name.startsWith("lib")))
         .ifPresent(names -> notes.add(Message.of("release.note.removed", node, names)));
+    joined(survey.values("weak-key"))
+        .ifPresent(files -> notes.add(Message.of("release.note.weak-key", node, files)));
+    if (survey.has("plpython")) {
+      notes.add(Message.of("release.note.plpython", node));
+    }
     return notes;
   }
 

@@ -71,4 +71,13 @@ record Completion(String name, Path file) implements UpgradeOperation {
               Proposal.refused("upgrade.refused.file", file.toString(), version, e.toString())));
     }
   }
+
+  /// Refuses before anything changes if the new version could not be written to the file.
+  static void requireWritable(Path file) throws PlanningException {
+    if (!VersionEdit.canRewrite(file)) {
+      throw new PlanningException(
+          PlanningException.Kind.INVALID_INPUT,
+          List.of(Message.of("upgrade.unwritable", file.toString())));
+    }
+  }
 }

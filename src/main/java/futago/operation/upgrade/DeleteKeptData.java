@@ -37,4 +37,10 @@ public record DeleteKeptData() implements UpgradeOperation {
         .assuming(kept.version(), kept.since())
         .concluding(() -> List.of(Message.of("upgrade.done.deleted", kept.version())));
   }
+
+  /// The kept data might be what has filled the disk.
+  @Override
+  public boolean needsDatabase() {
+    return false;
+  }
 }

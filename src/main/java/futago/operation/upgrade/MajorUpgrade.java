@@ -46,6 +46,9 @@ public record MajorUpgrade(String version, Mode mode, Path file) implements Upgr
   @Override
   public Proposal propose(UpgradeSite site)
       throws PlanningException, RemoteException, InterruptedException {
+    if (mode == Mode.UPGRADE) {
+      Completion.requireWritable(file);
+    }
     ClusterSpec target = UpgradeSite.specWith(site.spec(), version);
     String current = site.state().version();
     if (version.equals(current)) {

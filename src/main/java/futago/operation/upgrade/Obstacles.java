@@ -30,8 +30,8 @@ record Obstacles(
   /// The codes of the node's program. Each has the message key `upgrade.obstacle.CODE`.
   static final Set<String> CODES =
       Set.of(
-          ("closed column configuration invalid-database open-template prepared removed-extension"
-                  + " search-path setting slot space subscription tablespace")
+          ("closed column configuration invalid-database invalid-index open-template prepared"
+               + " removed-extension search-path setting slot space subscription tablespace")
               .split(" "));
 
   /// The first minor release of pgBackRest 2 for each version, where Debian 12's is too old.

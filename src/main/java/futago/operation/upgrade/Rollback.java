@@ -27,6 +27,7 @@ public record Rollback(Path file) implements UpgradeOperation {
   @Override
   public Proposal propose(UpgradeSite site)
       throws PlanningException, RemoteException, InterruptedException {
+    Completion.requireWritable(file);
     UpgradeState state = site.state();
     var completion = new Completion(name(), file);
     if (state.previous().isEmpty()) {

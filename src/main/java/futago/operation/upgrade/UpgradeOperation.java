@@ -22,7 +22,7 @@ interface UpgradeOperation extends Operation {
       throws PlanningException, RemoteException, InterruptedException {
     ClusterStatus status = cluster.status();
     Optional<Proposal.Refused> refusal = ActionGuards.withoutActiveNode(cluster.spec(), status);
-    if (refusal.isPresent()) {
+    if (refusal.isPresent() && (needsDatabase() || UpgradeSite.nodeWithDisk(status).isEmpty())) {
       return refusal.get();
     }
     if (!status.isManagedWithCorosync()) {
@@ -39,5 +39,10 @@ interface UpgradeOperation extends Operation {
             List.of(Message.of("upgrade.announce.running")))
         .withoutConsent()
         .followedBy(() -> Optional.of(this));
+  }
+
+  /// Whether PostgreSQL must be running. Otherwise, the mounted data disk is enough.
+  default boolean needsDatabase() {
+    return true;
   }
 }

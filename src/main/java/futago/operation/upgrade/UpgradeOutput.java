@@ -19,15 +19,19 @@ final class UpgradeOutput implements OutputReader {
   /// The codes of `fail_with`. Each has the message key `upgrade.failed.CODE`.
   static final Set<String> FAILURES =
       Set.of(
-          ("busy canceled changed compare configuration copy differs disk-full flush initdb"
-               + " interrupted no-database not-installed not-resumed pg-upgrade reindex search-path"
-               + " start stop switch undone")
+          ("busy canceled changed compare configuration copy differs disk-full flush indexes initdb"
+               + " partitions interrupted no-database not-installed not-resumed pg-upgrade reindex"
+               + " search-path start stop switch undone")
               .split(" "));
 
   /// The results to show. Each has the message key `upgrade.result.CODE`.
   static final Set<String> NOTICES =
       Set.of(
           "equal",
+          "empty-tables",
+          "role-creators",
+          "search-reindexed",
+          "stored-vectors",
           "not-analyzed",
           "not-checked",
           "outdated",

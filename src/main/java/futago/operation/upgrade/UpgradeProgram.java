@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record UpgradeProgram(ClusterSpec spec, Platform platform) {
   private static final String PATH = "/run/futago-upgrade/program";
   private static final List<String> PARTS =
-      List.of("common", "collation", "survey", "convert", "rehearse", "job");
+      List.of("common", "collation", "survey", "convert", "checks", "rehearse", "job");
 
   /// Each of these files becomes a constant of the program, such as `ROWS_SQL`. The comparison is
   /// that of an import.
@@ -86,7 +86,8 @@ public record UpgradeProgram(ClusterSpec spec, Platform platform) {
 
   private String text() {
     var parts = new StringBuilder(Superuser.functions());
-    parts.append(NodeLibrary.text("result", "space", "scratch", "job", "private-server"));
+    parts.append(
+        NodeLibrary.text("result", "space", "scratch", "job", "private-server", "behavior"));
     parts.append(NodeLibrary.constants(CONSTANTS));
     PARTS.forEach(part -> parts.append(Template.render("upgrade/" + part + ".sh", Map.of())));
     return Template.render(

@@ -2,6 +2,7 @@ package futago.operation.upgrade;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NodeReport;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.engine.Plan;
@@ -39,7 +40,7 @@ record UpgradeSite(
   /// Reads the state from the active node, which the status must have.
   static UpgradeSite read(ClusterContext cluster, ClusterStatus status)
       throws PlanningException, RemoteException, InterruptedException {
-    NodeSpec active = cluster.node(status.groupOn().orElseThrow());
+    NodeSpec active = cluster.node(nodeWithDisk(status).orElseThrow());
     UpgradeState state = UpgradeState.parse(ask(cluster, active, program(cluster, status).state()));
     return new UpgradeSite(
         cluster.withSpec(specWith(cluster.spec(), state.version())),
@@ -47,6 +48,17 @@ record UpgradeSite(
         status,
         active,
         state);
+  }
+
+  static Optional<String> nodeWithDisk(ClusterStatus status) {
+    return status
+        .groupOn()
+        .or(
+            () ->
+                status.nodes().stream()
+                    .filter(node -> node.dataDisk().isPresent())
+                    .map(NodeReport::node)
+                    .findFirst());
   }
 
   /// @throws PlanningException if Futago does not support the version

@@ -41,7 +41,8 @@ record UpgradeSteps(UpgradeSite site, PlanInput input) {
           "pacemaker.guard-service",
           "pacemaker.health",
           "pacemaker.health-service",
-          "backup.program");
+          "backup.program",
+          "backup.blocks");
 
   private static final Set<String> SERVER_INSTALLATION =
       Set.of("install.lists", "install.postgresql-archive", "install.pgdg", "install.postgresql");

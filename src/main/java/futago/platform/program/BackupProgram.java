@@ -36,6 +36,7 @@ public final class BackupProgram {
           "holes",
           "proven",
           "drill-delegated",
+          "behavior-changed",
           "indexes-checked",
           "indexes-unchecked",
           "fallback",

@@ -48,6 +48,8 @@ record BackupFiles(ClusterSpec spec) {
               "scratch",
               "job",
               "private-server",
+              "loader",
+              "behavior",
               "launcher",
               "supervisor",
               "partial",

@@ -4,6 +4,7 @@ import futago.command.Secret;
 import futago.operation.importing.ImportRequest;
 import futago.operation.importing.ImportRequest.Choice;
 import futago.operation.importing.ImportRequest.Mode;
+import futago.operation.importing.catalog.Exclusions;
 import futago.operation.importing.source.ServerUri;
 import futago.ui.plan.OperationPanel;
 import futago.ui.theme.FileDialogs;
@@ -45,6 +46,9 @@ public final class ImportView extends VBox {
   private final TextField databases = Widgets.styled(new TextField(), "#import-databases");
   private final TextField newName = Widgets.styled(new TextField(), "#import-name");
   private final TextField locale = Widgets.styled(new TextField(), "#import-locale");
+  private final TextField schemas = Widgets.styled(new TextField(), "#import-excluded-schemas");
+  private final TextField extensions =
+      Widgets.styled(new TextField(), "#import-excluded-extensions");
   private final Map<Choice, CheckBox> choices = new EnumMap<>(Choice.class);
 
   public ImportView(ImportModel model, FileDialogs files, Language language) {
@@ -99,7 +103,11 @@ public final class ImportView extends VBox {
     var options =
         new VBox(
             6,
-            new HBox(12, field("import.form.name", newName), field("import.form.locale", locale)));
+            new HBox(12, field("import.form.name", newName), field("import.form.locale", locale)),
+            new HBox(
+                12,
+                field("import.form.schemas", schemas),
+                field("import.form.extensions", extensions)));
     for (Choice choice : Choice.values()) {
       CheckBox box =
           Widgets.styled(new CheckBox(), "#" + LABELS.get(choice).replace(".form.", "-"));
@@ -169,18 +177,23 @@ public final class ImportView extends VBox {
     return new ImportRequest.Typed(
         source.getText(),
         Optional.of(password.getText()).filter(text -> !text.isEmpty()).map(Secret::of),
-        Stream.of(databases.getText().split("[,、，]"))
-            .map(String::strip)
-            .filter(name -> !name.isEmpty())
-            .toList(),
+        namesIn(databases),
         textOf(newName),
         textOf(locale),
         choices.keySet().stream()
             .filter(choice -> choices.get(choice).isSelected())
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        new Exclusions(namesIn(schemas), namesIn(extensions)));
   }
 
   private static Optional<String> textOf(TextField field) {
     return Optional.of(field.getText().strip()).filter(text -> !text.isEmpty());
+  }
+
+  private static List<String> namesIn(TextField field) {
+    return Stream.of(field.getText().split("[,、，]"))
+        .map(String::strip)
+        .filter(name -> !name.isEmpty())
+        .toList();
   }
 }

@@ -118,7 +118,7 @@ class PlanGoldenTest {
             : operation.commandWith("--dry-run", "--whole");
     TestCli.Result result = operation.hosts().call().run(new TestCli(home), home, command);
     assertThat(result.out()).as(result.err()).contains("Stage 1");
-    return result.out();
+    return result.out().replace(home + home.getFileSystem().getSeparator(), "");
   }
 
   private static void compareWithDebian(String name, String plan) throws IOException {

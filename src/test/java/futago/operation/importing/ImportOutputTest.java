@@ -17,7 +17,7 @@ class ImportOutputTest {
   @ParameterizedTest
   @CsvSource({
     "'(?:fail_with|abort|step|result failed) ([a-z-]+)', import.failed.",
-    "'result (?!failed|space|running|succeeded|staged|record)([a-z-]+)', import.result."
+    "'result (?!failed|space|running|succeeded|staged|record|tried)([a-z-]+)', import.result."
   })
   void everyCodeOfTheProgramIsTranslated(String call, String prefix) throws IOException {
     var codes = new TreeSet<String>();

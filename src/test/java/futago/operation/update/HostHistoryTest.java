@@ -2,12 +2,14 @@ package futago.operation.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.model.Finding;
 import futago.command.Content;
 import futago.command.LocalShell;
 import futago.command.Run;
 import futago.platform.Platforms;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
+import futago.text.Message;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -23,8 +25,12 @@ class HostHistoryTest {
 
   /// Runs the commands on a new host, and returns what they print. `verb` calls the update script.
   private static String onHost(String commands) {
+    return onHost(SCRIPT.survey().input(), commands);
+  }
+
+  private static String onHost(Content script, String commands) {
     String host = Path.of("src/test/resources/update/debian-host.sh").toAbsolutePath().toString();
-    Content script = SCRIPT.survey().input();
+
     LocalShell.Result result =
         new LocalShell("sh", Path.of("/nowhere"))
             .run(
@@ -166,5 +172,38 @@ class HostHistoryTest {
     assertThat(surveyAfter(start.formatted("corosync")).restart()).isFalse();
     assertThat(surveyAfter(start.formatted("ups-agent") + replace).restart()).isFalse();
     assertThat(surveyAfter(start.formatted("corosync") + replace).restart()).isTrue();
+  }
+
+  @Test
+  void theSurveyOfASystemUpgradeFindsWhatWouldStayBehind() {
+    String output =
+        onHost(
+            new ReleaseScript(SCRIPT).survey().input(),
+            """
+            publish bookworm; publish trixie; rm /etc/apt/sources.list.d/trixie.list; publish oldstable-security bookworm-security
+            mkdir -p /var/lib/pacemaker/cib /etc/apt/trusted.gpg.d /opt/etc /opt/work; touch /var/lib/pacemaker/cib/cib.xml
+            export GNUPGHOME=/opt/work
+            for digest in sha1 sha256; do
+              gpg -q --batch --passphrase '' --cert-digest-algo $digest --quick-generate-key $digest rsa2048
+              gpg --export =$digest >/etc/apt/trusted.gpg.d/$digest.gpg
+            done
+            mount -t tmpfs none /usr/lib/postgresql; install -D /dev/null /usr/lib/postgresql/15/lib/plpython3.so
+            verb release-survey
+            echo 'data /dev/sdb none luks' >/opt/etc/crypttab; cp -a /etc/apt /etc/dpkg /opt/etc
+            mount -t overlay -o lowerdir=/opt/etc:/etc none /etc
+            echo encrypted; verb release-survey
+            """);
+
+    String[] surveys = output.split("encrypted\n", 2);
+    ReleaseSurvey survey = ReleaseSurvey.parse("bob", surveys[0]);
+    assertThat(survey.obstacles())
+        .contains(Finding.of("release.obstacle.stale", "bob", "oldstable-security"));
+    assertThat(survey.notes())
+        .contains(
+            Message.of("release.note.weak-key", "bob", "/etc/apt/trusted.gpg.d/sha1.gpg"),
+            Message.of("release.note.plpython", "bob"));
+    // This repository lacks every package that the upgrade asks for.
+    assertThat(surveys[0]).doesNotContain("systemd-cryptsetup");
+    assertThat(surveys[1]).contains("systemd-cryptsetup");
   }
 }

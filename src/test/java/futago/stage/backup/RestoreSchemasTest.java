@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests that tables, schemas and databases are restored exactly, or that the restore is refused
 /// with a reason.
@@ -188,5 +190,34 @@ class RestoreSchemasTest {
             "unpublished\tpublic.sent",
             "key-not-valid\tALTER TABLE public.inv VALIDATE");
     assertThat(sql("TABLE inv")).isEqualTo("2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"path-dependent.sql, 1|yes|9|t|1", "maps-and-vectors.sql, 4|7"})
+  void aRestoredDatabaseGivesTheSameAnswers(String file, String answers) throws Exception {
+    Path script = Path.of("src/test/resources/endtoend", file).toAbsolutePath();
+    here.must("createdb shop; psql -Xq -v ON_ERROR_STOP=1 shop <" + Shell.quote(script.toString()));
+
+    assertThat(here.restore(here.moment(), "database _x shop"))
+        .doesNotContain("behavior-changed", "view-not-refreshed");
+
+    assertThat(here.sql("shop_x", "TABLE answers")).isEqualTo(answers);
+  }
+
+  @Test
+  void aTableKeepsItsOperatorsAndALostIndexIsNamed() throws Exception {
+    sql(
+        """
+        CREATE EXTENSION citext; CREATE TABLE t (code citext CHECK (nullif(code, 'k1') IS NULL)); INSERT INTO t VALUES ('K1');
+        CREATE TABLE u (n int); CREATE UNIQUE INDEX lost ON u (n); UPDATE pg_index SET indisvalid = false WHERE indexrelid = 'lost'::regclass
+        """);
+    String moment = here.moment();
+    sql("DROP TABLE t");
+
+    here.restore(moment, "tables _x postgres t");
+
+    assertThat(sql("INSERT INTO t VALUES ('K1') RETURNING code")).isEqualTo("K1");
+    assertThat(here.restore(moment, "database _x postgres"))
+        .contains("behavior-changed\tinvalid-index public.lost");
   }
 }

@@ -131,9 +131,11 @@ class BothFrontEndsTest {
     return window.work().slides().plan();
   }
 
-  private static Plan operate(TestWindow window, ScriptedHosts hosts, List<String> clicks) {
+  private Plan operate(TestWindow window, ScriptedHosts hosts, List<String> clicks)
+      throws IOException {
+    Path file = hosts.writeSpec(home);
     var nodes = new ClusterNodes(hosts.spec(), node -> () -> hosts.connect(node));
-    window.on(() -> window.frame().watch(hosts.spec(), Optional.empty(), nodes, () -> {}));
+    window.on(() -> window.frame().watch(hosts.spec(), Optional.of(file), nodes, () -> {}));
     ClusterController controller =
         window.ask(() -> window.frame().opened().get().orElseThrow().controller());
     window.await(() -> controller.model().status().isPresent());
@@ -151,7 +153,9 @@ class BothFrontEndsTest {
     } else {
       window.on(
           () ->
-              List.of("backups", "updates", "disk", "import", "power", "replace", "remove")
+              List.of(
+                      "backups", "updates", "disk", "import", "upgrade", "power", "replace",
+                      "remove")
                   .forEach(controller.checklist()::open));
       window.turnTo(ClusterPage.CARE);
       window.draw();

@@ -3,6 +3,7 @@ package futago.ui.operations;
 import futago.operation.ScriptedHosts;
 import futago.operation.importing.ImportRequest;
 import futago.operation.importing.ImportRequest.Mode;
+import futago.operation.importing.catalog.Exclusions;
 import futago.ui.Picturing;
 import futago.ui.plan.OperationState;
 import futago.ui.theme.FileDialogs;
@@ -77,7 +78,8 @@ class ImportScreenshots {
             List.of(),
             Optional.empty(),
             Optional.empty(),
-            Set.of());
+            Set.of(),
+            Exclusions.NONE);
     mode.ifPresent(chosen -> model.start(chosen, input));
     return new Picturing.Shown(page, language, () -> Scrolling.to(view));
   }

@@ -4,6 +4,7 @@ import futago.remote.RemoteException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,7 +56,7 @@ public record CatalogReader(SqlSession session, String entry, SourceServer.Ident
         rows.all("client", SourceServer.Client.class));
   }
 
-  public DatabaseContents contents(String database)
+  public DatabaseContents contents(String database, Exclusions exclusions)
       throws QueryException, RemoteException, InterruptedException {
     boolean readsFiles = identity.superuser() && identity.version() >= 90_500;
     // Each client sets its own encoding, which hides the server's unless its files can be read.
@@ -71,6 +72,10 @@ public record CatalogReader(SqlSession session, String entry, SourceServer.Ident
             Map.of(
                 "settings",
                 settings,
+                "hidden",
+                "'" + exclusions.schemaPattern() + "'",
+                "skipped",
+                "'" + exclusions.extensionPattern() + "'",
                 "readsFiles",
                 readsFiles,
                 "hasPolicies",
@@ -81,6 +86,23 @@ public record CatalogReader(SqlSession session, String entry, SourceServer.Ident
         rows.single("contents", DatabaseContents.Summary.class),
         rows.all("default", DatabaseContents.Default.class),
         rows.all("extension", DatabaseContents.Extension.class),
-        rows.all("collation", DatabaseContents.Collation.class));
+        rows.all("collation", DatabaseContents.Collation.class),
+        rows.all("remote-view", DatabaseContents.RemoteView.class),
+        rows.texts("excluded", "name"));
+  }
+
+  public Surroundings surroundings() throws QueryException, RemoteException, InterruptedException {
+    boolean readsRules = identity.superuser() && identity.version() >= 100_000;
+    Rows rows = Rows.query(session, entry, "surroundings", Map.of("readsRules", readsRules));
+    return new Surroundings(
+        rows.all("configured", Surroundings.Configured.class),
+        rows.all("sessions", Surroundings.Sessions.class),
+        Optional.of(rows.texts("rule", "text")).filter(_ -> readsRules));
+  }
+
+  /// Describes the jobs of pg_cron, which must be installed in this database.
+  public List<String> jobs(String database)
+      throws QueryException, RemoteException, InterruptedException {
+    return Rows.query(session, database, "jobs", Map.of()).texts("job", "text");
   }
 }

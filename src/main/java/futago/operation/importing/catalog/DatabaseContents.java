@@ -6,11 +6,17 @@ import java.util.Optional;
 /// What one database of a source contains. See `database.sql`.
 ///
 /// @param defaults the server's settings, as this database's clients get them
+/// @param excluded the schemas and extensions that it has, and that are left out
 public record DatabaseContents(
     Summary summary,
     List<Default> defaults,
     List<Extension> extensions,
-    List<Collation> collations) {
+    List<Collation> collations,
+    List<RemoteView> remoteViews,
+    List<String> excluded) {
+
+  /// A materialized view that reads this other database through a foreign table.
+  public record RemoteView(String name, String database) {}
 
   /// The size and the state of a database.
   ///

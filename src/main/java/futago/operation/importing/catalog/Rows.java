@@ -53,4 +53,9 @@ public final class Rows {
         .findFirst()
         .orElseThrow(() -> new QueryException("the answer is incomplete"));
   }
+
+  /// Returns one field of all rows of a kind.
+  List<String> texts(String kind, String field) {
+    return all(kind, JsonNode.class).stream().map(row -> row.path(field).asString()).toList();
+  }
 }

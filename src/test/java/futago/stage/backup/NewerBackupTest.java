@@ -1,0 +1,44 @@
+package futago.stage.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// After the rollback of an upgrade, the repository has backups of a later version than the server.
+@Tag("backups")
+class NewerBackupTest {
+  @Test
+  void aTableAndADatabaseComeBackIntoTheOlderServer(@TempDir Path home) throws Exception {
+    var here =
+        new LocalDatabase(
+            List.of(),
+            "/var/cache/futago/postgresql/14/bin",
+            home,
+            "700m",
+            home + "/nas",
+            "echo >login");
+    try {
+      here.sql("postgres", "CREATE TABLE t AS SELECT 7 AS n");
+      here.must(
+          """
+          futago-backup make ''; $as pg_ctl stop; rm -r $PGDATA/*
+          sed -i s,postgresql/14,postgresql/13, usr/local/sbin/futago-backup
+          PATH=/var/cache/futago/postgresql/13/bin:$PATH
+          $as initdb -N -E UTF8 --locale=C; $as pg_ctl start -l socket/log -o "-k $PGHOST -c listen_addresses="
+          """);
+      here.override("do_catch_up() { :; }");
+
+      here.restore("last", "tables _x postgres t");
+      here.restore("last", "database _x postgres");
+
+      assertThat(here.sql("postgres", "TABLE t")).isEqualTo("7");
+      assertThat(here.sql("postgres_x", "TABLE t")).isEqualTo("7");
+    } finally {
+      here.end();
+    }
+  }
+}
