@@ -41,10 +41,10 @@ do_serve() {
     ln -sT "$directory/tablespaces/later-$number" "$location" || exit
   done <"$directory/later-tablespaces"
   # shellcheck disable=SC2046 # Each recorded setting is a word.
-  read -r -a options < <(private_server_options "$(<"$directory/data/PG_VERSION")" "$directory" "$port" \
+  read -r -a options <<<"$(private_server_options "$(<"$directory/data/PG_VERSION")" "$directory" "$port" \
     "config_file=$directory/postgresql.conf" "data_directory=$directory/data" "hba_file=$directory/hba" ident_file=/dev/null \
     "archive_mode=$2" hot_standby=off default_transaction_read_only=on max_wal_size=128MB log_timezone=UTC \
-    $(recorded_settings "$directory/data"))
+    $(recorded_settings "$directory/data"))"
   # Nothing waits for the server here, because the caller must answer WAL requests during the start.
   cd "$directory" || exit
   setsid nice postgres -D "$directory/data" "${options[@]}" >>"$directory/log" 2>&1 </dev/null &

@@ -102,7 +102,7 @@ readonly RESUME_CHECKS_SQL="UPDATE pg_class SET relchecks = checks FROM (
   SELECT conrelid, count(*) AS checks FROM pg_constraint WHERE contype = 'c' GROUP BY conrelid) counted WHERE oid = conrelid;"
 
 # The entries from here on can make the superuser plan a query, or observe the load.
-readonly LAST_ENTRIES='/^[0-9; ]*\(FK CONSTRAINT\|EVENT TRIGGER\) /,$'
+readonly AFTER_INDEXES='/^[0-9; ]*\(FK CONSTRAINT\|EVENT TRIGGER\) /,$'
 
 # load_database LISTER COPIER OPTION...: into an empty database that no client can use yet. "LISTER SECTION" prints the
 # table of contents, and COPIER loads the rows. The functions stay confined until the caller runs release_functions.
@@ -115,10 +115,10 @@ load_database() {
     "$2" || return
   release_functions && mode=$(confinement_for '') &&
     { echo "$RESUME_CHECKS_SQL" && print_confinement "$mode"; } | target_script &&
-    "$1" post-data | sed "${LAST_ENTRIES}d" | restore_entries "$jobs" "${@:3}" &&
+    "$1" post-data | sed "${AFTER_INDEXES}d" | restore_entries "$jobs" "${@:3}" &&
     target_script <<<ANALYZE || return
   release_functions && print_confinement all | target_script &&
-    "$1" post-data | sed -n "${LAST_ENTRIES}p" | restore_entries "$jobs" "${@:3}"
+    "$1" post-data | sed -n "${AFTER_INDEXES}p" | restore_entries "$jobs" "${@:3}"
 }
 
 # refresh_view NAME: a superuser's function might need privileges that its stand-in lacks.

@@ -5,7 +5,7 @@
 # private_server_options VERSION DIRECTORY PORT [NAME=VALUE...]
 # Prints the options for postgres. The socket is in DIRECTORY. Further settings override the fixed ones.
 private_server_options() (
-  settings="unix_socket_directories=$2 port=$3 listen_addresses= external_pid_file= autovacuum=off"
+  settings="unix_socket_directories=$2 port=$3 listen_addresses= external_pid_file=$2/external.pid autovacuum=off"
   settings="$settings synchronous_standby_names= shared_buffers=128MB"
   settings="$settings logging_collector=off log_destination=stderr log_line_prefix= lc_messages=C"
   # Without worker processes, neither subscriptions nor the jobs of preloaded extensions run.

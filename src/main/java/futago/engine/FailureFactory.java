@@ -157,7 +157,7 @@ record FailureFactory(Masker masker, Diagnosis diagnosis) {
   }
 
   private static String tail(String text) {
-    var lines = text.lines().toList();
+    var lines = text.lines().filter(line -> !ProgressReader.isMachineReadable(line)).toList();
     return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
   }
 

@@ -319,7 +319,7 @@ class MajorUpgradeTest {
     assertThat(indexFiles())
         .filteredOn(line -> !before.contains(line))
         .map(line -> line.split("\\|", -1)[0])
-        .containsExactlyInAnyOrder("by_span", "notes_to_tsvector_idx", "drifted");
+        .containsExactlyInAnyOrder("by_row", "by_span", "notes_to_tsvector_idx", "drifted");
     assertThat(asClient("SELECT indexrelid::regclass FROM pg_index WHERE NOT indisvalid"))
         .isEqualTo("fragile");
     assertThat(
@@ -349,14 +349,14 @@ class MajorUpgradeTest {
     futago.startHealthService();
 
     assertThat(asClient("SELECT indexrelid::regclass FROM pg_index WHERE NOT indisvalid").lines())
-        .containsExactlyInAnyOrder("fragile", "by_span", "notes_to_tsvector_idx");
+        .containsExactlyInAnyOrder("fragile", "by_row", "by_span", "notes_to_tsvector_idx");
     futago.awaitCondition(
         "the health check warns",
         () ->
             activeHost()
                     .run(
                         Run.script(
-                            "grep 'invalid-index.*app: public.by_span'"
+                            "grep 'invalid-index.*app: public.by_'"
                                 + " /run/futago-health/*.warnings"))
                     .status()
                 == 0);

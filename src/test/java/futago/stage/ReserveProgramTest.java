@@ -3,10 +3,12 @@ package futago.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.reading.Example;
+import futago.command.Template;
 import futago.platform.program.StorageProgram;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,7 @@ class ReserveProgramTest {
     var program = new StorageProgram(Example.SPEC, Example.PLATFORM);
     String script =
         program.text("settings.sh")
+            + Template.render("library/space.sh", Map.of())
             + program.text("common.sh")
             + program.text("reserve.sh")
             + STAND_INS

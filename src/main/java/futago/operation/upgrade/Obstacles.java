@@ -31,7 +31,7 @@ record Obstacles(
   static final Set<String> CODES =
       Set.of(
           ("closed column configuration invalid-database invalid-index open-template prepared"
-               + " removed-extension search-path setting slot space subscription tablespace")
+                  + " removed-extension search-path setting slot space subscription tablespace")
               .split(" "));
 
   /// The first minor release of pgBackRest 2 for each version, where Debian 12's is too old.

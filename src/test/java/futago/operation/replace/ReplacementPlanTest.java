@@ -138,7 +138,9 @@ class ReplacementPlanTest {
             "verify.switch-back",
             "backup.archive",
             "backup.restart",
-            "backup.first");
+            "backup.first",
+            "backup.first-drill",
+            "backup.drill-on-data-disk");
   }
 
   @Test

@@ -9,19 +9,29 @@ import futago.operation.Operation;
 import futago.operation.Proposal;
 import futago.operation.TypedConfirmation;
 import futago.text.Texts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Locale;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The proposals for the data that an upgrade has kept. `cluster.json` names PostgreSQL 15.
 class KeptDataTest {
-  private static final Path FILE = Path.of("cluster.json");
   private static final String PREVIOUS = "previous\t14\t52428800\t1798567854";
+
+  private Path file;
+
+  @BeforeEach
+  void createFile(@TempDir Path directory) throws IOException {
+    file = Files.createFile(directory.resolve("cluster.json"));
+  }
 
   @Test
   void aRollbackSaysWhatItDiscardsAndNeedsTheClusterName() throws Exception {
-    var ready = (Proposal.Ready) propose(new Rollback(FILE), true, "version\t15", PREVIOUS);
+    var ready = (Proposal.Ready) propose(new Rollback(file), true, "version\t15", PREVIOUS);
 
     assertThat(
             String.join(
@@ -34,9 +44,9 @@ class KeptDataTest {
 
   @Test
   void aRollbackNeedsTheOldDataAndTheOldPrograms() throws Exception {
-    assertThat(refusal(propose(new Rollback(FILE), true, "version\t15")))
+    assertThat(refusal(propose(new Rollback(file), true, "version\t15")))
         .isEqualTo("upgrade.refused.no-way-back");
-    assertThat(refusal(propose(new Rollback(FILE), false, "version\t15", PREVIOUS)))
+    assertThat(refusal(propose(new Rollback(file), false, "version\t15", PREVIOUS)))
         .isEqualTo("upgrade.failed.not-installed");
   }
 

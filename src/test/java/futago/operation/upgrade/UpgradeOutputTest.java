@@ -16,7 +16,7 @@ class UpgradeOutputTest {
   @Test
   void everyFailureOfTheProgramHasAMessage() {
     String program =
-        Stream.of("common", "survey", "convert", "rehearse", "job")
+        Stream.of("common", "survey", "convert", "checks", "rehearse", "job")
             .map(part -> Template.render("upgrade/" + part + ".sh", Map.of()))
             .collect(Collectors.joining())
             .replaceAll("(?m)^#.*", "");

@@ -138,7 +138,7 @@ class BackupScriptsTest {
   }
 
   private String expiry() throws Exception {
-    return run("read_catalog; expire_backups; echo \"${said#expire }\"");
+    return run("read_catalog; expire_backups; echo \"${said#*expire }\"");
   }
 
   /// Runs shell commands with the functions of `futago-backup` defined.
@@ -149,7 +149,7 @@ class BackupScriptsTest {
             .formatted(String.join(",", backups)));
     Files.writeString(
         home.resolve("pgbackrest"),
-        "case $* in *info) cat info ;; *repo-ls*) cat listing ;; *) echo \"$@\" ;; esac");
+        "case $* in *info) cat info ;; *repo-ls*) cat listing ;; *) echo \"$@\" >&2 ;; esac");
     var functions = new StringBuilder();
     for (WriteFile file :
         new BackupFiles(BackupExample.spec("{\"to\": \"/nas\"}")).files("/none")) {

@@ -30,7 +30,15 @@ class NewerBackupTest {
           PATH=/var/cache/futago/postgresql/13/bin:$PATH
           $as initdb -N -E UTF8 --locale=C; $as pg_ctl start -l socket/log -o "-k $PGHOST -c listen_addresses="
           """);
-      here.override("do_catch_up() { :; }");
+      // On a node, both versions are in /usr, which the sandbox shows. These builds also need /proc
+      // to find their libraries.
+      here.override(
+          """
+          do_catch_up() { :; }
+          eval "usual_$(declare -f system_paths)"
+          system_paths() { usual_system_paths; echo /var/cache/futago/postgresql/14; }
+          [ -e /proc/self ] || export LD_LIBRARY_PATH=/var/cache/futago/postgresql/14/lib
+          """);
 
       here.restore("last", "tables _x postgres t");
       here.restore("last", "database _x postgres");

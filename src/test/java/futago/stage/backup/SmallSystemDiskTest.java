@@ -41,7 +41,7 @@ class SmallSystemDiskTest {
 
   @Test
   void aTableRestoreCopiesOnlyItsDatabaseToTheDataDisk() throws Exception {
-    here.sql("archive", "UPDATE t SET n = -n WHERE n < 100");
+    here.sql("archive", "UPDATE t SET n = -n WHERE ctid = '(0,1)'");
     here.sql("shop", "INSERT INTO t VALUES (2)");
     here.must("futago-backup copy last %s shop".formatted(here.moment()));
     int copiedMiB =
