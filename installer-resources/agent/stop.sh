@@ -24,7 +24,7 @@ evict_temporary_copies() {
   ! postmaster_is_alive || names+=(futago-backup/next)
   disk=$(cd "${DATA%/*}" && pwd -P) || return 0
   for directory in "${names[@]/#/$disk/}"; do
-    compgen -G "$directory/*" >/dev/null && [ ! -e "$directory/ready" ] || continue
+    { compgen -G "$directory/*" >/dev/null && [ ! -e "$directory/ready" ]; } || continue
     kill_processes_in "$directory" 3
     [ -e "$directory/ready" ] || as_postgres "$PREPARE_SECONDS" find "$directory" -xdev -type f -mmin -1 -size +1M -delete
   done

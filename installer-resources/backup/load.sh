@@ -13,7 +13,7 @@ in_copy() {
   PGHOST=$own/copy "$@"
 }
 
-# What library/loader.sh needs.
+# shellcheck disable=SC2034 # What library/loader.sh needs.
 load_directory=$own/copy function_runner=futago_restore_functions
 
 source_sql() {
@@ -85,7 +85,7 @@ load_from_copy() {
   [ "$interruption" != not-here ] || fail_with not-here
   [ "$interruption" = no-room ] || exit 1
   watcher_database=$(maintenance_database) && stop_load && drop_unfinished_databases >/dev/null
-  [ ! -L "$own/copy" ] || interruption=live-room
+  [ ! -L "$own/copy" ] || interruption='live-room'
   remove_copy "$own/copy"
   fail_with "$interruption" "$own/copy"
 }

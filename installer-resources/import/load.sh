@@ -35,7 +35,7 @@ dump() {
 }
 
 copy_rows() {
-  dump --section=data | target_restore
+  dump --section=data | target_restore --format=custom
 }
 
 # Only a superuser can own an event trigger or a foreign-data wrapper. If the owner is none in the target, such as a
@@ -52,10 +52,10 @@ list_ownerless_objects() {
     -v "superusers=$superusers" -v "has_event_triggers=$((source_version >= 90300))" >>"$load_directory/paths"
 }
 
-# dump_schema [OPTION]: reads everything but the rows from the source. The option is for each pg_dump.
+# dump_schema SNAPSHOT: reads everything but the rows from the source. The snapshot can be empty.
 dump_schema() {
   source_sql "$EXCLUDED_SQL" -v "entries=$load_directory/excluded" >"$load_directory/options" &&
-    { (($# == 0)) || printf '%s\0' "$1" >>"$load_directory/options"; } &&
+    { [ -z "$1" ] || printf '%s\0' "--snapshot=$1" >>"$load_directory/options"; } &&
     dump --section=pre-data --section=post-data "--file=$load_directory/schema" &&
     plan_load "SELECT c.oid FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
       WHERE c.oid >= 16384 AND relkind IN ('r', 'p', 'm') AND nspname !~ :'hidden'" "${search_paths[index]}" &&
@@ -86,7 +86,7 @@ abort_with_view() {
 # load INDEX: amounts of money are dumped and loaded in the C locale, but materialized views are computed in their own.
 load() {
   local index=$1 load_directory=$work/$1
-  step dump "${names[index]}" dump_schema "--snapshot=$(<"$load_directory/snapshot")"
+  step dump "${names[index]}" dump_schema "$(<"$load_directory/snapshot")"
   more_options='-c lc_monetary=C' step load "${names[index]}" load_objects copy_logged_rows >/dev/null
   refresh_views abort_with_view refresh_view
 }

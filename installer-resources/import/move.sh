@@ -36,9 +36,9 @@ commit() {
   touch "$status/committing"
   # A database cannot be renamed while it has sessions.
   while pause 0.5; do
-    for index in "${!names[@]}"; do
-      cluster_sql "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname IN (:'name', '${copies[index]}')
-        AND EXISTS (SELECT FROM pg_database WHERE datname = '${copies[index]}')" -v "name=${targets[index]}" &>/dev/null
+    for position in "${!names[@]}"; do
+      cluster_sql "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname IN (:'name', '${copies[position]}')
+        AND EXISTS (SELECT FROM pg_database WHERE datname = '${copies[position]}')" -v "name=${targets[position]}" &>/dev/null
     done
   done &
   step commit '' cluster_sql "BEGIN; SET synchronous_commit = on; $settings_sql $password_sql $rename_sql COMMIT;" \

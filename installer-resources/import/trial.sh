@@ -46,10 +46,10 @@ do_serve_trial() {
 }
 
 # try_database INDEX: from here on, an error in the target ends nothing.
-# shellcheck disable=SC2317 # The loader calls these functions.
+# shellcheck disable=SC2317,SC2030 # The loader uses these functions and variables.
 try_database() (
   index=$1 load_directory=$work/trial/$1
-  mkdir "$load_directory" && dump_schema || exit
+  mkdir "$load_directory" && dump_schema '' || exit
   target_script() { in_target psql -XAtqw --echo-errors --file=-; }
   target_restore() { run_pg_restore "$@" --jobs=1 --verbose || (($? == 1)); }
   load_objects true 2>"$load_directory/errors" >/dev/null || { tail -n 5 "$load_directory/errors" >&2; exit 1; }

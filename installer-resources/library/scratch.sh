@@ -30,10 +30,9 @@ create_scratch() {
 
 # processes_in DIRECTORY: the path must contain no link.
 processes_in() {
-  local link
-  for link in $(find /proc/[0-9]*/cwd -maxdepth 0 \( -lname "$1" -o -lname "$1/*" \) 2>/dev/null); do
-    echo "${link//[^0-9]/}"
-  done
+  local links
+  links=$(find /proc/[0-9]*/cwd -maxdepth 0 \( -lname "$1" -o -lname "$1/*" \) 2>/dev/null)
+  [ -z "$links" ] || echo "${links//[\/a-z]/}"
 }
 
 # kill_processes_in DIRECTORY [SECONDS]: fails if one is left after that time.

@@ -80,7 +80,8 @@ device_sectors() {
 # verify_slices SECTOR [SECONDS]: returns 1 if it pauses before the end of the device.
 verify_slices() {
   local sector=$1 size began
-  size=$(device_sectors) && began=$(uptime_seconds) || fail not-active
+  size=$(device_sectors) || fail not-active
+  began=$(uptime_seconds)
   while :; do
     is_mounted || fail interrupted
     verify_slice "$sector" 7>&- || exit
@@ -96,7 +97,8 @@ verify_slices() {
 
 # Waits until a running verification has paused. No other one starts until this process ends.
 pause_verification() {
-  exec 7>"$VERIFY_LOCK" && { flock 8 && flock --timeout 3600 7; } 8>"$YIELD_LOCK" || fail not-at-rest
+  exec 7>"$VERIFY_LOCK"
+  { flock 8 && flock --timeout 3600 7; } 8>"$YIELD_LOCK" || fail not-at-rest
 }
 
 disk_size() {

@@ -190,10 +190,10 @@ do_convert() {
   stop_server "$work/new"
 }
 
-# analyze_each_table [KINDS]
+# analyze_each_table KINDS
 analyze_each_table() {
   try_each "SELECT oid::regclass, format('ANALYZE %s', oid::regclass) FROM pg_class
-    WHERE relkind = ANY ('{${1:-r,m}}') AND oid >= 16384 AND relpersistence <> 't'"
+    WHERE relkind = ANY ('{$1}') AND oid >= 16384 AND relpersistence <> 't'"
 }
 
 list_outdated_extensions() {
@@ -210,7 +210,7 @@ do_analyze() {
   ((old_version < 18)) || options+=(--missing-stats-only)
   # vacuumdb stops at the first error.
   program "$old_version" vacuumdb "${options[@]}" ||
-    for_each_database analyze_each_table | cut -f 2- | results not-analyzed || fail_with no-database
+    for_each_database analyze_each_table r,m | cut -f 2- | results not-analyzed || fail_with no-database
   # Neither vacuumdb nor autovacuum analyzes a partitioned table.
   for_each_database analyze_each_table p | cut -f 2- | results not-analyzed || fail_with no-database
   for_each_database list_outdated_extensions || fail_with no-database

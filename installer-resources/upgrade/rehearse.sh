@@ -21,7 +21,7 @@ copy_live_server() {
 }
 
 run_maintenance() {
-  analyze_each_table &&
+  analyze_each_table r,m &&
     try_each "SELECT oid::regclass, format('REFRESH MATERIALIZED VIEW %s', oid::regclass) FROM pg_class
       WHERE relkind = 'm' AND relispopulated ORDER BY oid"
 }
