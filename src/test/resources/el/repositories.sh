@@ -16,6 +16,7 @@ if [ ! -d appstream ]; then
     in_repository highavailability $name 3.1
   done
   in_repository pgdg18 postgresql18-server 18.4 "Requires: postgresql18"
+  in_repository pgdg18 postgresql18-contrib 18.4 "Requires: postgresql18-server"
   in_repository pgdg18 postgresql18 18.4
   in_repository elrepo kmod-drbd9x 9.3.3 "Requires: kernel >= 3.10.0"
   in_repository elrepo drbd9x-utils 9.34.0

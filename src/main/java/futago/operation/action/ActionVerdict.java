@@ -188,7 +188,7 @@ final class ActionVerdict {
               "cluster.done.saved",
               Message.of("cluster.done.repair", repair.victim(), where),
               repair.victim(),
-              ActionCommands.SPLIT_BRAIN_DUMPS);
+              SaveProgram.DIRECTORY);
       case Repair repair -> Message.of("cluster.done.repair", repair.victim(), where);
       case ServeOldData _ -> Message.of("cluster.done.serve", where);
     };

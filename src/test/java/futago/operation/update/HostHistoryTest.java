@@ -180,7 +180,8 @@ class HostHistoryTest {
         onHost(
             new ReleaseScript(SCRIPT).survey().input(),
             """
-            publish bookworm; publish trixie; rm /etc/apt/sources.list.d/trixie.list; publish oldstable-security bookworm-security
+            publish bookworm; publish trixie; rm /etc/apt/sources.list.d/trixie.list
+            SUITE=oldstable-security package zlib1g 2; publish oldstable-security bookworm-security
             mkdir -p /var/lib/pacemaker/cib /etc/apt/trusted.gpg.d /opt/etc /opt/work; touch /var/lib/pacemaker/cib/cib.xml
             export GNUPGHOME=/opt/work
             for digest in sha1 sha256; do
