@@ -20,7 +20,7 @@ mount_snapshot() {
     truncate -s "$(($(room_bytes "$DIRECTORY") >> 20))M" "$file" &&
     origin=$(losetup --find --show --read-only "$disk") && changes=$(losetup --find --show "$file") &&
     dmsetup create --noudevrules --noudevsync "$name" --table "0 $(blockdev --getsz "$origin") snapshot $origin $changes N 16" &&
-    mount -t ext4 -o noinit_itable "/dev/mapper/$name" "$MOUNT"
+    mount -t ext4 -o noinit_itable "/dev/dm-$(dmsetup info --columns --noheadings -o minor "$name")" "$MOUNT"
   status=$?
   dmsetup remove --noudevrules --noudevsync --deferred "$name"
   [ -z "$origin" ] || losetup --detach "$origin" ${changes:+"$changes"}

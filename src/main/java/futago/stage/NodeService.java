@@ -78,7 +78,8 @@ public record NodeService(PlanInput input, String name, String directory, List<S
         #!/bin/sh
         # Written by Futago, the same on both nodes. To undo: futago remove.
         exec /bin/bash %s "$@"
-        """;
-    return WriteFile.text(launcherPath(name), text.formatted(program)).with(FileMode.EXECUTABLE);
+        """
+            .formatted(program);
+    return WriteFile.text(launcherPath(name), text).with(FileMode.EXECUTABLE);
   }
 }
