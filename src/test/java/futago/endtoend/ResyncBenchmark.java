@@ -22,13 +22,15 @@ class ResyncBenchmark {
 
   /// Runs a command, and prints the resynchronization's MiB/s and the command's transactions per
   /// second.
-  private static final String MEASURE =
-      """
-      left() { sed -n 's/.*oos://p' /proc/drbd; }
-      cd /; before=$(left); began=$(date +%%s%%3N)
-      tps=$(%s | sed -n 's/^tps = \\([0-9]*\\).*/\\1/p')
-      echo $(((before - $(left)) * 1000 / 1024 / ($(date +%%s%%3N) - began))) ${tps:-0}
-      """;
+  private static String measured(String command) {
+    return """
+    left() { sed -n 's/.*oos://p' /proc/drbd; }
+    cd /; before=$(left); began=$(date +%%s%%3N)
+    tps=$(%s | sed -n 's/^tps = \\([0-9]*\\).*/\\1/p')
+    echo $(((before - $(left)) * 1000 / 1024 / ($(date +%%s%%3N) - began))) ${tps:-0}
+    """
+        .formatted(command);
+  }
 
   private static final String WRITE =
       "runuser -u postgres -- /usr/lib/postgresql/*/bin/pgbench -n -c 2 -T %d -f /run/insert.sql"
@@ -64,7 +66,7 @@ class ResyncBenchmark {
   }
 
   private void measure(String name, String node, String command) throws Exception {
-    String[] figures = LAB.cluster().runOrFail(node, MEASURE.formatted(command)).split(" ", -1);
+    String[] figures = LAB.cluster().runOrFail(node, measured(command)).split(" ", -1);
     results
         .computeIfAbsent(name + ", MiB/s", _ -> new Samples())
         .add(Double.parseDouble(figures[0]));
