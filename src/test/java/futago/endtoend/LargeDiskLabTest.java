@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Builds the recommended cluster on sparse disks of 2 TB. The copy to the standby takes real
-/// space, about 2 GB a minute, so the test ends as soon as the database has been used.
+/// space, about 40 GB by the end, so the test ends as soon as the database has been used.
 @Tag("lifecycle")
 class LargeDiskLabTest {
   private static final int TWO_TERABYTES_IN_MIB = 1_907_349;
