@@ -1,4 +1,4 @@
-# Builds the files of a release, as the artifact "release". docs/install.md says which of its steps have been tested.
+# Builds the files of a release, and attaches them to a draft release for a tag. docs/development.md says which of its steps have been tested.
 name: packages
 on:
   workflow_dispatch:
@@ -9,16 +9,20 @@ permissions:
 defaults:
   run: {shell: bash}
 jobs:
+  tests:
+    uses: ./.github/workflows/tests.yml
+
   linux:
+    needs: tests
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - run: sudo apt-get update && sudo apt-get install -y rpm zip unzip binutils xvfb xauth libgtk-3-0t64
       - run: jpackage/packages.sh
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: part-common
           if-no-files-found: error
@@ -46,10 +50,10 @@ jobs:
       ARCHIVE: ${{ matrix.archive }}
       INSTALLER: ${{ matrix.installer }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: {name: part-common, path: target/common}
       - run: jpackage/add-java.sh target/common/futago-*-"$ARCHIVE"
       - name: Build the installer
@@ -65,23 +69,33 @@ jobs:
             jpackage "${options[@]}" --app-version "$version" --icon jpackage/futago.ico \
               --win-menu --win-per-user-install --add-launcher futago-cli=jpackage/console.properties
           else
-            # macOS rejects a version that begins with 0, so 0.1.0 becomes 1.1.0, and 1.0.0 becomes 2.0.0.
-            mac_version=$((${version%%.*} + 1)).${version#*.}
-            jpackage "${options[@]}" --app-version "$mac_version" --icon jpackage/futago.icns
+            jpackage "${options[@]}" --app-version "$version" --icon jpackage/futago.icns
             # jpackage gives both kinds of Mac the same file name.
             mv target/packages/*.dmg "target/packages/${app##*/}.dmg"
           fi
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: {name: "part-${{ matrix.archive }}", path: target/packages, if-no-files-found: error}
 
   release:
     needs: with-java
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 20
+    permissions:
+      contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: {pattern: part-*, merge-multiple: true, path: release}
       - run: sha256sum -- [Ff]utago* >SHA256SUMS
         working-directory: release
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: {name: release, path: release}
+      # The release stays a draft until its maintainer has signed the checksums.
+      - name: Attach the files to the release
+        if: github.ref_type == 'tag'
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          gh release view "$GITHUB_REF_NAME" >/dev/null ||
+            gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "Futago ${GITHUB_REF_NAME#v}" --notes ""
+          gh release upload "$GITHUB_REF_NAME" release/* --clobber
