@@ -93,12 +93,6 @@ public record NodeHealth(
     return answers ? condition.label() : Message.of("cluster.and", condition.label(), silence());
   }
 
-  /// Like [#label], but does not call a node online that has stopped responding. Pacemaker needs
-  /// some time to notice a failure.
-  public Message diagramLabel() {
-    return !answers && condition == NodeCondition.ONLINE ? silence() : label();
-  }
-
   private Message silence() {
     if (slow) {
       return Message.of("cluster.node.slow");
@@ -106,11 +100,6 @@ public record NodeHealth(
     return before
         .map(each -> Message.of("cluster.node.silent-for", each.age()))
         .orElseGet(() -> Message.of("cluster.node.silent"));
-  }
-
-  /// Whether it is known which resources run on the node.
-  public boolean hasKnownResources() {
-    return answers && condition != NodeCondition.UNKNOWN && !mightWriteInIsolation();
   }
 
   /// Whether the node is DRBD Primary, and so might be writing, although its peer considers it

@@ -175,7 +175,6 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
       Consumer<ClusterConnector.NotOpenedException> failed) {
     try {
       PlannedCluster opened = run(operation);
-      frame.warmUp().await();
       fxExecutor.execute(
           () -> {
             if (!isWanted.getAsBoolean()) {

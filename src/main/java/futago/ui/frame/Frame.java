@@ -52,7 +52,6 @@ public final class Frame {
   private final OpenCluster.Context clusterContext;
   private final ConnectTask connectTask;
   private final HomeController home;
-  private final ViewWarmUp warmUp;
   private Settings settings;
   private ClusterPage currentPage = ClusterPage.BUILD;
   private final Value<Optional<ClusterPage>> page = new Value<>(Optional.empty());
@@ -89,17 +88,6 @@ public final class Frame {
         });
     body.setMinSize(0, 0);
     body.setTop(Widgets.showWhen(new TopBar(this, home, page), presenting.not()));
-    this.warmUp =
-        new ViewWarmUp(
-            layers,
-            () ->
-                new SampleViews(
-                        context,
-                        language.locale().get(),
-                        new BackupSetup(this, connectTask),
-                        fxExecutor)
-                    .views(),
-            fxExecutor);
     home();
   }
 
@@ -118,11 +106,6 @@ public final class Frame {
   /// The root node of the scene.
   public Parent node() {
     return root;
-  }
-
-  /// The warm-up that makes each view open quickly the first time.
-  ViewWarmUp warmUp() {
-    return warmUp;
   }
 
   public Language language() {

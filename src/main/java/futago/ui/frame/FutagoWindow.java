@@ -38,7 +38,6 @@ public final class FutagoWindow {
       var frame = new Frame(context, settings.join(), Platform::runLater);
       new FutagoWindow(stage, frame).show();
       Thread.setDefaultUncaughtExceptionHandler(new InternalErrorDialog(frame, Platform::runLater));
-      frame.warmUp().begin();
       FileOpening.handleOpenFileEvents(frame);
       file.ifPresent(frame::open);
     }

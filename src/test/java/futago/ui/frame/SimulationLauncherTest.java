@@ -25,7 +25,6 @@ class SimulationLauncherTest extends WindowFixture {
 
   @Test
   void theKeyboardAloneLeadsToABuiltClusterThatFailsOver() {
-    window.on(() -> window.frame().warmUp().begin());
     window.on(window.part(Node.class, "#enter-today")::requestFocus);
     enter("#enter-today");
     window.await(LONG, window::isReady);

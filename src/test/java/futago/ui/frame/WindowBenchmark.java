@@ -74,9 +74,6 @@ class WindowBenchmark {
         "heap after, MiB");
     row("---", "---", "---", "---", "---", "---", "---");
     try (var window = TestWindow.open(home)) {
-      // Warm up as the application does. Only this first window starts with its views unloaded.
-      window.on(() -> window.frame().warmUp().begin());
-      measure(window, "preparing, below the ways in", () -> prepared(window));
       var runs = new ScriptedRuns(plan);
       measure(
           window,
@@ -115,14 +112,6 @@ class WindowBenchmark {
     table.forEach(System.out::println);
     System.out.println();
     System.out.println("first frame: " + firstFrame());
-  }
-
-  private static void prepared(TestWindow window) {
-    try {
-      window.frame().warmUp().await();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   /// Measures the time to the first frame. Starts Futago as `mvn exec:exec` does: from class files,

@@ -14,7 +14,6 @@ import java.util.Set;
 import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.scene.Node;
-import javafx.scene.Parent;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
@@ -24,26 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the real window with mouse and keyboard, using scripted runs.
 class WindowTest extends WindowFixture {
-  /// On a busy machine, the warm-up can take longer than the product's own timeout.
-  private static final int TRIES = 12;
-
-  @Tag("slow")
-  @Test
-  void preparingTheViewsLeavesNothingOfThemBehind() throws Exception {
-    Parent root = window.stage().getScene().getRoot();
-    int children = root.getChildrenUnmodifiable().size();
-    window.on(() -> window.frame().warmUp().begin());
-    boolean prepared = false;
-    for (int tries = 0; tries < TRIES && !prepared; tries++) {
-      prepared = window.frame().warmUp().await();
-    }
-    assertThat(prepared).isTrue();
-    window.settle();
-    assertThat(root.getChildrenUnmodifiable()).hasSize(children);
-    assertThat(window.exists("#run-all")).isFalse();
-    assertThat(window.isFocused("#enter-today")).isTrue();
-  }
-
   @Test
   void everythingIsRunToTheEndWithOneClick() {
     begin();
