@@ -19,7 +19,7 @@ version=${version#futago-}
 archive() {
   local platform=$1 name=futago-$version-$1
   cp -a target/futago "$out/$name"
-  cp LICENSE "$out/$name"
+  cp -r LICENSE README.md docs "$out/$name"
   if [ "$platform" != linux ]; then
     rm "$out/$name"/lib/javafx-*
     mvn -q dependency:copy-dependencies -Djavafx.platform="$platform" \
@@ -54,6 +54,7 @@ tree() {
   cp jpackage/linux/futago.xml "$share/mime/packages"
   cp installer-resources/ui/futago-128.png "$share/icons/hicolor/128x128/apps/futago.png"
   cp LICENSE "$share/doc/futago/copyright"
+  cp -r README.md docs "$share/doc/futago"
   "$futago" completion bash > "$share/bash-completion/completions/futago"
   "$futago" completion fish > "$share/fish/vendor_completions.d/futago.fish"
   "$futago" completion zsh > "$share/zsh/site-functions/_futago"
