@@ -111,6 +111,7 @@ record CommandFailures(Cli cli) implements IParameterExceptionHandler, IExecutio
   private static int exitStatus(PlanningException.Kind kind) {
     return switch (kind) {
       case INVALID_INPUT -> ExitStatus.BAD_INPUT;
+      case NEWER_CLUSTER -> ExitStatus.REFUSED;
       case UNSUPPORTED_HOST -> ExitStatus.FAILED;
       case UNANSWERED -> ExitStatus.REFUSED;
     };

@@ -63,6 +63,9 @@ import picocli.CommandLine.ScopeType;
 public final class FutagoCommand implements Callable<Integer> {
   private static final List<String> LANGUAGES = List.of("en", "ja");
 
+  /// These commands describe all others, so they need the full model.
+  private static final List<String> DESCRIBING_ALL = List.of("completion", "manual");
+
   private final Cli cli;
 
   private FutagoCommand(Cli cli) {
@@ -145,7 +148,7 @@ public final class FutagoCommand implements Callable<Integer> {
         : commandLine(cli, Optional.of("demo")).execute("demo", "--fast");
   }
 
-  private static Map<String, Function<Cli, Object>> commands() {
+  static Map<String, Function<Cli, Object>> commands() {
     var all = new LinkedHashMap<String, Function<Cli, Object>>();
     all.put("init", InitCommand::new);
     all.put("recover-spec", RecoverSpecCommand::new);
@@ -174,6 +177,8 @@ public final class FutagoCommand implements Callable<Integer> {
     all.put("remove", RemoveCommand::new);
     all.put("demo", DemoCommand::new);
     all.put("lab", LabCommand::with);
+    all.put("completion", CompletionCommand::new);
+    all.put("manual", ManualCommand::new);
     return all;
   }
 
@@ -188,13 +193,15 @@ public final class FutagoCommand implements Callable<Integer> {
     var root = new CommandLine(new FutagoCommand(cli));
     options().forEach(root.getCommandSpec()::addOption);
     Map<String, Function<Cli, Object>> commands = commands();
-    if (named.isPresent() && commands.containsKey(named.get())) {
+    if (named
+        .filter(commands::containsKey)
+        .filter(name -> !DESCRIBING_ALL.contains(name))
+        .isPresent()) {
       root.addSubcommand(named.get(), commands.get(named.get()).apply(cli));
     } else {
-      commands.forEach((name, command) -> root.addSubcommand(name, command.apply(cli)));
-      // These two describe all other commands, so they need the full model.
-      root.addSubcommand("completion", new CompletionCommand(cli));
-      root.addSubcommand("manual", new ManualCommand(cli));
+      CommandGroups.names()
+          .forEach(name -> root.addSubcommand(name, commands.get(name).apply(cli)));
+      CommandGroups.install(root, cli.texts());
     }
     root.setCaseInsensitiveEnumValuesAllowed(true);
     root.setOut(writer(cli.context().out()));

@@ -22,7 +22,7 @@ public sealed interface StepState {
   ///
   /// @param found what was found
   /// @param subject what would be lost, such as `alice:/dev/sdb1`; this is the confirmation token
-  ///   and the value of `--erase`. Empty if the conflict cannot be overridden
+  ///   and the value of `--confirm`. Empty if the conflict cannot be overridden
   record Conflict(Message found, String subject) implements StepState {
     private static final String SIDE = ":changes";
 

@@ -8,19 +8,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.Objects;
-import java.util.Optional;
 
-/// The version and age of this Futago build.
-public final class FutagoVersion {
-  private FutagoVersion() {}
+/// A version of Futago.
+public record FutagoVersion(int major, int minor, int patch) {
+  /// The version of this build. A test keeps it equal to the one in `pom.xml`.
+  public static final FutagoVersion CURRENT = new FutagoVersion(1, 0, 0);
 
-  /// Returns the name and version from the JAR manifest. A run from a build directory has no
-  /// version.
+  public static final Comparator<FutagoVersion> ORDER =
+      Comparator.comparingInt(FutagoVersion::major)
+          .thenComparingInt(FutagoVersion::minor)
+          .thenComparingInt(FutagoVersion::patch);
+
+  /// Returns the name and version of this build.
   public static String text() {
-    return "Futago "
-        + Optional.ofNullable(FutagoVersion.class.getPackage().getImplementationVersion())
-            .orElse("(development)");
+    return "Futago " + CURRENT;
+  }
+
+  public boolean isNewerThan(FutagoVersion other) {
+    return ORDER.compare(this, other) > 0;
+  }
+
+  @Override
+  public String toString() {
+    return major + "." + minor + "." + patch;
   }
 
   /// Whether this build, and therefore its bundled Java runtime, is more than a year old. Uses the

@@ -15,6 +15,8 @@ public class PlanningException extends Exception {
   public enum Kind {
     INVALID_INPUT,
     UNSUPPORTED_HOST,
+    /// A later Futago has configured the hosts.
+    NEWER_CLUSTER,
     /// A host gave no valid answer to a probe.
     UNANSWERED
   }

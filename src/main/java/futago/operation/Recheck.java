@@ -11,23 +11,32 @@ import java.util.Optional;
 public final class Recheck {
   private Recheck() {}
 
-  /// What the user has agreed to. The arguments of the announcement are left out, because figures
-  /// such as the free space change all the time.
-  private record Outline(
-      String active,
-      List<String> steps,
-      List<String> announcement,
-      List<String> typed,
-      List<Object> assumptions) {
+  /// The arguments of the announcement are left out, because figures such as the free space change
+  /// all the time.
+  private record Effect(List<String> steps, List<String> announcement, List<Object> assumptions) {
+    static Effect of(Proposal.Ready proposal) {
+      return new Effect(
+          proposal.plan().steps().stream().map(step -> step.id().title().key()).toList(),
+          proposal.announcement().stream().map(Message::key).toList(),
+          proposal.assumptions());
+    }
+  }
+
+  /// What the user has agreed to.
+  private record Outline(Effect effect, String active, List<String> steps, List<String> typed) {
     static Outline of(Proposal.Ready proposal) {
       Plan plan = proposal.plan();
       return new Outline(
+          Effect.of(proposal),
           plan.act().name(),
           plan.steps().stream().map(step -> step.id() + " " + plan.nodesOf(step)).toList(),
-          proposal.announcement().stream().map(Message::key).toList(),
-          proposal.confirmations().stream().map(TypedConfirmation::expected).toList(),
-          proposal.assumptions());
+          proposal.confirmations().stream().map(TypedConfirmation::expected).toList());
     }
+  }
+
+  /// Whether two proposals do the same, even if through different nodes.
+  public static boolean hasSameEffect(Proposal.Ready confirmed, Proposal.Ready current) {
+    return Effect.of(confirmed).equals(Effect.of(current));
   }
 
   /// Returns why the confirmed proposal must not run; empty if the current one is the same.

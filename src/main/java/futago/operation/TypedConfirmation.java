@@ -3,27 +3,63 @@ package futago.operation;
 import futago.spec.ClusterSpec;
 import futago.text.AsciiNormalizer;
 import futago.text.Message;
+import java.util.List;
 
 /// A text that the user must type, because "yes" is too easy to answer.
 ///
 /// @param subject what the text names, so that a command line can supply it with an option
 /// @param question says what will be lost, and asks for the text
-public record TypedConfirmation(Subject subject, String expected, Message question) {
+/// @param alternatives more specific texts, which are accepted too
+public record TypedConfirmation(
+    Subject subject, String expected, Message question, List<String> alternatives) {
   /// What a confirmation names.
   public enum Subject {
     CLUSTER,
-    OLD_NODE,
-    STANDBY_NODE,
+    NODE,
     DISK_DIFFERENCES,
     CORRUPT_COPY,
     /// Something on a host that a step would overwrite.
-    CONFLICT
+    CONFLICT;
+
+    /// Whether a text has the form of this subject. One operation can need several texts.
+    public boolean fits(String text) {
+      return switch (this) {
+        case CLUSTER -> !CORRUPT_COPY.fits(text);
+        case NODE -> !CONFLICT.fits(text);
+        case DISK_DIFFERENCES -> text.matches("\\d+");
+        case CORRUPT_COPY -> text.matches("(?i)corrupt-\\p{XDigit}{8}");
+        case CONFLICT -> text.contains(":");
+      };
+    }
+  }
+
+  public TypedConfirmation(Subject subject, String expected, Message question) {
+    this(subject, expected, question, List.of());
   }
 
   /// Asks for the cluster's name.
   public static TypedConfirmation ofCluster(ClusterSpec spec) {
     return new TypedConfirmation(
-        Subject.CLUSTER, spec.name(), Message.of("operation.type-name", spec.name()));
+        Subject.CLUSTER,
+        spec.name(),
+        Message.of("operation.type-name", spec.name()),
+        List.of(nameWithAddress(spec)));
+  }
+
+  /// Asks for a text that tells a restored copy from the original cluster, which has the same name.
+  public static TypedConfirmation ofRestoredCopy(ClusterSpec spec) {
+    String text = nameWithAddress(spec);
+    return new TypedConfirmation(Subject.CLUSTER, text, Message.of("operation.type-copy", text));
+  }
+
+  /// Accepts what either a cluster or its restored copy might accept, and suggests the safer text.
+  public static TypedConfirmation ofClusterOrCopy(ClusterSpec spec) {
+    return new TypedConfirmation(
+        Subject.CLUSTER, nameWithAddress(spec), ofCluster(spec).question(), List.of(spec.name()));
+  }
+
+  private static String nameWithAddress(ClusterSpec spec) {
+    return spec.name() + "@" + spec.nodes().getFirst().address();
   }
 
   /// Whether the user's input confirms the operation.
@@ -31,6 +67,6 @@ public record TypedConfirmation(Subject subject, String expected, Message questi
     String text = AsciiNormalizer.text(typed).strip();
     return subject == Subject.CORRUPT_COPY
         ? text.equalsIgnoreCase(expected)
-        : text.equals(expected);
+        : text.equals(expected) || alternatives.contains(text);
   }
 }

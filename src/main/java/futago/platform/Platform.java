@@ -1,6 +1,7 @@
 package futago.platform;
 
 import futago.spec.PlatformName;
+import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,15 @@ public record Platform(
       scripts.add(DrbdTools.FUTAGO_FENCE_PEER);
     }
     return scripts;
+  }
+
+  /// Returns a warning if no cluster has ever been built on real nodes of this platform.
+  public Optional<Message> untestedNotice() {
+    if (!List.of("bookworm", "trixie").contains(codename)) {
+      return Optional.of(Message.of("platform.untested", title));
+    }
+    return Optional.of(Message.of("platform.untested", "DRBD 9"))
+        .filter(_ -> drbd.series() == DrbdSeries.NINE);
   }
 
   /// Whether a watchdog can be the second fencing level. Pacemaker before 2.1.6 leaves the wait for

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 /// hosts.
 public final class ReportFile {
   /// The marker in the first lines of every report. A file that has it may be overwritten.
-  static final String MARK = "Made by Futago: report";
+  public static final String MARK = "Made by Futago: report";
 
   private static final int FIRST_BYTES = 200;
 

@@ -30,7 +30,7 @@ import java.util.Optional;
 /// @param history the runs from the journals
 /// @param drills the drill results, oldest first
 /// @param recorded the outages that the nodes have recorded
-/// @param futagoVersion the Futago version, such as `Futago 0.1.0`
+/// @param futagoVersion the Futago version, such as `Futago 1.0.0`
 public record ReportSource(
     ClusterSpec spec,
     Platform platform,

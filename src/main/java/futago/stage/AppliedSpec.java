@@ -2,6 +2,7 @@ package futago.stage;
 
 import futago.command.Probe;
 import futago.platform.ResourceNames;
+import futago.platform.program.VersionRecord;
 import futago.spec.ClusterSpec;
 import futago.spec.SpecFields;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
   public static final AppliedSpec NONE = new AppliedSpec(Map.of(), false);
 
   /// The path of the record on a node. It has one `PATH=VALUE` per line, after [#HEADER].
-  public static final String RECORD = NodePaths.STATE + "/applied-spec";
+  public static final String RECORD = VersionRecord.APPLIED_SPEC;
 
   private static final String HEADER = "# Futago: applied spec, format 1";
 
@@ -144,9 +145,11 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
   /// Returns the content of [#RECORD] for a spec. It omits PostgreSQL settings, which are queried
   /// from the server instead.
   public static String recordOf(ClusterSpec spec) {
-    return SpecFields.of(spec).entrySet().stream()
-        .filter(field -> !field.getKey().startsWith(Changes.SETTINGS))
-        .map(field -> field.getKey() + "=" + field.getValue() + "\n")
-        .collect(Collectors.joining("", HEADER + "\n", ""));
+    String text =
+        SpecFields.of(spec).entrySet().stream()
+            .filter(field -> !field.getKey().startsWith(Changes.SETTINGS))
+            .map(field -> field.getKey() + "=" + field.getValue() + "\n")
+            .collect(Collectors.joining("", HEADER + "\n", ""));
+    return VersionRecord.stamped(RECORD, text);
   }
 }

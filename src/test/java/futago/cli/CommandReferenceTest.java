@@ -4,14 +4,16 @@ import futago.build.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Keeps the generated part of `docs/commands.md` equal to what `--help` prints. The global options
-/// are listed only once.
+/// Keeps the generated part of `docs/commands.md` equal to what `--help` prints. The shared options
+/// are described only once.
 class CommandReferenceTest {
   private static final Path PAGE = Path.of("docs/commands.md");
   private static final String MARKER =
@@ -20,8 +22,9 @@ class CommandReferenceTest {
   private static final Pattern SUBCOMMAND = Pattern.compile("(?m)^  ([a-z][a-z-]*)  ");
 
   /// An option's entry, whose continuation lines are indented further than any option.
-  private static final Pattern GLOBAL_OPTION =
-      Pattern.compile("(?m)^ +(-h, --help|--debug|--lang=|--no-color).*\\n( {7,}.*\\n)*");
+  private static final Pattern OPTION = Pattern.compile("(?m)^ {2,6}-.*\\n( {7,}.*\\n)*");
+
+  private final Set<String> describedOptions = new HashSet<>();
 
   @TempDir private Path home;
 
@@ -38,10 +41,7 @@ class CommandReferenceTest {
     String[] arguments =
         Stream.concat(command.stream(), Stream.of("--help", "--lang", "en")).toArray(String[]::new);
     String help = new TestCli(home).run(arguments).out().replaceAll("(?m) +$", "").strip();
-    if (!command.isEmpty()) {
-      help =
-          GLOBAL_OPTION.matcher(help + "\n").replaceAll("").replaceAll("\\n{3,}", "\n\n").strip();
-    }
+    help = withoutRepeatedOptions(help + "\n").replaceAll("\\n{3,}", "\n\n").strip();
     String title = ("futago " + String.join(" ", command)).strip();
     var text = new StringBuilder("\n## %s\n\n```text\n%s\n```\n".formatted(title, help));
     for (String name : subcommands(help)) {
@@ -50,12 +50,15 @@ class CommandReferenceTest {
     return text.toString();
   }
 
+  private String withoutRepeatedOptions(String help) {
+    return OPTION
+        .matcher(help)
+        .replaceAll(
+            option -> describedOptions.add(option.group().replaceAll("\\s", "")) ? "$0" : "");
+  }
+
   private static List<String> subcommands(String help) {
-    int heading = help.indexOf("\nCommands:\n");
-    if (heading < 0) {
-      return List.of();
-    }
-    String list = help.substring(heading + 1).split("\n\n", 2)[0];
-    return SUBCOMMAND.matcher(list).results().map(match -> match.group(1)).toList();
+    String beforeExamples = help.split("\nExamples:\n", 2)[0];
+    return SUBCOMMAND.matcher(beforeExamples).results().map(match -> match.group(1)).toList();
   }
 }

@@ -87,10 +87,42 @@ class UsageTest {
     everyDescriptionIn(root(), texts);
   }
 
+  @Test
+  void theHelpBeginsWithTheFirstFiveCommands() {
+    String help = new TestCli(home).run("--help").out();
+
+    assertThat(help)
+        .containsPattern(
+            "Get started:\\n  demo .*\\n  init .*\\n  check .*\\n  apply .*\\n  status .*\\n\\n");
+    assertThat(CommandGroups.names())
+        .containsExactlyInAnyOrderElementsOf(FutagoCommand.commands().keySet());
+  }
+
+  @Test
+  void everyOperationAcceptsYesAndConfirm() {
+    assertThat(root().getSubcommands().values())
+        .map(command -> command.getCommandSpec().optionsMap())
+        .filteredOn(options -> options.containsKey("--dry-run"))
+        .hasSizeGreaterThan(20)
+        .allSatisfy(options -> assertThat(options).containsKeys("-y", "--yes", "--confirm"));
+  }
+
+  @Test
+  void everyReleasedOptionStillExists() throws IOException {
+    CommandLine root = root();
+    for (String line : Files.readAllLines(Path.of("src/test/resources/compat/options.txt"))) {
+      List<String> words = List.of(line.strip().split(" ", -1));
+      CommandLine command = root;
+      for (String name : words.subList(0, words.size() - 1)) {
+        command = command.getSubcommands().get(name);
+      }
+      assertThat(command.getCommandSpec().optionsMap()).as(line).containsKey(words.getLast());
+    }
+  }
+
   private static void everyDescriptionIn(CommandLine command, HelpTexts texts) {
-    command
-        .getCommandSpec()
-        .args()
+    command.getCommandSpec().args().stream()
+        .filter(argument -> !argument.hidden())
         .forEach(
             argument ->
                 assertThat(argument.description())

@@ -66,9 +66,17 @@ final class RecommendedCluster extends LabFixture {
     spec = specOf(cluster());
     application = Optional.of(RunningApplication.start(this, cluster()));
     if (LabCluster.OLDER_RELEASE.isPresent()) {
-      succeeds("apply", "--yes");
+      upgradeFutago();
     }
     application().assertHealthyAndComplete();
+  }
+
+  private void upgradeFutago() throws Exception {
+    String serverStart = client().serverStartTime();
+    assertThat(succeeds("status")).contains("newer node programs");
+    succeeds("apply", "--yes");
+    assertThat(client().serverStartTime()).isEqualTo(serverStart);
+    assertThat(succeeds("status")).doesNotContain("newer node programs");
   }
 
   static void build(LabCluster blank) throws Exception {

@@ -183,6 +183,7 @@ class RestoreLabTest {
     nas.futago(0, "apply", "--from", "backup");
     assertThat(repository()).isEqualTo(before);
 
+    assertThat(nas.futago(3, "remove", "--erase-data", "--confirm", "pgha")).contains("pgha@");
     assertThat(restore(0, "--replace-original", "--confirm", "pgha")).contains("Verified: ");
     nas.futago(0, "backups");
   }

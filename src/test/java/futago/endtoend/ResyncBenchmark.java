@@ -7,18 +7,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Measures a resynchronization while a client writes, with this release's DRBD settings and with
-/// those of c3a26aad in turn. `-Dfutago.resync.mibPerSecond=N` sets `drbd.resyncRate`. Far above its default, the lab's disk is copied before the idle measurement ends.
+/// those of c3a26aad in turn. `-Dfutago.resync.mibPerSecond=N` sets `drbd.resyncRate`. Far above
+/// its default, the lab's disk is copied before the idle measurement ends.
 @Tag("benchmark")
 class ResyncBenchmark {
   private static final int ROUNDS = 3;
   private static final int SECONDS = 10;
   private static final int RATE = Integer.getInteger("futago.resync.mibPerSecond", 40);
-private static final String SET_RATE = "drbdsetup disk-options 0 --resync-rate=" + RATE + "M";
-private static final Map<String, String> SETTINGS = Map.of(
-"now", SET_RATE + " --c-min-rate=" + RATE / 2 + "M",
-"c3a26aad","drbdadm net-options --max-buffers=2048 pgsql && " + SET_RATE + " --c-min-rate=250");
+  private static final String SET_RATE = "drbdsetup disk-options 0 --resync-rate=" + RATE + "M";
+  private static final Map<String, String> SETTINGS =
+      Map.of(
+          "now", SET_RATE + " --c-min-rate=" + RATE / 2 + "M",
+          "c3a26aad",
+              "drbdadm net-options --max-buffers=2048 pgsql && " + SET_RATE + " --c-min-rate=250");
 
-/// Runs a command, and prints the resynchronization's MiB/s and the command's transactions per
+  /// Runs a command, and prints the resynchronization's MiB/s and the command's transactions per
   /// second.
   private static String measured(String command) {
     return """

@@ -91,9 +91,9 @@ class StorageLabTest {
 
     LabCluster.Result unconfirmed = futago("switchover", "--yes");
     assertThat(unconfirmed.status()).as(unconfirmed.output()).isEqualTo(3);
-    Matcher amount = Pattern.compile("--accept-differences (\\d+)").matcher(unconfirmed.output());
+    Matcher amount = Pattern.compile("--confirm (\\d+)").matcher(unconfirmed.output());
     assertThat(amount.find()).as(unconfirmed.output()).isTrue();
-    succeeds("switchover", "--yes", "--accept-differences", amount.group(1));
+    succeeds("switchover", "--yes", "--confirm", amount.group(1));
     LabCluster.Result repaired = repair(damaged);
     assertThat(repaired.status()).as(repaired.output()).isZero();
     assertThat(repaired.output()).contains("Saved the blocks of " + damaged);

@@ -34,4 +34,11 @@ class FutagoVersionTest {
       assertThat(isOld.invoke(null, Instant.parse("2027-12-25T00:00:00Z"))).isEqualTo(true);
     }
   }
+
+  @Test
+  void theVersionIsThatOfThePom() {
+    assertThat(Path.of("pom.xml"))
+        .content()
+        .contains("\n  <version>" + FutagoVersion.CURRENT + "</version>");
+  }
 }

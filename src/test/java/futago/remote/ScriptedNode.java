@@ -61,6 +61,7 @@ public final class ScriptedNode implements RemoteNode {
           Map.entry("postgresql-encryption", "unset"),
           Map.entry("full-names", ""),
           Map.entry("applied-spec", "end"),
+          Map.entry("futago-version", "end"),
           Map.entry("postgresql-configured", "differs"),
           Map.entry("time-now", "1798116446"));
 

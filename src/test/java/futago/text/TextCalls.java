@@ -30,11 +30,7 @@ record TextCalls(Trees trees, Flows flows) {
 
   /// Methods that also format the key with the suffix `.cure`, using the same arguments.
   private static final Set<String> WITH_REMEDY =
-      Set.of(
-          "Finding.of",
-          "Proposal.refused",
-          "ActionVerdict.unless",
-          "ActionRefusedException.<init>");
+      Set.of("Finding.of", "Proposal.refused", "ActionVerdict.unless");
 
   private static final Set<String> NO_KEYS = Set.of("node", "what", "userMessage");
 

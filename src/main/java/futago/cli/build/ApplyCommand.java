@@ -2,6 +2,7 @@ package futago.cli.build;
 
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
+import futago.cli.context.ExitStatus;
 import futago.cli.plan.CliConnections;
 import futago.cli.plan.Consent;
 import futago.cli.plan.DryRunResult;
@@ -16,9 +17,9 @@ import futago.operation.build.Apply;
 import futago.operation.build.BuildSecrets;
 import futago.operation.build.Site;
 import futago.spec.ClusterSpec;
+import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,13 +38,8 @@ public final class ApplyCommand implements Callable<Integer> {
   @Option(names = "--until", paramLabel = "STEP", descriptionKey = "until")
   private Optional<String> until = Optional.empty();
 
-  @Option(names = "--erase", paramLabel = "NODE:DEVICE", descriptionKey = "erase")
+  @Option(names = "--erase", paramLabel = "NODE:DEVICE", hidden = true)
   private List<String> erase = List.of();
-
-  @Option(
-      names = {"-y", "--yes"},
-      descriptionKey = "yes")
-  private boolean yes;
 
   public ApplyCommand(Cli cli) {
     this.cli = cli;
@@ -65,11 +61,16 @@ public final class ApplyCommand implements Callable<Integer> {
       Site site = Site.of(cluster);
       if (!options.json()) {
         HostNotices.describe(cli, site);
+        site.platform().untestedNotice().map(cli.texts()::format).ifPresent(cli::out);
         if (!site.survey().hasDatabase()) {
           site.pauseProposal().map(cli.texts()::format).ifPresent(cli::out);
         }
       }
-      return apply(runner, site);
+      int status = apply(runner, site);
+      if (status == ExitStatus.FAILED) {
+        runner.print(Message.of("cli.apply.bundle", options.file().typed()));
+      }
+      return status;
     }
   }
 
@@ -77,8 +78,8 @@ public final class ApplyCommand implements Callable<Integer> {
     RunOptions selection = selection();
     var secrets = new InstallSecrets(cli, site, selection);
     BuildSecrets existing = secrets.existing();
-    Consent given = Consent.yes(true);
-    if (options.dryRun() || yes || !runner.canPrompt()) {
+    Consent given = Consent.given();
+    if (options.dryRun() || options.consent().yes() || !runner.canPrompt()) {
       var apply = new Apply(selection, options.dryRun() ? existing : secrets.complete(existing));
       return runner.run(new Operation.Decided(Apply.NAME, apply.propose(site)), given);
     }
@@ -93,7 +94,7 @@ public final class ApplyCommand implements Callable<Integer> {
   }
 
   private RunOptions selection() {
-    RunOptions all = RunOptions.defaults().erasing(Set.copyOf(erase));
+    RunOptions all = RunOptions.defaults().erasing(options.consent().conflictTokens(erase));
     RunOptions rest = from.map(all::from).orElse(all);
     return until.map(rest::until).orElse(rest);
   }

@@ -79,6 +79,7 @@ public final class CheckCommand implements Callable<Integer> {
       cli.out("");
       cli.out(cli.texts().format(advice.survives()));
       cli.out(cli.texts().format(advice.next()));
+      site.platform().untestedNotice().map(cli.texts()::format).ifPresent(cli::out);
       site.pauseProposal().map(cli.texts()::format).ifPresent(cli::out);
       for (NodeSpec node : spec.nodes()) {
         new PingTargets(spec)

@@ -86,7 +86,7 @@ public final class DemoCommand implements Callable<Integer> {
       var apply =
           new Apply(
               RunOptions.defaults(), BuildSecrets.of(cluster.spec(), Secret.password(), Map.of()));
-      return runner.run(new Operation.Decided(Apply.NAME, apply.propose(site)), Consent.yes(true));
+      return runner.run(new Operation.Decided(Apply.NAME, apply.propose(site)), Consent.given());
     }
   }
 

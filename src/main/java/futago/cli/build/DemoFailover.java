@@ -63,7 +63,8 @@ record DemoFailover(Cli cli, SimulatedHosts simulation, SimulationAccess access)
   static Message overview(OperatingSystem system) {
     return Message.of(
         "cli.overview",
-        Message.of(system == OperatingSystem.LINUX ? "cli.overview.lab" : "cli.overview.vagrant"));
+        Message.of(
+            system == OperatingSystem.LINUX ? "cli.overview.lab" : "workshop.lab.other-system"));
   }
 
   private void announce(String key, String node) {

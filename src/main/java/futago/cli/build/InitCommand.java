@@ -69,7 +69,7 @@ public final class InitCommand implements Callable<Integer> {
       cli.out(cli.texts().format(VagrantRecipe.writeTo(directory)));
       return ExitStatus.DONE;
     } catch (FileAlreadyExistsException e) {
-      throw new CliFailure(ExitStatus.REFUSED, "workshop.vagrant.exists", e.getFile());
+      throw new CliFailure(ExitStatus.REFUSED, "cli.init.vagrant-exists", e.getFile());
     }
   }
 }

@@ -2,18 +2,15 @@ package futago.cli.build;
 
 import futago.cli.context.Cli;
 import futago.cli.plan.CliConnections;
-import futago.cli.plan.Consent;
 import futago.cli.plan.ConsentOptions;
 import futago.cli.plan.OperationRunner;
 import futago.cli.plan.PlanOptions;
 import futago.operation.ClusterContext;
 import futago.operation.TypedConfirmation;
-import futago.operation.TypedConfirmation.Subject;
 import futago.operation.build.Remove;
 import futago.spec.ClusterSpec;
 import futago.spec.WitnessSpec;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,14 +26,6 @@ public final class RemoveCommand implements Callable<Integer> {
   @Option(names = "--erase-data", descriptionKey = "erase-data")
   private boolean eraseData;
 
-  @Option(names = "--confirm", paramLabel = "CLUSTER", descriptionKey = "confirm")
-  private Optional<String> confirm = Optional.empty();
-
-  @Option(
-      names = {"-y", "--yes"},
-      descriptionKey = "yes")
-  private boolean yes;
-
   public RemoveCommand(Cli cli) {
     this.cli = cli;
   }
@@ -46,11 +35,11 @@ public final class RemoveCommand implements Callable<Integer> {
     ClusterSpec spec = options.file().read(cli);
     options.resumedBy(
         "futago remove " + options.file().typed() + (eraseData ? " --erase-data" : ""));
-    ConsentOptions consent = Consent.yes(yes).with(Subject.CLUSTER, confirm);
-    boolean willPrompt = confirm.isEmpty() && cli.context().prompter().isPresent();
+    ConsentOptions consent = options.consent();
+    boolean willPrompt = consent.texts().isEmpty() && cli.context().prompter().isPresent();
     if (eraseData && !willPrompt && !options.dryRun()) {
       // A script without the right name is refused before any host is contacted.
-      consent.require(cli, TypedConfirmation.ofCluster(spec));
+      consent.require(cli, TypedConfirmation.ofClusterOrCopy(spec));
     }
     ClusterContext cluster =
         CliConnections.connect(

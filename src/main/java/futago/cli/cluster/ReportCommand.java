@@ -11,6 +11,7 @@ import futago.local.FutagoVersion;
 import futago.report.Report;
 import futago.report.ReportFile;
 import futago.report.ReportSource;
+import futago.report.bundle.Bundle;
 import futago.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -31,11 +32,14 @@ public final class ReportCommand implements Callable<Integer> {
 
   @Mixin private final SpecFile file = new SpecFile();
 
-  @Option(names = "--out", paramLabel = "FILE.html", descriptionKey = "report-out")
-  private Optional<Path> html = Optional.empty();
+  @Option(names = "--out", paramLabel = "FILE", descriptionKey = "report-out")
+  private Optional<Path> out = Optional.empty();
 
   @Option(names = "--markdown", paramLabel = "FILE.md", descriptionKey = "report-markdown")
   private Optional<Path> markdown = Optional.empty();
+
+  @Option(names = "--bundle", descriptionKey = "report-bundle")
+  private boolean bundle;
 
   @Option(names = "--offline", descriptionKey = "report-offline")
   private boolean offline;
@@ -52,7 +56,10 @@ public final class ReportCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CliFailure, IOException, InterruptedException {
     ClusterSpec spec = file.read(cli);
-    List<Path> files = Stream.concat(html.stream(), markdown.stream()).toList();
+    if (bundle) {
+      return writeBundle(spec);
+    }
+    List<Path> files = Stream.concat(out.stream(), markdown.stream()).toList();
     if (files.isEmpty()) {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.report.nowhere");
     }
@@ -62,14 +69,33 @@ public final class ReportCommand implements Callable<Integer> {
     ReportSource source = source(spec);
     ZoneId zone = cli.context().clock().getZone();
     Report report = Report.of(source, cli.texts(), zone);
-    if (html.isPresent()) {
-      ReportFile.write(html.get(), report.html(), force);
-      cli.out(cli.text("cli.report.written", html.get().toString()));
+    if (out.isPresent()) {
+      ReportFile.write(out.get(), report.html(), force);
+      cli.out(cli.text("cli.report.written", out.get().toString()));
     }
     if (markdown.isPresent()) {
       ReportFile.write(markdown.get(), report.markdown(), force);
       cli.out(cli.text("cli.report.written", markdown.get().toString()));
     }
+    return ExitStatus.DONE;
+  }
+
+  private int writeBundle(ClusterSpec spec) throws CliFailure, IOException, InterruptedException {
+    if (markdown.isPresent()) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.report.bundle-markdown");
+    }
+    Path target = out.orElse(Path.of(Bundle.FILE_NAME));
+    requireReplaceable(target);
+    try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
+      String text =
+          Bundle.collect(
+              spec,
+              Optional.of(nodes).filter(_ -> !offline),
+              cli.context().stateDirectory(),
+              cli.context().clock());
+      ReportFile.write(target, text, force);
+    }
+    cli.out(cli.text("report.bundle.written", target.toString()));
     return ExitStatus.DONE;
   }
 

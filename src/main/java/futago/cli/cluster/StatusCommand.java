@@ -10,6 +10,7 @@ import futago.cli.context.ExitStatus;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.EndOfSupport;
 import futago.cluster.health.FailoverEstimate;
+import futago.cluster.health.VersionNotice;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
@@ -28,6 +29,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -212,6 +214,9 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private List<Finding> notices(ClusterSpec spec, ClusterStatus status) {
-    return EndOfSupport.of(spec, status, cli.context().clock().instant());
+    return Stream.concat(
+            VersionNotice.of(status).stream(),
+            EndOfSupport.of(spec, status, cli.context().clock().instant()).stream())
+        .toList();
   }
 }

@@ -10,9 +10,11 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.cli.operations.BackupCommand;
+import futago.cli.plan.ConfirmOptions;
 import futago.cli.plan.Consent;
 import futago.cli.plan.OperationRunner;
 import futago.cli.plan.PlanOptions;
+import futago.operation.TypedConfirmation.Subject;
 import futago.operation.backup.RestoreDrill;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillOptions;
@@ -64,12 +66,9 @@ public final class DrillCommand implements Callable<Integer> {
   @Option(names = "--count", paramLabel = "N", descriptionKey = "drill-count")
   private Optional<Integer> count = Optional.empty();
 
-  @Option(
-      names = {"-y", "--yes"},
-      descriptionKey = "yes")
-  private boolean yes;
+  @Mixin private final ConfirmOptions confirmations = new ConfirmOptions();
 
-  @Option(names = "--accept-risk", descriptionKey = "drill-accept-risk")
+  @Option(names = "--accept-risk", hidden = true)
   private boolean acceptRisk;
 
   @Mixin private final DifferencesOption differences = new DifferencesOption();
@@ -115,7 +114,13 @@ public final class DrillCommand implements Callable<Integer> {
     List<Drill> drills = chosen(words.getLast(), spec);
     var settings =
         new DrillSettings(
-            yes, acceptRisk, differences.typed(), stay, timeout, json, dryRun, lock.breakLock());
+            confirmations.consent().with(Subject.DISK_DIFFERENCES, differences.typed()),
+            acceptRisk,
+            stay,
+            timeout,
+            json,
+            dryRun,
+            lock.breakLock());
     if (demo) {
       return new DrillDemo(cli, settings, platform.platform()).run(drills);
     }
@@ -127,7 +132,7 @@ public final class DrillCommand implements Callable<Integer> {
         PlanOptions.of(hostKeys.accept(), json, dryRun, lock)
             .resumedBy("futago drill " + file.typed() + " " + RESTORE);
     try (OperationRunner runner = BackupCommand.connect(cli, file.read(cli), options)) {
-      return runner.run(new RestoreDrill(), Consent.yes(true));
+      return runner.run(new RestoreDrill(), Consent.given());
     }
   }
 

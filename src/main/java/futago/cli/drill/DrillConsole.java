@@ -7,7 +7,6 @@ import futago.cli.context.ExitStatus;
 import futago.cli.plan.Consent;
 import futago.cluster.client.ProbeSlot;
 import futago.cluster.model.Finding;
-import futago.operation.TypedConfirmation.Subject;
 import futago.operation.action.DiskDifferences;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillEnvironment;
@@ -128,22 +127,19 @@ final class DrillConsole {
     if (!differences.exist()) {
       return;
     }
-    if (settings.acceptedDifferences().isEmpty()
-        && (settings.yes() || cli.context().prompter().isEmpty())) {
+    if (!settings.consent().mightOverride(cli.context().prompter().isPresent())) {
       throw refused(List.of(differences.refusal()));
     }
     cli.err(cli.texts().format(differences.refusal().what()));
-    Consent.yes(false)
-        .with(Subject.DISK_DIFFERENCES, settings.acceptedDifferences())
-        .require(cli, differences.confirmation());
+    settings.consent().require(cli, differences.confirmation());
   }
 
   private void ask(Drill drill) throws CliFailure {
     if (drill.endangersData()) {
-      if (!settings.acceptRisk()) {
+      if (!settings.acceptRisk() && !settings.consent().texts().contains(drill.id())) {
         askForDrillId(drill);
       }
-    } else if (!settings.yes()) {
+    } else if (!settings.consent().yes()) {
       if (cli.context().prompter().isEmpty()) {
         throw new CliFailure(ExitStatus.REFUSED, "cli.drill.unasked");
       }

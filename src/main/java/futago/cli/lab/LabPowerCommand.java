@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `futago lab power`: powers a node of the lab on, or cuts its power.
@@ -23,6 +24,9 @@ final class LabPowerCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "on|off", descriptionKey = "lab-power")
   private String state = "";
 
+  @Option(names = "--blank", descriptionKey = "lab-blank")
+  private boolean blank;
+
   LabPowerCommand(Cli cli) {
     this.cli = cli;
   }
@@ -36,6 +40,9 @@ final class LabPowerCommand implements Callable<Integer> {
     return new AsRoot(cli, lab)
         .run(
             () -> {
+              if (blank) {
+                lab.blank(node);
+              }
               if (state.equals("on")) {
                 lab.powerOn(node);
               } else {

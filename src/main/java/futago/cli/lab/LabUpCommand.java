@@ -84,6 +84,7 @@ final class LabUpCommand implements Callable<Integer> {
     }
     if (services) {
       cli.out(cli.text("cli.lab.services", lab.addServices().toString()));
+      cli.out(cli.text("cli.lab.recommended", lab.files().recommendedJson().toString()));
     }
     if (oldServer) {
       cli.out(cli.text("cli.lab.old-server", lab.addOldServer(), Lab.OLD_SERVER_PASSWORD));

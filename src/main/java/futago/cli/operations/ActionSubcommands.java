@@ -2,7 +2,7 @@ package futago.cli.operations;
 
 import futago.cli.ask.DifferencesOption;
 import futago.cli.context.Cli;
-import futago.cli.plan.Consent;
+import futago.cli.plan.ConsentOptions;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.operation.Proposal;
@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -45,7 +46,7 @@ public final class ActionSubcommands {
     }
   }
 
-  /// Returns the commands by name, in help order.
+  /// Returns the commands by name.
   public static Map<String, Function<Cli, Object>> all() {
     var all = new LinkedHashMap<String, Function<Cli, Object>>();
     all.put("switchover", cli -> moving(cli, option("--to", "to"), Switchover::new));
@@ -61,8 +62,12 @@ public final class ActionSubcommands {
                 cli,
                 positional("on|off", "on-off", "1", Wanted.class),
                 wanted -> new Maintenance(wanted.equals(Optional.of("on")))));
-    all.put("reconnect", cli -> command(cli, Optional.empty(), _ -> new Reconnect(), Consent::yes));
-    all.put("make-room", cli -> command(cli, Optional.empty(), _ -> new MakeRoom(), Consent::yes));
+    all.put(
+        "reconnect",
+        cli -> command(cli, Optional.empty(), _ -> new Reconnect(), UnaryOperator.identity()));
+    all.put(
+        "make-room",
+        cli -> command(cli, Optional.empty(), _ -> new MakeRoom(), UnaryOperator.identity()));
     all.put("repair", ActionSubcommands::repair);
     all.put(
         "serve-old-data",
@@ -117,7 +122,7 @@ public final class ActionSubcommands {
   /// Builds a command that asks for a yes/no confirmation.
   private static CommandSpec asked(
       Cli cli, ArgSpec argument, Function<Optional<String>, ActionRequest> request) {
-    return command(cli, Optional.of(argument), request, Consent::yes);
+    return command(cli, Optional.of(argument), request, UnaryOperator.identity());
   }
 
   /// Builds a command that is refused while the disks differ, unless the user accepts that.
@@ -128,30 +133,26 @@ public final class ActionSubcommands {
             cli,
             Optional.of(argument),
             request,
-            yes -> Consent.yes(yes).with(Subject.DISK_DIFFERENCES, differences.typed()))
+            given -> given.with(Subject.DISK_DIFFERENCES, differences.typed()))
         .addMixin("differences", CommandSpec.forAnnotatedObject(differences));
   }
 
-  /// @param consent creates the consent from the value of `--yes`
+  /// @param consent adds the command's own confirmations
   private static CommandSpec command(
       Cli cli,
       Optional<ArgSpec> argument,
       Function<Optional<String>, ActionRequest> request,
-      Function<Boolean, Consent> consent) {
+      UnaryOperator<ConsentOptions> consent) {
     var options = new OperationOptions();
-    OptionSpec yes =
-        OptionSpec.builder("-y", "--yes").descriptionKey("yes").type(boolean.class).build();
     Callable<Integer> call =
         () -> {
           try (var runner = new OperationRunner(cli, options)) {
             var action =
                 new ActionOperation(request.apply(argument.flatMap(ActionSubcommands::value)));
-            return runner
-                .showingCommands()
-                .run(action, consent.apply(Boolean.TRUE.equals(yes.getValue())));
+            return runner.showingCommands().run(action, consent.apply(options.consent()));
           }
         };
-    CommandSpec command = with(call, options).addOption(yes);
+    CommandSpec command = with(call, options);
     argument.ifPresent(command::add);
     return command;
   }

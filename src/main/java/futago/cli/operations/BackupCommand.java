@@ -33,7 +33,7 @@ public final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     try (OperationRunner runner = connect(cli, options.file().read(cli), options)) {
-      return runner.run(new BackUp(full), Consent.yes(true));
+      return runner.run(new BackUp(full), Consent.given());
     }
   }
 

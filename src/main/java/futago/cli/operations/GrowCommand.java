@@ -1,14 +1,12 @@
 package futago.cli.operations;
 
 import futago.cli.context.Cli;
-import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.operation.grow.GrowDisk;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /// `futago grow`: extends DRBD and the file system to the space that was added to both disks.
 @Command
@@ -17,11 +15,6 @@ public final class GrowCommand implements Callable<Integer> {
 
   @Mixin private final OperationOptions options = new OperationOptions();
 
-  @Option(
-      names = {"-y", "--yes"},
-      descriptionKey = "yes")
-  private boolean yes;
-
   public GrowCommand(Cli cli) {
     this.cli = cli;
   }
@@ -29,7 +22,7 @@ public final class GrowCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     try (var runner = new OperationRunner(cli, options)) {
-      return runner.run(new GrowDisk(), Consent.yes(yes));
+      return runner.run(new GrowDisk(), options.consent());
     }
   }
 }

@@ -3,11 +3,9 @@ package futago.cli.operations;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.command.Shell;
-import futago.operation.TypedConfirmation.Subject;
 import futago.operation.importing.Import;
 import futago.operation.importing.ImportFindings;
 import futago.operation.importing.ImportRequest;
@@ -82,14 +80,6 @@ public final class ImportCommand implements Callable<Integer> {
   @Option(names = "--writers-stopped", descriptionKey = "import-writers-stopped")
   private boolean writersStopped;
 
-  @Option(names = "--confirm", paramLabel = "CLUSTER", descriptionKey = "restore-confirm")
-  private Optional<String> confirm = Optional.empty();
-
-  @Option(
-      names = {"-y", "--yes"},
-      descriptionKey = "import-yes")
-  private boolean yes;
-
   @Spec private CommandSpec command;
 
   public ImportCommand(Cli cli) {
@@ -117,7 +107,7 @@ public final class ImportCommand implements Callable<Integer> {
     try (var runner = new OperationRunner(cli, options);
         var operation = new Import(request)) {
       try {
-        return runner.run(operation, Consent.yes(yes).with(Subject.CLUSTER, confirm));
+        return runner.run(operation, options.consent());
       } finally {
         if (check && options.json()) {
           printAsJson(operation.findings());

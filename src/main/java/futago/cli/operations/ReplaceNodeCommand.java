@@ -1,14 +1,10 @@
 package futago.cli.operations;
 
 import futago.cli.context.Cli;
-import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
-import futago.operation.TypedConfirmation.Subject;
 import futago.operation.replace.ReplaceNode;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,10 +17,7 @@ public final class ReplaceNodeCommand implements Callable<Integer> {
 
   @Mixin private final OperationOptions options = new OperationOptions();
 
-  @Option(names = "--confirm", paramLabel = "OLD-NODE", descriptionKey = "replace-confirm")
-  private Optional<String> confirm = Optional.empty();
-
-  @Option(names = "--erase", paramLabel = "NODE:DEVICE", descriptionKey = "replace-erase")
+  @Option(names = "--erase", paramLabel = "NODE:DEVICE", hidden = true)
   private List<String> erase = List.of();
 
   public ReplaceNodeCommand(Cli cli) {
@@ -35,8 +28,8 @@ public final class ReplaceNodeCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     try (var runner = new OperationRunner(cli, options)) {
       return runner.run(
-          new ReplaceNode(cli.context().home(), Set.copyOf(erase)),
-          Consent.yes(false).with(Subject.OLD_NODE, confirm));
+          new ReplaceNode(cli.context().home(), options.consent().conflictTokens(erase)),
+          options.consent());
     }
   }
 }

@@ -11,6 +11,7 @@ import futago.cluster.model.Backups;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.Proposal;
+import futago.operation.TypedConfirmation;
 import futago.operation.TypedConfirmation.Subject;
 import futago.operation.backup.DiscardCopy;
 import futago.operation.backup.EraseReplaced;
@@ -77,13 +78,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--erase-replaced", descriptionKey = "restore-erase")
   private boolean erase;
 
-  @Option(names = "--confirm", paramLabel = "CLUSTER", descriptionKey = "restore-confirm")
-  private Optional<String> confirm = Optional.empty();
-
-  @Option(
-      names = "--accept-corruption",
-      paramLabel = "TOKEN",
-      descriptionKey = "restore-accept-corruption")
+  @Option(names = "--accept-corruption", paramLabel = "TOKEN", hidden = true)
   private Optional<String> corruptionToken = Optional.empty();
 
   public RestoreCommand(Cli cli) {
@@ -96,11 +91,8 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<ZonedDateTime> targetTime =
         to.flatMap(typed -> TimestampParser.read(typed, ZonedDateTime.now(cli.context().clock())));
     checkOptions(spec, targetTime);
-    // The command has no --yes, and asks only for typed confirmations.
     Consent consent =
-        Consent.yes(true)
-            .with(Subject.CLUSTER, confirm)
-            .with(Subject.CORRUPT_COPY, corruptionToken);
+        options.consent().withoutQuestion().with(Subject.CORRUPT_COPY, corruptionToken);
     try (OperationRunner runner = BackupCommand.connect(cli, spec, options)) {
       int status = runner.run(operation(spec, new RestorePoint(label, targetTime)), consent);
       boolean isUndecided = everything && !replaceOriginal && !options.dryRun();
@@ -143,11 +135,20 @@ public final class RestoreCommand implements Callable<Integer> {
     if (cluster.status().backups().filter(Backups::readOnly).isEmpty()) {
       return ExitStatus.DONE;
     }
-    if (!rehearse && confirm.isEmpty() && runner.canPrompt() && confirmsReplacement(cluster)) {
-      return runner.run(new ReplaceOriginal(true), Consent.yes(true));
+    if (!rehearse
+        && options.consent().answersFor(Subject.CLUSTER).isEmpty()
+        && runner.canPrompt()
+        && confirmsReplacement(cluster)) {
+      return runner.run(new ReplaceOriginal(true), Consent.given());
     }
-    cli.report(
-        rehearse ? "cli.restore.rehearsed" : "cli.restore.read-only", options.file().typed());
+    if (rehearse) {
+      cli.report(
+          "cli.restore.rehearsed",
+          options.file().typed(),
+          TypedConfirmation.ofRestoredCopy(cluster.spec()).expected());
+    } else {
+      cli.report("cli.restore.read-only", options.file().typed());
+    }
     return ExitStatus.DONE;
   }
 

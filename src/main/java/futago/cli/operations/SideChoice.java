@@ -42,9 +42,10 @@ record SideChoice(
 
   /// Lets the user choose a node and executes the request for it.
   ///
-  /// @param named the node given on the command line
+  /// @param chosen the value of the command's own option for the node
   /// @return the exit status
-  int execute(OperationOptions options, Optional<String> named) throws Exception {
+  int execute(OperationOptions options, Optional<String> chosen) throws Exception {
+    Optional<String> named = namedNode(options, chosen);
     try (var runner = new OperationRunner(cli, options)) {
       ClusterContext cluster = runner.cluster();
       ClusterSpec spec = cluster.spec();
@@ -63,18 +64,30 @@ record SideChoice(
                     .orElse(spec.act().name()));
         return runner.run(
             new Operation.Decided(declined.name(), declined.propose(cluster, status)),
-            Consent.yes(false));
+            options.consent());
       }
       show(runner, new SplitBrainSideReader(spec, cluster.nodes()).read());
       String node = named.isPresent() ? named.get() : ask(names);
-      // A name given as an argument counts as confirmation. A user who was prompted for the name
-      // has not seen the commands yet, so ask again.
+      // A user who was prompted for the name has not seen the commands yet, and `--confirm` does
+      // not
+      // say whether the node keeps or loses its data, so ask again.
       Consent consent =
-          named.isPresent()
-              ? Consent.yes(true)
+          chosen.isPresent() || options.consent().yes()
+              ? Consent.given()
               : (_, _) -> Consent.requireYes(cli, cli.text(questions.confirm(), node));
       return runner.showingCommands().run(actionOn(node), consent);
     }
+  }
+
+  private static Optional<String> namedNode(OperationOptions options, Optional<String> chosen)
+      throws CliFailure {
+    List<String> names =
+        Stream.concat(chosen.stream(), options.consent().texts().stream()).distinct().toList();
+    if (names.size() > 1) {
+      throw new CliFailure(
+          ExitStatus.BAD_INPUT, "cli.operation.two-nodes", String.join(", ", names));
+    }
+    return names.stream().findFirst();
   }
 
   private ActionOperation actionOn(String node) {

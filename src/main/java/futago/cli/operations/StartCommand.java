@@ -1,14 +1,12 @@
 package futago.cli.operations;
 
 import futago.cli.context.Cli;
-import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.operation.power.StartCluster;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /// `futago start`: starts a stopped cluster, and waits for the database.
 @Command
@@ -17,11 +15,6 @@ public final class StartCommand implements Callable<Integer> {
 
   @Mixin private final OperationOptions options = new OperationOptions();
 
-  @Option(
-      names = {"-y", "--yes"},
-      descriptionKey = "yes")
-  private boolean yes;
-
   public StartCommand(Cli cli) {
     this.cli = cli;
   }
@@ -29,7 +22,7 @@ public final class StartCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     try (var runner = new OperationRunner(cli, options)) {
-      return runner.run(new StartCluster(), Consent.yes(yes));
+      return runner.run(new StartCluster(), options.consent());
     }
   }
 }

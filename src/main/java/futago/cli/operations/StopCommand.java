@@ -1,7 +1,6 @@
 package futago.cli.operations;
 
 import futago.cli.context.Cli;
-import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.operation.power.StopCluster;
@@ -20,11 +19,6 @@ public final class StopCommand implements Callable<Integer> {
   @Option(names = "--power-off", descriptionKey = "power-off")
   private boolean powerOff;
 
-  @Option(
-      names = {"-y", "--yes"},
-      descriptionKey = "yes")
-  private boolean yes;
-
   public StopCommand(Cli cli) {
     this.cli = cli;
   }
@@ -32,7 +26,7 @@ public final class StopCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     try (var runner = new OperationRunner(cli, options)) {
-      return runner.run(new StopCluster(powerOff), Consent.yes(yes));
+      return runner.run(new StopCluster(powerOff), options.consent());
     }
   }
 }

@@ -5,7 +5,6 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.cluster.model.ClusterStatus;
@@ -37,11 +36,6 @@ public final class UpdateCommand implements Callable<Integer> {
   @Option(names = "--check", descriptionKey = "update-check")
   private boolean check;
 
-  @Option(
-      names = {"-y", "--yes"},
-      descriptionKey = "yes")
-  private boolean yes;
-
   public UpdateCommand(Cli cli) {
     this.cli = cli;
   }
@@ -53,7 +47,7 @@ public final class UpdateCommand implements Callable<Integer> {
           ? list(runner.cluster())
           : runner.run(
               new RollingUpdate(),
-              Consent.yes(yes).with(Subject.DISK_DIFFERENCES, differences.typed()));
+              options.consent().with(Subject.DISK_DIFFERENCES, differences.typed()));
     }
   }
 

@@ -3,11 +3,9 @@ package futago.cli.operations;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cli.plan.Consent;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.operation.Operation;
-import futago.operation.TypedConfirmation.Subject;
 import futago.operation.upgrade.DeleteKeptData;
 import futago.operation.upgrade.MajorUpgrade;
 import futago.operation.upgrade.MajorUpgrade.Mode;
@@ -48,14 +46,6 @@ public final class UpgradeCommand implements Callable<Integer> {
   @Option(names = "--delete-old-data", descriptionKey = "upgrade-delete")
   private boolean deleteOldData;
 
-  @Option(names = "--confirm", paramLabel = "CLUSTER", descriptionKey = "restore-confirm")
-  private Optional<String> confirm = Optional.empty();
-
-  @Option(
-      names = {"-y", "--yes"},
-      descriptionKey = "yes")
-  private boolean yes;
-
   public UpgradeCommand(Cli cli) {
     this.cli = cli;
   }
@@ -64,7 +54,7 @@ public final class UpgradeCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     Operation operation = system ? systemUpgrade() : majorUpgrade();
     try (var runner = new OperationRunner(cli, options)) {
-      return runner.run(operation, Consent.yes(yes).with(Subject.CLUSTER, confirm));
+      return runner.run(operation, options.consent());
     }
   }
 

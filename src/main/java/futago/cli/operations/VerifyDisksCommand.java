@@ -3,7 +3,7 @@ package futago.cli.operations;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.cli.plan.Consent;
+import futago.cli.plan.ConsentOptions;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.operation.TypedConfirmation.Subject;
@@ -24,7 +24,7 @@ public final class VerifyDisksCommand implements Callable<Integer> {
   @Option(names = "--repair", descriptionKey = "verify-repair")
   private boolean repair;
 
-  @Option(names = "--overwrite", paramLabel = "NODE", descriptionKey = "verify-overwrite")
+  @Option(names = "--overwrite", paramLabel = "NODE", hidden = true)
   private Optional<String> overwrite = Optional.empty();
 
   public VerifyDisksCommand(Cli cli) {
@@ -36,12 +36,10 @@ public final class VerifyDisksCommand implements Callable<Integer> {
     if (overwrite.isPresent() && !repair) {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.verify.overwrite-alone");
     }
+    ConsentOptions consent = options.consent().with(Subject.NODE, overwrite);
+    Optional<String> standby = consent.answersFor(Subject.NODE).stream().findFirst();
     try (var runner = new OperationRunner(cli, options)) {
-      return runner
-          .showingCommands()
-          .run(
-              new VerifyDisks(repair, overwrite),
-              Consent.yes(false).with(Subject.STANDBY_NODE, overwrite));
+      return runner.showingCommands().run(new VerifyDisks(repair, standby), consent);
     }
   }
 }

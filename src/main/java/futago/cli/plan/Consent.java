@@ -4,6 +4,7 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.operation.Proposal;
+import java.util.List;
 import java.util.Map;
 
 /// Obtains the user's confirmation of an operation that has been announced.
@@ -19,10 +20,10 @@ public interface Consent {
     return false;
   }
 
-  /// The consent of a command that has the option `--yes`, which never replaces a typed
-  /// confirmation.
-  static ConsentOptions yes(boolean given) {
-    return new ConsentOptions(given, Map.of());
+  /// The consent for an operation that has been confirmed already, or needs no question. It does
+  /// not cover typed confirmations.
+  static ConsentOptions given() {
+    return new ConsentOptions(true, List.of(), Map.of());
   }
 
   /// Asks a yes/no question. If standard input is no terminal, the command line counts as consent.

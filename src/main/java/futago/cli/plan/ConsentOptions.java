@@ -7,19 +7,45 @@ import futago.operation.Proposal;
 import futago.operation.TypedConfirmation;
 import futago.operation.TypedConfirmation.Subject;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The confirmations that a command line gives. The user is prompted for the others.
 ///
 /// @param yes whether to skip the yes/no question
-/// @param answers the values of the options that replace typed confirmations
-public record ConsentOptions(boolean yes, Map<Subject, String> answers) implements Consent {
+/// @param texts the values of `--confirm`
+/// @param answers the values of the older options, each of which confirms one subject
+public record ConsentOptions(boolean yes, List<String> texts, Map<Subject, String> answers)
+    implements Consent {
   /// Adds the value of the option that confirms a subject, if it was given.
   public ConsentOptions with(Subject subject, Optional<String> value) {
     var all = new HashMap<>(answers);
     value.ifPresent(text -> all.put(subject, text));
-    return new ConsentOptions(yes, Map.copyOf(all));
+    return new ConsentOptions(yes, texts, Map.copyOf(all));
+  }
+
+  /// Returns the consent of a command that asks only for typed confirmations.
+  public ConsentOptions withoutQuestion() {
+    return new ConsentOptions(true, texts, answers);
+  }
+
+  /// Returns the values that are meant for a subject, whether or not they are correct.
+  public List<String> answersFor(Subject subject) {
+    return answers.containsKey(subject)
+        ? List.of(answers.get(subject))
+        : texts.stream().filter(subject::fits).toList();
+  }
+
+  /// Returns the confirmed conflicts.
+  ///
+  /// @param erased the values of `--erase`
+  public Set<String> conflictTokens(List<String> erased) {
+    return Stream.concat(erased.stream(), answersFor(Subject.CONFLICT).stream())
+        .collect(Collectors.toSet());
   }
 
   @Override
@@ -35,37 +61,29 @@ public record ConsentOptions(boolean yes, Map<Subject, String> answers) implemen
   /// With `--yes`, there is no prompt for an override.
   @Override
   public boolean mightOverride(boolean canPrompt) {
-    return answers.containsKey(Subject.DISK_DIFFERENCES) || (canPrompt && !yes);
+    return !answersFor(Subject.DISK_DIFFERENCES).isEmpty() || (canPrompt && !yes);
   }
 
-  /// Requires the text of a confirmation, and prompts for it unless an option has given it.
+  /// Requires the text of a confirmation. A wrong value on the command line is refused without a
+  /// prompt, because the command might be aimed at the wrong cluster.
   public void require(Cli cli, TypedConfirmation confirmation) throws CliFailure {
-    String question = cli.texts().format(confirmation.question()) + " ";
-    Subject subject = confirmation.subject();
-    Optional<String> answer =
-        Optional.ofNullable(answers.get(subject))
-            .or(() -> cli.context().prompter().flatMap(prompter -> prompter.line(question)));
-    if (answer.filter(confirmation::accepts).isPresent()) {
+    List<String> given = answersFor(confirmation.subject());
+    if (given.isEmpty()) {
+      String question = cli.texts().format(confirmation.question()) + " ";
+      given =
+          cli.context().prompter().flatMap(prompter -> prompter.line(question)).stream().toList();
+    }
+    if (given.stream().anyMatch(confirmation::accepts)) {
       return;
     }
     String expected = confirmation.expected();
-    if (subject == Subject.CORRUPT_COPY) {
+    if (confirmation.subject() == Subject.CORRUPT_COPY) {
       // The restore that produced the copy has failed, and nothing has made up for that.
       throw new CliFailure(ExitStatus.FAILED, "backups.corrupt-copy.unconfirmed", expected);
     }
-    throw answer.isEmpty()
-        ? new CliFailure(
-            ExitStatus.REFUSED, "cli.operation.unconfirmed", optionFor(subject), expected)
-        : new CliFailure(ExitStatus.REFUSED, "cli.operation.mistyped", expected);
-  }
-
-  private static String optionFor(Subject subject) {
-    return switch (subject) {
-      case CLUSTER, OLD_NODE -> "--confirm";
-      case STANDBY_NODE -> "--overwrite";
-      case DISK_DIFFERENCES -> "--accept-differences";
-      case CORRUPT_COPY -> "--accept-corruption";
-      case CONFLICT -> "--erase";
-    };
+    throw new CliFailure(
+        ExitStatus.REFUSED,
+        given.isEmpty() ? "cli.operation.unconfirmed" : "cli.operation.mistyped",
+        expected);
   }
 }

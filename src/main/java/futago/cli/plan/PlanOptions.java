@@ -29,6 +29,8 @@ public class PlanOptions {
       descriptionKey = "verbose")
   private boolean verbose;
 
+  @Mixin private final ConfirmOptions confirmations = new ConfirmOptions();
+
   @Mixin LockOption lock = new LockOption();
   @Mixin final FullScriptOption fullScripts = new FullScriptOption();
 
@@ -63,6 +65,11 @@ public class PlanOptions {
   /// Returns the argument `cluster.json`.
   public final SpecFile file() {
     return file;
+  }
+
+  /// Returns what `--yes` and `--confirm` have confirmed.
+  public final ConsentOptions consent() {
+    return confirmations.consent();
   }
 
   /// Whether `--accept-host-keys` was given.

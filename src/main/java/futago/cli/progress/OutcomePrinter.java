@@ -29,7 +29,7 @@ public final class OutcomePrinter {
   ///
   /// @param outcome the outcome
   /// @param journal the run's journal file, if it has one
-  /// @param resumeCommand the command line that resumes the run, without `--erase` options
+  /// @param resumeCommand the command line that resumes the run, without `--confirm` options
   public void print(RunOutcome outcome, Optional<Path> journal, String resumeCommand) {
     out.println();
     switch (outcome) {
@@ -42,9 +42,9 @@ public final class OutcomePrinter {
       case RunOutcome.Refused refused -> {
         out.println(phrases.style().warning(phrases.format("cli.outcome.refused")));
         refused.refusals().forEach(this::refusal);
-        String eraseOptions = eraseOptions(refused);
-        if (!eraseOptions.isEmpty()) {
-          line("cli.outcome.erase", resumeCommand + eraseOptions);
+        String confirmOptions = confirmOptions(refused);
+        if (!confirmOptions.isEmpty()) {
+          line("cli.outcome.erase", resumeCommand + confirmOptions);
         }
         journal.ifPresent(file -> line("cli.outcome.journal", file));
       }
@@ -113,13 +113,13 @@ public final class OutcomePrinter {
                 phrases.runText().conflict(refusal.node(), refusal.conflict())));
   }
 
-  /// Returns the `--erase` options that override the conflicts. Locks and split-brain sides are
+  /// Returns the `--confirm` options that override the conflicts. Locks and split-brain sides are
   /// skipped, because the user only has to wait or choose, as are conflicts whose message already
   /// has the remedy.
-  private static String eraseOptions(RunOutcome.Refused refused) {
+  private static String confirmOptions(RunOutcome.Refused refused) {
     return refused.refusals().stream()
         .filter(refusal -> !isLock(refusal) && !refusal.conflict().isSide())
-        .map(refusal -> " --erase " + refusal.conflict().subject())
+        .map(refusal -> " --confirm " + refusal.conflict().subject())
         .distinct()
         .collect(Collectors.joining());
   }

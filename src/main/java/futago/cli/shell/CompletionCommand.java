@@ -57,7 +57,9 @@ public final class CompletionCommand implements Callable<Integer> {
             list(path, command.getSubcommands().keySet().stream()),
             list(
                 path + " -",
-                command.getCommandSpec().options().stream().map(OptionSpec::longestName))),
+                command.getCommandSpec().options().stream()
+                    .filter(option -> !option.hidden())
+                    .map(OptionSpec::longestName))),
         command.getSubcommands().values().stream().flatMap(CompletionCommand::lists));
   }
 

@@ -2,6 +2,7 @@ package futago.cluster.model;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import futago.local.FutagoVersion;
 import futago.platform.OsRelease;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.Optional;
 /// @param drbdSurvey suspended I/O and further DRBD devices
 /// @param resources what runs on the node according to its own Pacemaker
 /// @param system its operating system, if it could be detected
+/// @param futagoVersion the Futago that has configured it, if that is known
 public record NodeReport(
     String node,
     boolean answered,
@@ -34,7 +36,8 @@ public record NodeReport(
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<HealthReport> health,
     DrbdSurvey drbdSurvey,
     @JsonIgnore List<ClusterResource.Primitive> resources,
-    @JsonIgnore Optional<OsRelease> system) {
+    @JsonIgnore Optional<OsRelease> system,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FutagoVersion> futagoVersion) {
   public NodeReport {
     links = List.copyOf(links);
     resources = List.copyOf(resources);
@@ -94,6 +97,7 @@ public record NodeReport(
         Optional.empty(),
         DrbdSurvey.NONE,
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 }

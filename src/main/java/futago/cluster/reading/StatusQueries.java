@@ -12,6 +12,7 @@ import futago.command.Probe;
 import futago.platform.Detection;
 import futago.platform.OsRelease;
 import futago.platform.Platform;
+import futago.platform.program.VersionRecord;
 import futago.remote.NodeLock;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
@@ -89,7 +90,7 @@ final class StatusQueries {
   List<Probe> allProbes() {
     return Stream.of(
             Stream.of(XML, TEXT_WITH_ATTRIBUTES, CONSTRAINTS, NodeLock.HELD),
-            Stream.of(HealthStatusQuery.STATUS, HealthStatusQuery.UNIT),
+            Stream.of(HealthStatusQuery.STATUS, HealthStatusQuery.UNIT, VersionRecord.PROBE),
             Stream.of(ConfiguredResources.PROBE, MAINTENANCE, dataDisk, GuardStatusQuery.PROBE),
             drbd.allProbes().stream(),
             links.stream(),
@@ -120,7 +121,8 @@ final class StatusQueries {
                 NodeLock.HELD,
                 dataDisk,
                 GuardStatusQuery.PROBE,
-                HealthStatusQuery.UNIT)
+                HealthStatusQuery.UNIT,
+                VersionRecord.PROBE)
             : Stream.of(CONSTRAINTS, NodeLock.HELD, ConfiguredResources.PROBE, MAINTENANCE);
     return Stream.of(pacemaker, drbd.detailProbes().stream(), links.stream(), witness.stream())
         .flatMap(each -> each)
@@ -220,7 +222,8 @@ final class StatusQueries {
                 .flatMap(PacemakerView::primitives)
                 .filter(resource -> resource.nodes().contains(facts.node()))
                 .toList(),
-            known.flatMap(Capabilities::system).or(() -> system(facts))),
+            known.flatMap(Capabilities::system).or(() -> system(facts)),
+            VersionRecord.of(facts)),
         view,
         configured(facts).address(view.map(PacemakerView::service).orElse(Service.OURS).address()),
         drbd.generations(facts),

@@ -1,5 +1,6 @@
 package futago.operation.action;
 
+import futago.cluster.health.VersionNotice;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeCondition;
 import futago.engine.Guard;
@@ -16,25 +17,28 @@ public final class ActionGuards {
   /// Returns why an action would be refused in this status; empty if it is possible or unnecessary.
   /// The caller must also consider the {@link DiskDifferences}, which the user can accept.
   public static Optional<Proposal.Refused> refusal(
-      ClusterSpec spec, ActionRequest request, ClusterStatus status) {
-    try {
-      Planner.plan(spec, request, status);
-      return Optional.empty();
-    } catch (ActionRefusedException e) {
-      return e.refusal();
-    }
+      ClusterContext cluster, ActionRequest request, ClusterStatus status) {
+    return new ActionOperation(request).propose(cluster, status) instanceof Proposal.Refused refused
+        ? Optional.of(refused)
+        : Optional.empty();
+  }
+
+  /// Returns why the database could not switch over to the target, or by default to the standby.
+  public static Optional<Proposal.Refused> againstSwitchover(
+      ClusterSpec spec, Optional<String> target, ClusterStatus status) {
+    return new Preconditions(spec, status).checkSwitchover(target);
   }
 
   /// Returns why no node is running the whole resource group under Pacemaker's control.
   public static Optional<Proposal.Refused> withoutActiveNode(
       ClusterSpec spec, ClusterStatus status) {
     var preconditions = new Preconditions(spec, status);
-    try {
-      preconditions.requireActiveNode(preconditions.requireRunning());
-      return Optional.empty();
-    } catch (ActionRefusedException e) {
-      return e.refusal();
-    }
+    return preconditions.checkRunning().or(preconditions::checkActiveNode);
+  }
+
+  /// Returns a refusal if a later Futago has configured the nodes.
+  public static Optional<Proposal.Refused> againstDowngrade(ClusterStatus status) {
+    return VersionNotice.ofNewerCluster(status).map(why -> new Proposal.Refused(why, false));
   }
 
   /// Whether Pacemaker can be expected to run the database soon, for example during a failover.
@@ -62,7 +66,6 @@ public final class ActionGuards {
       ClusterContext cluster, ActionRequest request, DiskDifferences accepted, Duration timeout) {
     return cluster.refusingGuard(
         timeout,
-        status ->
-            refusal(cluster.spec(), request, status).or(() -> accepted.refusalIfExceeded(status)));
+        status -> refusal(cluster, request, status).or(() -> accepted.refusalIfExceeded(status)));
   }
 }

@@ -26,41 +26,37 @@ import java.util.function.Predicate;
 
 /// Checks the postconditions of an action against the cluster status, because successful commands
 /// alone do not prove that it worked.
-final class ActionVerdict {
-  private ActionVerdict() {}
-
+///
+/// @param groupWillBeOn the node that must be active afterward; empty if any will do
+record ActionVerdict(ActionRequest request, Optional<String> groupWillBeOn) {
   /// Returns the unmet postcondition, or empty if the action had its intended effect.
-  static Optional<Finding> unmetPostcondition(PlannedAction plan, ClusterStatus after) {
-    return switch (plan.request()) {
+  Optional<Finding> unmetPostcondition(ClusterStatus after) {
+    return switch (request) {
       case Reconnect _ -> checkConnected(after);
       case Repair repair ->
           checkRepaired(repair, after)
-              .or(() -> elsewhere(plan, after))
+              .or(() -> elsewhere(after))
               .or(() -> unless(!isDownUnintentionally(after), "cluster.failed.repaired-but-down"));
-      case Switchover _, ServeOldData _, MakeRoom _ -> unless(plan, after, _ -> true, "");
+      case Switchover _, ServeOldData _, MakeRoom _ -> unless(after, _ -> true, "");
       case Standby standby ->
           unless(
-              plan,
               after,
               view -> view.primitives().noneMatch(each -> each.nodes().contains(standby.node())),
               "cluster.failed.still-running",
               standby.node());
       case Online online ->
           unless(
-              plan,
               after,
               view -> view.node(online.node()).filter(node -> !node.standby()).isPresent(),
               "cluster.failed.still-standby",
               online.node());
       case Cleanup _ ->
           unless(
-              plan,
               after,
               view -> view.failedActions().isEmpty() && after.groupOn().isPresent(),
               "cluster.failed.not-clean");
       case Maintenance maintenance ->
           unless(
-              plan,
               after,
               view -> view.maintenanceMode() == maintenance.on(),
               maintenance.on()
@@ -70,13 +66,13 @@ final class ActionVerdict {
   }
 
   /// Whether Pacemaker, and not the action's own commands, is to start the database.
-  static boolean leavesStartToPacemaker(PlannedAction plan) {
-    return plan.request() instanceof Repair && plan.groupWillBeOn().isEmpty();
+  boolean leavesStartToPacemaker() {
+    return request instanceof Repair && groupWillBeOn.isEmpty();
   }
 
   /// Whether the action has done its part, and Pacemaker might still start the database.
-  static boolean isStartPending(PlannedAction plan, ClusterStatus after) {
-    return leavesStartToPacemaker(plan)
+  boolean isStartPending(ClusterStatus after) {
+    return leavesStartToPacemaker()
         && checkConnected(after).isEmpty()
         && isDownUnintentionally(after)
         && after.pacemaker().filter(Preconditions::mayBeStarting).isPresent();
@@ -104,11 +100,11 @@ final class ActionVerdict {
   }
 
   /// Present if the action should have left a working database, but clients cannot write.
-  static Optional<Finding> clientFailure(PlannedAction plan, ClusterStatus after) {
+  Optional<Finding> clientFailure(ClusterStatus after) {
     boolean promisesDatabase =
-        switch (plan.request()) {
+        switch (request) {
           case Switchover _, ServeOldData _, MakeRoom _, Cleanup _, Repair _ -> true;
-          case Standby _ -> plan.groupWillBeOn().isPresent();
+          case Standby _ -> groupWillBeOn.isPresent();
           case Online _, Maintenance _, Reconnect _ -> false;
         };
     return ClientFindings.ofAccess(after)
@@ -117,20 +113,15 @@ final class ActionVerdict {
   }
 
   /// Checks a postcondition that needs Pacemaker's view, and fails if that view is unavailable.
-  private static Optional<Finding> unless(
-      PlannedAction plan,
-      ClusterStatus after,
-      Predicate<PacemakerView> fine,
-      String key,
-      Object... arguments) {
+  private Optional<Finding> unless(
+      ClusterStatus after, Predicate<PacemakerView> fine, String key, Object... arguments) {
     return after.pacemaker().isEmpty()
         ? Optional.of(Finding.of("cluster.failed.unseen"))
-        : elsewhere(plan, after)
-            .or(() -> unless(fine.test(after.pacemaker().get()), key, arguments));
+        : elsewhere(after).or(() -> unless(fine.test(after.pacemaker().get()), key, arguments));
   }
 
-  private static Optional<Finding> elsewhere(PlannedAction plan, ClusterStatus after) {
-    return plan.groupWillBeOn()
+  private Optional<Finding> elsewhere(ClusterStatus after) {
+    return groupWillBeOn
         .filter(node -> !after.groupOn().equals(Optional.of(node)))
         .map(node -> Finding.of("cluster.failed.group-elsewhere", node));
   }
@@ -170,7 +161,7 @@ final class ActionVerdict {
   }
 
   /// Returns a summary of what was done and where the database now runs.
-  static Message summary(ActionRequest request, ClusterStatus after) {
+  Message summary(ClusterStatus after) {
     Message where = ClusterHealth.of(after).where();
     return switch (request) {
       case Switchover _ -> Message.of("cluster.done.switchover", where);

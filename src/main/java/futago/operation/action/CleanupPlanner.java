@@ -12,8 +12,8 @@ import futago.cluster.model.Service;
 import futago.command.Action;
 import futago.command.OnlyIf;
 import futago.command.Run;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest.Cleanup;
-import futago.operation.action.PlannedAction.Work;
 import futago.platform.ClusterShell;
 import futago.platform.ManualCommands;
 import futago.text.Message;
@@ -24,14 +24,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Plans a cleanup, which clears failures and removes leftover constraints.
-record CleanupPlanner(ClusterStatus status, Preconditions preconditions, ActionCommands commands) {
+record CleanupPlanner(
+    ClusterStatus status, Preconditions preconditions, ActionCommands commands, ActionSteps steps) {
   /// The cluster property that `move-group.sh` sets for the duration of a move.
   private static final String MOVE_PROPERTY = "futago-move";
 
-  PlannedAction cleanup(Cleanup request) throws ActionRefusedException {
-    PacemakerView view = preconditions.requireRunning();
+  Proposal cleanup(Cleanup request) {
+    Optional<Proposal.Refused> refusal = preconditions.checkRunning();
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
+    PacemakerView view = preconditions.view();
     if (request.resource().isPresent() && !names(view).contains(request.resource().get())) {
-      throw new ActionRefusedException(
+      return Proposal.refused(
           "cluster.refused.unknown-resource",
           request.resource().get(),
           String.join(", ", names(view)));
@@ -61,12 +66,12 @@ record CleanupPlanner(ClusterStatus status, Preconditions preconditions, ActionC
   /// Plans a reprobe, because Pacemaker can believe that a dead resource is running. Futago does
   /// not know what depends on the resources of a cluster that it did not build, and leaves them
   /// alone while clients are served.
-  private PlannedAction reprobe(Cleanup request, PacemakerView view) throws ActionRefusedException {
+  private Proposal reprobe(Cleanup request, PacemakerView view) {
     Service service = view.service();
     String resource = service.group().isEmpty() ? service.database() : service.group();
     boolean wanted = service.builtByFutago() || status.clientAccess().isFailing();
     if (!wanted || view.primitives(service.database()).findAny().isEmpty()) {
-      throw ActionRefusedException.unnecessary(Message.of("cluster.nothing.to-clean"));
+      return new Proposal.NothingToDo(Message.of("cluster.nothing.to-clean"));
     }
     return plan(
         request,
@@ -76,8 +81,7 @@ record CleanupPlanner(ClusterStatus status, Preconditions preconditions, ActionC
   }
 
   /// Completes the plan. A cleanup of all resources also ends an interrupted switchover.
-  private PlannedAction plan(
-      Cleanup request, PacemakerView view, Message effect, List<Action> cleanup) {
+  private Proposal plan(Cleanup request, PacemakerView view, Message effect, List<Action> cleanup) {
     String group = view.service().group();
     boolean isConstrained =
         view.leftBehind().stream().anyMatch(constraint -> constraint.resource().equals(group));
@@ -90,11 +94,8 @@ record CleanupPlanner(ClusterStatus status, Preconditions preconditions, ActionC
     }
     actions.addAll(cleanup);
     actions.add(commands.shell().waitUntilIdle());
-    return new PlannedAction(
-        request,
-        expected,
-        List.of(new Work("cleanup", view.seenFrom(), actions)),
-        Optional.empty());
+    steps.add("cleanup", view.seenFrom(), actions);
+    return steps.propose(expected, Optional.empty());
   }
 
   /// Removes the constraints of a move whose node failed before it could remove them. An

@@ -4,16 +4,14 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.DrbdDisk;
+import futago.cluster.model.DrbdFenceConstraint;
 import futago.cluster.model.DrbdRole;
 import futago.cluster.model.Finding;
-import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeReport;
-import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.command.Action;
-import futago.operation.action.ActionRequest.Reconnect;
+import futago.operation.Proposal;
 import futago.operation.action.ActionRequest.Repair;
-import futago.operation.action.PlannedAction.Work;
 import futago.platform.program.RollbackProgram;
 import futago.spec.NodeSpec;
 import futago.text.Message;
@@ -23,128 +21,122 @@ import java.util.Optional;
 
 /// Plans the DRBD requests: reconnect and split-brain repair. Both also work while Pacemaker is
 /// stopped.
-record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionCommands commands) {
+record DrbdPlanner(
+    ClusterStatus status, Preconditions preconditions, ActionCommands commands, ActionSteps steps) {
   /// The exit status of `drbdadm` if the kernel rejects a request, such as "unknown connection".
   private static final int REJECTED_BY_KERNEL = 10;
 
-  PlannedAction reconnect(Reconnect request) throws ActionRefusedException {
+  Proposal reconnect() {
     if (status.splitBrain()) {
-      throw new ActionRefusedException("cluster.refused.reconnect-split-brain");
+      return Proposal.refused("cluster.refused.reconnect-split-brain");
     }
     List<NodeReport> up = status.nodes().stream().filter(each -> each.drbd().isPresent()).toList();
     if (up.isEmpty()) {
-      throw new ActionRefusedException("cluster.refused.drbd-down", status.drbdResource());
+      return Proposal.refused("cluster.refused.drbd-down", status.drbdResource());
     }
     if (up.stream().anyMatch(each -> device(each).connection().established())) {
-      throw ActionRefusedException.unnecessary(Message.of("cluster.nothing.connected"));
+      return new Proposal.NothingToDo(Message.of("cluster.nothing.connected"));
     }
     List<String> standAlone =
         up.stream().filter(DrbdPlanner::standsAlone).map(NodeReport::node).toList();
     if (standAlone.isEmpty()) {
-      throw new ActionRefusedException(
+      return Proposal.refused(
           "cluster.refused.waiting", device(up.getFirst()).connection().toString());
     }
-    var work = new ArrayList<Work>();
+
     for (String node : standAlone) {
       List<Action> here = new ArrayList<>(List.of(commands.drbdadm("connect")));
       // Wait for the connection only if DRBD is up on both nodes.
       if (node.equals(standAlone.getLast()) && up.size() == 2) {
         here.add(commands.connected());
       }
-      work.add(new Work("reconnect", node, here));
+      steps.add("reconnect", node, here);
     }
-    return new PlannedAction(
-        request,
-        Message.of("cluster.expect.reconnect", String.join(", ", standAlone)),
-        work,
-        status.groupOn());
+    return steps.propose(
+        Message.of("cluster.expect.reconnect", String.join(", ", standAlone)), status.groupOn());
   }
 
-  PlannedAction repair(Repair request) throws ActionRefusedException {
+  Proposal repair(Repair request) {
     String victim = request.victim();
     String survivor = preconditions.peerOf(victim);
-    DrbdDevice lost = known(victim);
-    DrbdDevice kept = known(survivor);
+    Optional<Proposal.Refused> unknown =
+        preconditions
+            .checkKnown(victim)
+            .or(() -> checkDevice(victim))
+            .or(() -> checkDevice(survivor));
+    if (unknown.isPresent()) {
+      return unknown.get();
+    }
+    DrbdDevice lost = device(status.report(victim).orElseThrow());
+    DrbdDevice kept = device(status.report(survivor).orElseThrow());
     if (!status.splitBrain()) {
-      throw ActionRefusedException.unnecessary(Message.of("cluster.nothing.no-split-brain"));
+      return new Proposal.NothingToDo(Message.of("cluster.nothing.no-split-brain"));
     }
     if (status.partitioned()) {
-      throw new ActionRefusedException("cluster.refused.partitioned");
+      return Proposal.refused("cluster.refused.partitioned");
     }
     if (request.save() && !status.isManagedWithCorosync()) {
-      throw new ActionRefusedException("cluster.refused.save", victim);
+      return Proposal.refused("cluster.refused.save", victim);
     }
     // In a rollback conflict, the older copy is Outdated until the owner chooses it.
     boolean revives = status.hasRollbackConflict() && kept.disk() == DrbdDisk.OUTDATED;
     if (!kept.disk().canBeSyncSource() && !revives) {
-      throw new ActionRefusedException(
-          "cluster.refused.survivor", survivor, kept.disk().toString());
+      return Proposal.refused("cluster.refused.survivor", survivor, kept.disk().toString());
     }
     if (status.groupOn().isEmpty()
         && status.nodes().stream().allMatch(NodeReport::isPrimary)
         && status.currentView().filter(view -> !view.maintenanceMode()).isPresent()) {
-      throw ActionRefusedException.of(Finding.of("cluster.refused.merging"), true);
+      return new Proposal.Refused(Finding.of("cluster.refused.merging"), true);
     }
     // Do not wait if the database is permanently down: the repair might be what lets it start.
-    if (lost.role() == DrbdRole.PRIMARY) {
-      preconditions.requireSettled();
-    }
+    Optional<Proposal.Refused> unsettled =
+        lost.role() == DrbdRole.PRIMARY ? preconditions.checkSettled() : Optional.empty();
     boolean moves = runsOn(victim);
-    if (moves || !status.service().hasDatabase()) {
-      preconditions.requireMovable();
-    }
-    var work = new ArrayList<Work>();
-    for (PacemakerView view : status.pacemaker().stream().toList()) {
-      // Lift a DRBD fencing constraint that favors the victim. Before a move, only remove it,
-      // because reversing it would itself cause a move. Once the survivor is promoted, DRBD's
-      // fence-peer handler bans the victim from promotion.
-      view.fence()
-          .filter(fence -> fence.newestOn().equals(victim))
-          .map(
-              fence ->
-                  moves ? fence.remove() : commands.singleNode().allowPromotionOnlyOn(survivor))
-          .ifPresent(lift -> work.add(new Work("unfence", view.seenFrom(), List.of(lift))));
-    }
-    if (!moves && !work.isEmpty() && !status.service().builtByFutago()) {
-      throw preconditions.foreignClusterRefusal();
+    Optional<Proposal.Refused> refusal =
+        unsettled.or(() -> moves ? checkMove(victim, survivor) : checkRepairInPlace(victim));
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     if (revives) {
-      work.addFirst(new Work("keep", survivor, List.of(RollbackProgram.keepCopy())));
+      steps.add("keep", survivor, List.of(RollbackProgram.keepCopy()));
     }
+    // Lift a DRBD fencing constraint that favors the victim. Before a move, only remove it,
+    // because reversing it would itself cause a move. Once the survivor is promoted, DRBD's
+    // fence-peer handler bans the victim from promotion.
+    fenceFavoring(victim)
+        .map(fence -> moves ? fence.remove() : commands.singleNode().allowPromotionOnlyOn(survivor))
+        .ifPresent(lift -> steps.add("unfence", preconditions.view().seenFrom(), List.of(lift)));
     if (moves) {
-      requireMovable(victim, survivor);
-      work.add(new Work("move", victim, List.of(commands.move(status.service(), survivor))));
+      steps
+          .add("move", victim, List.of(commands.move(status.service(), survivor)))
+          .readBy(new MoveOutput(survivor));
     }
-    work.addAll(discard(request, lost, survivor));
-    work.add(new Work("resync", survivor, accept(kept)));
+    addDiscard(request, lost, survivor);
+    steps.add("resync", survivor, accept(kept));
     Message expectation =
         Message.of(
             moves ? "cluster.expect.repair-moves" : "cluster.expect.repair", victim, survivor);
-    return new PlannedAction(
-        request,
+    return steps.propose(
         request.save()
             ? Message.of("cluster.expect.save", victim, SaveProgram.DIRECTORY, expectation)
             : expectation,
-        work,
         moves ? Optional.of(survivor) : status.groupOn());
   }
 
-  private DrbdDevice known(String node) throws ActionRefusedException {
+  private Optional<Proposal.Refused> checkDevice(String node) {
     NodeReport report = status.report(node).orElseThrow();
-    if (report.drbd().isEmpty()) {
-      throw report
-          .trouble()
-          .map(ActionRefusedException::new)
-          .orElseGet(() -> new ActionRefusedException("cluster.refused.drbd-unseen", node));
+    if (report.drbd().isPresent()) {
+      return Optional.empty();
     }
-    return device(report);
+    Finding why = report.trouble().orElse(Finding.of("cluster.refused.drbd-unseen", node));
+    return Optional.of(new Proposal.Refused(why, false));
   }
 
-  /// Returns the commands that discard the victim's changes. DRBD refuses to discard the data of a
+  /// Adds the steps that discard the victim's changes. DRBD refuses to discard the data of a
   /// Primary or to demote a mounted device, so nothing is lost if the database has started there in
   /// the meantime.
-  private List<Work> discard(Repair request, DrbdDevice victim, String survivor) {
-    var work = new ArrayList<Work>();
+  private void addDiscard(Repair request, DrbdDevice victim, String survivor) {
+
     var here = new ArrayList<Action>();
     if (victim.connection() != DrbdConnection.STAND_ALONE) {
       // Soon after the network returns, DRBD detects the split brain and disconnects by itself. If
@@ -160,8 +152,8 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
               .orElseThrow();
       var program = new SaveProgram(commands.spec(), commands.programs(), node);
       here.add(program.save());
-      work.add(new Work("save", request.victim(), here));
-      work.add(new Work("receive", survivor, List.of(program.receive())));
+      steps.add("save", request.victim(), here);
+      steps.add("receive", survivor, List.of(program.receive()));
       here = new ArrayList<>(List.of(program.confirm()));
     }
     if (status.hasRollbackConflict()) {
@@ -171,8 +163,7 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     } else {
       here.add(commands.drbdadm("connect", "--discard-my-data"));
     }
-    work.add(new Work("discard", request.victim(), here));
-    return work;
+    steps.add("discard", request.victim(), here);
   }
 
   private List<Action> accept(DrbdDevice survivor) {
@@ -189,19 +180,38 @@ record DrbdPlanner(ClusterStatus status, Preconditions preconditions, ActionComm
     return here;
   }
 
-  /// Refuses unless the database can move from the victim to the survivor.
-  private void requireMovable(String victim, String survivor) throws ActionRefusedException {
-    PacemakerView view = preconditions.requireQuorate();
-    if (!preconditions.requireActiveNode(view).equals(victim)) {
+  private Optional<DrbdFenceConstraint> fenceFavoring(String node) {
+    return status
+        .pacemaker()
+        .flatMap(PacemakerView::fence)
+        .filter(fence -> fence.newestOn().equals(node));
+  }
+
+  /// Futago cannot reverse the fencing constraint of a cluster that it did not build.
+  private Optional<Proposal.Refused> checkRepairInPlace(String victim) {
+    if (fenceFavoring(victim).isPresent() && !status.service().builtByFutago()) {
+      return Optional.of(preconditions.foreignClusterRefusal());
+    }
+    return status.service().hasDatabase() ? Optional.empty() : preconditions.checkMovable();
+  }
+
+  /// Checks that the database can move from the victim to the survivor.
+  private Optional<Proposal.Refused> checkMove(String victim, String survivor) {
+    Optional<Proposal.Refused> refusal =
+        preconditions
+            .checkMovable()
+            .or(preconditions::checkQuorate)
+            .or(preconditions::checkActiveNode);
+    if (refusal.isPresent()) {
+      return refusal;
+    }
+    if (!status.groupOn().orElseThrow().equals(victim)) {
       // The group moved between the status replies of the two nodes.
-      throw ActionRefusedException.of(
-          Finding.of("cluster.refused.group-not-running", view.service().group()), true);
+      return Optional.of(
+          new Proposal.Refused(
+              Finding.of("cluster.refused.group-not-running", status.service().group()), true));
     }
-    NodeState node = preconditions.node(view, survivor);
-    if (node.condition() != NodeCondition.ONLINE) {
-      throw new ActionRefusedException(
-          "cluster.refused.not-online", survivor, node.condition().label());
-    }
+    return preconditions.checkOnline(survivor);
   }
 
   /// Whether any resource of the database group runs on the node.

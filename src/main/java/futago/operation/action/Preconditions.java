@@ -15,6 +15,7 @@ import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.model.Service;
+import futago.operation.Proposal;
 import futago.platform.ManualCommands;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
@@ -23,82 +24,116 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The precondition checks for cluster actions. A failed check throws {@link
-/// ActionRefusedException}.
+/// The preconditions of the cluster actions. Each check returns a refusal, or empty if it passes.
 record Preconditions(ClusterSpec spec, ClusterStatus status) {
-  /// Requires that Pacemaker is running and has elected a DC.
-  PacemakerView requireRunning() throws ActionRefusedException {
-    PacemakerView view =
-        status
-            .pacemaker()
-            .orElseThrow(
-                () ->
-                    new ActionRefusedException(
-                        "cluster.refused.not-running",
-                        ManualCommands.of(status.platform()).start()));
-    if (view.dc().isEmpty()) {
-      throw ActionRefusedException.of(Finding.of("cluster.refused.no-dc"), true);
-    }
-    return view;
+  /// Returns Pacemaker's view, after [#checkRunning] has passed.
+  PacemakerView view() {
+    return status.pacemaker().orElseThrow();
   }
 
-  /// Requires that Pacemaker is running, has quorum and is not in maintenance mode.
-  PacemakerView requireQuorate() throws ActionRefusedException {
-    PacemakerView view = requireRunning();
-    if (!view.quorum()) {
-      throw new ActionRefusedException("cluster.refused.no-quorum", view.seenFrom());
-    }
-    return requireManaging();
+  /// Returns the state of a node, after [#checkMember] has passed.
+  NodeState node(String name) {
+    return view().node(name).orElseThrow();
   }
 
-  /// Requires that Pacemaker is running and not in maintenance mode. Quorum is not required.
-  PacemakerView requireManaging() throws ActionRefusedException {
-    PacemakerView view = requireRunning();
-    if (view.maintenanceMode()) {
-      throw new ActionRefusedException("cluster.refused.maintenance-mode");
-    }
-    return view;
+  String peerOf(String name) {
+    return names().stream().filter(other -> !other.equals(name)).findFirst().orElseThrow();
   }
 
-  /// Returns the state of a node, which must be a cluster member.
-  NodeState node(PacemakerView view, String name) throws ActionRefusedException {
-    peerOf(name);
-    return view.node(name)
-        .orElseThrow(
+  private List<String> names() {
+    return spec.nodes().stream().map(NodeSpec::name).toList();
+  }
+
+  private static Optional<Proposal.Refused> unless(boolean holds, Proposal.Refused refusal) {
+    return holds ? Optional.empty() : Optional.of(refusal);
+  }
+
+  /// Checks that the spec has the node.
+  Optional<Proposal.Refused> checkKnown(String name) {
+    return unless(
+        names().contains(name),
+        Proposal.refused("cluster.refused.unknown-node", name, String.join(", ", names())));
+  }
+
+  /// Checks that Pacemaker is running and has elected a DC.
+  Optional<Proposal.Refused> checkRunning() {
+    if (status.pacemaker().isEmpty()) {
+      return Optional.of(
+          Proposal.refused(
+              "cluster.refused.not-running", ManualCommands.of(status.platform()).start()));
+    }
+    return unless(
+        view().dc().isPresent(), new Proposal.Refused(Finding.of("cluster.refused.no-dc"), true));
+  }
+
+  /// Checks that Pacemaker is running, has quorum and is not in maintenance mode.
+  Optional<Proposal.Refused> checkQuorate() {
+    return checkRunning()
+        .or(
             () ->
-                new ActionRefusedException(
-                    "cluster.refused.not-a-member",
-                    name,
-                    ManualCommands.of(status.platform()).start()));
+                unless(
+                    view().quorum(),
+                    Proposal.refused("cluster.refused.no-quorum", view().seenFrom())))
+        .or(this::checkManaging);
   }
 
-  /// Returns the peer of the named node, which must be in the spec.
-  String peerOf(String name) throws ActionRefusedException {
-    List<String> names = spec.nodes().stream().map(NodeSpec::name).toList();
-    if (!names.contains(name)) {
-      throw new ActionRefusedException(
-          "cluster.refused.unknown-node", name, String.join(", ", names));
-    }
-    return names.stream().filter(other -> !other.equals(name)).findFirst().orElseThrow();
+  /// Checks that Pacemaker is running and not in maintenance mode. Quorum is not required.
+  Optional<Proposal.Refused> checkManaging() {
+    return checkRunning()
+        .or(
+            () ->
+                unless(
+                    !view().maintenanceMode(),
+                    Proposal.refused("cluster.refused.maintenance-mode")));
   }
 
-  /// Requires that Futago knows which resources would move with the database.
-  void requireMovable() throws ActionRefusedException {
-    if (!status.service().movable()) {
-      throw foreignClusterRefusal();
+  Optional<Proposal.Refused> checkMember(String name) {
+    return unless(
+        view().node(name).isPresent(),
+        Proposal.refused(
+            "cluster.refused.not-a-member", name, ManualCommands.of(status.platform()).start()));
+  }
+
+  Optional<Proposal.Refused> checkOnline(String name) {
+    return checkMember(name)
+        .or(
+            () ->
+                unless(
+                    node(name).condition() == NodeCondition.ONLINE,
+                    Proposal.refused(
+                        "cluster.refused.not-online", name, node(name).condition().label())));
+  }
+
+  Optional<Proposal.Refused> checkHasDatabase() {
+    return view().service().hasDatabase() ? Optional.empty() : Optional.of(foreignClusterRefusal());
+  }
+
+  /// Checks that Futago knows which resources would move with the database.
+  Optional<Proposal.Refused> checkMovable() {
+    return status.service().movable() ? Optional.empty() : Optional.of(foreignClusterRefusal());
+  }
+
+  /// Checks that the database runs on the target or could move there. The default is the standby.
+  Optional<Proposal.Refused> checkSwitchover(Optional<String> target) {
+    Optional<Proposal.Refused> refusal =
+        target.flatMap(this::checkKnown).or(this::checkQuorate).or(this::checkActiveNode);
+    if (refusal.isPresent() || target.equals(status.groupOn())) {
+      return refusal;
     }
+    String active = status.groupOn().orElseThrow();
+    return checkKnown(active).or(() -> checkFailoverReady(peerOf(active)));
   }
 
   /// Returns the refusal for a cluster that Futago did not build and cannot operate without
   /// guessing.
-  ActionRefusedException foreignClusterRefusal() {
+  Proposal.Refused foreignClusterRefusal() {
     Service service = status.service();
     if (!service.hasDatabase()) {
-      return new ActionRefusedException("cluster.refused.untold", spec.virtualIp().address());
+      return Proposal.refused("cluster.refused.untold", spec.virtualIp().address());
     }
     if (status.pacemaker().stream().flatMap(view -> view.primitives(service.database())).count()
         > 1) {
-      return new ActionRefusedException("cluster.refused.foreign-copies", service.database());
+      return Proposal.refused("cluster.refused.foreign-copies", service.database());
     }
     String top = service.group().isEmpty() ? service.database() : service.group();
     String there =
@@ -108,41 +143,41 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
             .findFirst()
             .orElseThrow();
     ManualCommands manual = ManualCommands.of(status.platform());
-    return new ActionRefusedException(
+    return Proposal.refused(
         "cluster.refused.foreign", top, manual.move(top, there), manual.undoMove(top));
   }
 
-  /// Returns the node that runs the entire group, and requires that Pacemaker manages every member.
-  String requireActiveNode(PacemakerView view) throws ActionRefusedException {
+  /// Checks that one node runs the entire group, and that Pacemaker manages every member.
+  Optional<Proposal.Refused> checkActiveNode() {
+    PacemakerView view = view();
     String unmanaged =
         view.service().members().stream()
             .filter(id -> view.primitives(id).anyMatch(member -> !member.managed()))
             .collect(Collectors.joining(", "));
     if (!unmanaged.isEmpty()) {
-      throw new ActionRefusedException("cluster.refused.unmanaged", unmanaged);
+      return Optional.of(Proposal.refused("cluster.refused.unmanaged", unmanaged));
     }
     if (status.groupOn().isEmpty() && view.service().group().isEmpty()) {
-      throw foreignClusterRefusal();
+      return Optional.of(foreignClusterRefusal());
     }
-    return status
-        .groupOn()
-        .orElseThrow(
-            () ->
-                ActionRefusedException.of(
-                    Finding.of("cluster.refused.group-not-running", view.service().group()),
-                    mayBeStarting(view)));
+    return unless(
+        status.groupOn().isPresent(),
+        new Proposal.Refused(
+            Finding.of("cluster.refused.group-not-running", view.service().group()),
+            mayBeStarting(view)));
   }
 
-  /// Requires that Pacemaker is not about to start the database on a node that is not yet known.
-  void requireSettled() throws ActionRefusedException {
+  /// Checks that Pacemaker is not about to start the database on a node that is not yet known.
+  Optional<Proposal.Refused> checkSettled() {
     Optional<PacemakerView> acts =
         status
             .currentView()
             .filter(view -> view.quorum() && !view.maintenanceMode())
             .filter(view -> view.nodes().stream().anyMatch(NodeState::online));
     if (acts.isPresent() && status.groupOn().isEmpty() && mayBeStarting(acts.get())) {
-      requireActiveNode(acts.get());
+      return checkActiveNode();
     }
+    return Optional.empty();
   }
 
   static boolean mayBeStarting(PacemakerView view) {
@@ -156,64 +191,75 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
                     && !member.wantedStopped());
   }
 
-  /// Requires that the node could run the group now, with the latest data.
-  void requireFailoverReady(PacemakerView view, String name) throws ActionRefusedException {
-    requireMovable();
-    NodeState node = node(view, name);
+  /// Checks that the node could run the group now, with the latest data.
+  Optional<Proposal.Refused> checkFailoverReady(String name) {
+    return checkMovable()
+        .or(() -> checkMember(name))
+        .or(() -> checkPromotable(name))
+        .or(() -> checkNotBanned(name));
+  }
+
+  private Optional<Proposal.Refused> checkPromotable(String name) {
+    NodeState node = node(name);
     if (node.condition() == NodeCondition.STANDBY) {
-      throw new ActionRefusedException("cluster.refused.standby", name, node.condition().label());
+      return Optional.of(
+          Proposal.refused("cluster.refused.standby", name, node.condition().label()));
     }
     if (node.condition() != NodeCondition.ONLINE) {
-      throw ActionRefusedException.of(
-          Finding.of("cluster.refused.not-online", name, node.condition().label()),
-          mayBeJoining(node));
+      return Optional.of(
+          new Proposal.Refused(
+              Finding.of("cluster.refused.not-online", name, node.condition().label()),
+              mayBeJoining(node)));
     }
     if (status.splitBrain()) {
-      throw new ActionRefusedException("cluster.refused.split-brain");
+      return Optional.of(Proposal.refused("cluster.refused.split-brain"));
     }
     Optional<Finding> configuration = TakeoverFindings.ofConfiguration(status);
     if (configuration.isPresent()) {
-      throw new ActionRefusedException(configuration.get());
+      return Optional.of(new Proposal.Refused(configuration.get(), false));
     }
     Optional<Finding> failedDisk = StorageFindings.failedDisk(name, status);
     if (failedDisk.isPresent()) {
-      throw new ActionRefusedException(failedDisk.get());
+      return Optional.of(new Proposal.Refused(failedDisk.get(), false));
     }
     if (StaleDataFindings.explains(status) && status.oldData().orElseThrow().node().equals(name)) {
-      throw ActionRefusedException.of(StaleDataFindings.ofNode(status), mayConnect());
+      return Optional.of(new Proposal.Refused(StaleDataFindings.ofNode(status), mayConnect()));
     }
     Optional<DrbdFenceConstraint> left =
         StaleDataFindings.leftOver(status).filter(fence -> !fence.newestOn().equals(name));
     if (left.isPresent()) {
-      throw ActionRefusedException.of(StaleDataFindings.ofLeftOver(left.get()), true);
+      return Optional.of(new Proposal.Refused(StaleDataFindings.ofLeftOver(left.get()), true));
     }
     List<DrbdDisk> disks = disksOf(name, peerOf(name));
     if (disks.isEmpty()) {
-      throw ActionRefusedException.of(
-          Finding.of("cluster.refused.drbd-not-connected", name, status.drbdResource()),
-          mayConnect());
+      return Optional.of(
+          new Proposal.Refused(
+              Finding.of("cluster.refused.drbd-not-connected", name, status.drbdResource()),
+              mayConnect()));
     }
     for (DrbdDisk disk : disks) {
       if (disk != DrbdDisk.UP_TO_DATE) {
-        throw ActionRefusedException.of(
-            Finding.of("cluster.refused.disk", name, disk.toString()), true);
+        return Optional.of(
+            new Proposal.Refused(Finding.of("cluster.refused.disk", name, disk.toString()), true));
       }
     }
-    if (view.cannotPromote(name)) {
+    if (view().cannotPromote(name)) {
       // The DRBD resource agent sets the promotion score at its next monitor operation.
-      throw ActionRefusedException.of(PromotionFindings.of(name, status), true);
+      return Optional.of(new Proposal.Refused(PromotionFindings.of(name, status), true));
     }
-    requireNotBanned(view, name);
+    return Optional.empty();
   }
 
   /// A switchover bans the current node. If the target is banned too, the database would stop and
   /// start nowhere.
-  private void requireNotBanned(PacemakerView view, String name) throws ActionRefusedException {
+  private Optional<Proposal.Refused> checkNotBanned(String name) {
+    PacemakerView view = view();
     for (FailedAction failure : view.failedActions()) {
       if (failure.node().equals(name)
           && failure.operation().equals("start")
           && view.service().members().contains(failure.resource())) {
-        throw new ActionRefusedException("cluster.refused.start-failed", name, failure.resource());
+        return Optional.of(
+            Proposal.refused("cluster.refused.start-failed", name, failure.resource()));
       }
     }
     Optional<String> ban =
@@ -221,9 +267,7 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
             .filter(takeover -> takeover.standby().equals(name) && takeover.isBlocked())
             .flatMap(takeover -> takeover.constraints().stream())
             .findFirst();
-    if (ban.isPresent()) {
-      throw new ActionRefusedException("health.banned", name, ban.get());
-    }
+    return ban.map(constraint -> Proposal.refused("health.banned", name, constraint));
   }
 
   /// Whether the node might be about to join. An offline node that answers over SSH might have just

@@ -3,12 +3,9 @@ package futago.operation.action;
 import futago.cluster.health.StaleDataFindings;
 import futago.cluster.health.SurvivorNotServing;
 import futago.cluster.model.ClusterStatus;
-import futago.cluster.model.NodeCondition;
-import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.command.Action;
-import futago.operation.action.ActionRequest.ServeOldData;
-import futago.operation.action.PlannedAction.Work;
+import futago.operation.Proposal;
 import futago.platform.ManualCommands;
 import futago.platform.ResourceNames;
 import futago.text.Message;
@@ -19,47 +16,50 @@ import java.util.Optional;
 /// Plans `serve-old-data`, which forces a node to serve its data although the peer might have newer
 /// data. This is allowed only if the peer is unreachable or has no usable copy.
 record ServeOldDataPlanner(
-    ClusterStatus status, Preconditions preconditions, ActionCommands commands) {
-  PlannedAction serve(ServeOldData request) throws ActionRefusedException {
-    String node = request.node();
+    ClusterStatus status, Preconditions preconditions, ActionCommands commands, ActionSteps steps) {
+  Proposal serve(String node) {
+    Optional<Proposal.Refused> unknown = preconditions.checkKnown(node);
+    if (unknown.isPresent()) {
+      return unknown.get();
+    }
+
     String other = preconditions.peerOf(node);
     if (status.groupOn().isPresent()) {
-      throw ActionRefusedException.unnecessary(
+      return new Proposal.NothingToDo(
           Message.of("cluster.nothing.already-there", status.groupOn().get()));
     }
     if (!status.service().builtByFutago()) {
-      throw preconditions.foreignClusterRefusal();
+      return preconditions.foreignClusterRefusal();
     }
     if (status.splitBrain()) {
-      throw new ActionRefusedException("cluster.refused.split-brain");
+      return Proposal.refused("cluster.refused.split-brain");
     }
-    PacemakerView view = preconditions.requireManaging();
-    NodeState state = preconditions.node(view, node);
-    if (state.condition() != NodeCondition.ONLINE) {
-      throw new ActionRefusedException(
-          "cluster.refused.not-online", node, state.condition().label());
+    Optional<Proposal.Refused> refusal =
+        preconditions.checkManaging().or(() -> preconditions.checkOnline(node));
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     if (status.report(other).filter(report -> report.answered() || report.isSlow()).isPresent()
         && !SurvivorNotServing.hasNoCopy(status, other)) {
-      throw new ActionRefusedException(
+      return Proposal.refused(
           "cluster.refused.other-answers",
           node,
           other,
           ManualCommands.of(status.platform()).start());
     }
-    String expectation =
-        switch (SurvivorNotServing.of(status).map(SurvivorNotServing::data).orElse(null)) {
-          case OLD -> "cluster.expect.serve-old";
-          case UNKNOWN -> "cluster.expect.serve-unknown";
-          case NEWEST -> "cluster.expect.serve-newest";
-          case BROKEN -> throw new ActionRefusedException("cluster.refused.no-copy", node, other);
-          case null -> throw new ActionRefusedException("cluster.refused.not-old", node);
-        };
-    return new PlannedAction(
-        request,
-        Message.of(expectation, node, other, StaleDataFindings.since(status)),
-        List.of(new Work("serve", node, work(view, node, other))),
-        Optional.of(node));
+    return switch (SurvivorNotServing.of(status).map(SurvivorNotServing::data).orElse(null)) {
+      case OLD -> propose("cluster.expect.serve-old", node, other);
+      case UNKNOWN -> propose("cluster.expect.serve-unknown", node, other);
+      case NEWEST -> propose("cluster.expect.serve-newest", node, other);
+      case BROKEN -> Proposal.refused("cluster.refused.no-copy", node, other);
+      case null -> Proposal.refused("cluster.refused.not-old", node);
+    };
+  }
+
+  private Proposal propose(String announcement, String node, String other) {
+    steps.add("serve", node, work(preconditions.view(), node, other));
+    return steps.propose(
+        Message.of(announcement, node, other, StaleDataFindings.since(status)), Optional.of(node));
   }
 
   private List<Action> work(PacemakerView view, String node, String other) {

@@ -7,6 +7,7 @@ import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.action.ActionGuards;
 import futago.remote.RemoteException;
+import java.util.Optional;
 
 /// An operation on the backups of a cluster that has them configured.
 interface BackupOperation extends Operation {
@@ -23,6 +24,11 @@ interface BackupOperation extends Operation {
   default Proposal propose(ClusterContext cluster)
       throws PlanningException, RemoteException, InterruptedException {
     var state = new BackupState(cluster, cluster.status());
+    Optional<Proposal.Refused> downgrade = ActionGuards.againstDowngrade(state.status());
+    if (downgrade.isPresent()) {
+      return downgrade.get();
+    }
+
     if (state.backups().activeNode().isEmpty()) {
       if (needsDataDisk()
           && !state.backups().clocks().isEmpty()

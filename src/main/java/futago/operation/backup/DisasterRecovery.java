@@ -16,6 +16,7 @@ import futago.spec.ClusterSpec;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupStages;
 import futago.stage.backup.BackupSteps;
+import futago.stage.backup.RehearsalMark;
 import futago.stage.backup.RepositoryCheck;
 import futago.stage.backup.RestorePoint;
 import futago.text.Message;
@@ -32,12 +33,14 @@ import java.util.concurrent.ConcurrentHashMap;
 final class DisasterRecovery {
   private final RestorePoint target;
   private final Path home;
+  private final boolean isRehearsal;
 
   /// What the user has typed, so that planning again does not prompt again.
   private final Map<Message, Secret> answers = new ConcurrentHashMap<>();
 
   /// @param home the directory that `~` expands to
-  DisasterRecovery(RestorePoint target, Path home) {
+  DisasterRecovery(RestorePoint target, Path home, boolean isRehearsal) {
+    this.isRehearsal = isRehearsal;
     this.target = target;
     this.home = home;
   }
@@ -99,6 +102,10 @@ final class DisasterRecovery {
     Plan plan =
         site.installation(Secret.password(), fenceDevices, found.withTarget(target))
             .without("alert");
+    // Hosts that already have a cluster might be production.
+    if (isRehearsal && site.survey().hostFacts().applied().fields().isEmpty()) {
+      plan = plan.precededBy(RehearsalMark.stage());
+    }
     Plan accepting =
         accepted.map(BackupStages::acceptCorruption).map(plan::precededBy).orElse(plan);
     return Proposal.ready(accepting, announcement)

@@ -39,7 +39,7 @@ public final class RestoreEverything implements BackupOperation {
   /// @param target needs a time if the cluster has backups of its own
   /// @param home the directory that `~` expands to
   public RestoreEverything(RestorePoint target, Purpose purpose, Path home) {
-    this(target, purpose, new DisasterRecovery(target, home), false);
+    this(target, purpose, new DisasterRecovery(target, home, purpose == Purpose.REHEARSAL), false);
   }
 
   private RestoreEverything(

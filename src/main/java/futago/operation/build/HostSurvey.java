@@ -1,5 +1,7 @@
 package futago.operation.build;
 
+import futago.cluster.health.VersionNotice;
+import futago.cluster.model.Finding;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Shell;
@@ -13,8 +15,10 @@ import futago.platform.OsRelease;
 import futago.platform.Platform;
 import futago.platform.SystemAutomation;
 import futago.platform.program.AlertProgram;
+import futago.platform.program.VersionRecord;
 import futago.remote.ProbeRunner;
 import futago.remote.RemoteException;
+import futago.remote.RemoteException.Kind;
 import futago.remote.RemoteNode;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
@@ -27,11 +31,13 @@ import futago.stage.HostFacts;
 import futago.stage.NodePaths;
 import futago.stage.alert.Exporters;
 import futago.stage.backup.BackupProbes;
+import futago.stage.backup.RehearsalMark;
 import futago.stage.postgresql.Access;
 import futago.text.Message;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The initial read-only inspection of both nodes, from which a plan is built. It finds their
@@ -134,7 +140,8 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
   private static List<Probe> probes(ClusterSpec spec, NodeSpec node) {
     return Stream.of(
             Stream.of(ROOT, FENCED, WITNESSED, DRBD, AUTOMATION, BackupProbes.SET_UP),
-            Stream.of(AlertProgram.SET_UP, Exporters.SET_UP),
+            Stream.of(AlertProgram.SET_UP, Exporters.SET_UP, VersionRecord.PROBE),
+            Stream.of(BackupProbes.readOnly(spec), RehearsalMark.PROBE),
             Stream.of(mounted(spec), CommonProbes.resources(), database(spec)),
             secrets(spec, node),
             HostFacts.PROBES.stream(),
@@ -225,6 +232,24 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
     return spec.peerOf(node).fencing().stream()
         .flatMap(_ -> FenceDevice.of(spec.peerOf(node)).secretFile().stream())
         .map(file -> Probe.yesOrNo("switch-secret", "[ -s " + Shell.quote(file) + " ]"));
+  }
+
+  /// Requires that no later Futago has configured a node, because a plan would downgrade it.
+  void requireNoDowngrade() throws UnsupportedHostException {
+    Optional<Finding> newer =
+        VersionNotice.ofNewerCluster(
+            facts.values().stream().flatMap(answers -> VersionRecord.of(answers).stream()));
+    if (newer.isPresent()) {
+      throw new UnsupportedHostException(
+          PlanningException.Kind.NEWER_CLUSTER,
+          Message.of("change.sentences", newer.get().what(), newer.get().remedy()));
+    }
+  }
+
+  /// Whether the cluster was restored from the backups of another one, and has not replaced it.
+  boolean isRestoredCopy() {
+    return CommonProbes.anyYes(facts, BackupProbes.readOnly(spec))
+        || facts.values().stream().allMatch(answers -> answers.yes(RehearsalMark.PROBE));
   }
 
   /// Returns the platform of both hosts.

@@ -46,12 +46,16 @@ public record Remove(boolean eraseData) implements Operation {
         Message.of(
             eraseData ? "operation.remove.erase" : "operation.remove.keep",
             spec.name(),
-            spec.act().name(),
-            spec.sby().name());
+            describe(spec.act()),
+            describe(spec.sby()));
     Proposal.Ready ready =
         Proposal.ready(site.removal(eraseData), List.of(announcement))
             .concluding(() -> List.of(Message.of("operation.remove.done", spec.name())));
-    return eraseData ? ready.confirmedByTyping(TypedConfirmation.ofCluster(spec)) : ready;
+    TypedConfirmation typed =
+        site.survey().isRestoredCopy()
+            ? TypedConfirmation.ofRestoredCopy(spec)
+            : TypedConfirmation.ofCluster(spec);
+    return eraseData ? ready.confirmedByTyping(typed) : ready;
   }
 
   private static boolean isReachable(ClusterContext cluster, NodeSpec host)
@@ -65,5 +69,10 @@ public record Remove(boolean eraseData) implements Operation {
       }
       return false;
     }
+  }
+
+  /// The nodes of a restored copy can have the names of the original ones.
+  private static String describe(NodeSpec node) {
+    return node.name() + " (" + node.address() + ")";
   }
 }

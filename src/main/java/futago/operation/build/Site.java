@@ -94,6 +94,7 @@ public record Site(
           HostSurvey.UnsupportedHostException,
           IncompatibleSpecException {
     HostSurvey survey = HostSurvey.take(spec, nodes);
+    survey.requireNoDowngrade();
     Platform platform = survey.platform();
     IncompatibleSpecException.requireCompatible(spec, platform.name());
     return new Site(nodes, survey, platform, Map.of());

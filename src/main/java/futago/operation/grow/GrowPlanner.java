@@ -49,7 +49,7 @@ record GrowPlanner(ClusterContext cluster, ClusterStatus status, DiskSpace space
     // Making room shares the preconditions: Pacemaker must be able to mount the disk and start
     // PostgreSQL.
     Optional<Proposal.Refused> refusal =
-        ActionGuards.refusal(cluster.spec(), new ActionRequest.MakeRoom(), status)
+        ActionGuards.refusal(cluster, new ActionRequest.MakeRoom(), status)
             .or(() -> GrowSteps.againstResizing(status, node, growsDrbd));
     return refusal.isPresent() ? refusal.get() : ready(node, growsDrbd);
   }

@@ -67,6 +67,11 @@ public final class Import implements Operation, AutoCloseable {
     findings = new ImportFindings(request.mode());
     try {
       ClusterStatus status = cluster.status();
+      Optional<Proposal.Refused> downgrade = ActionGuards.againstDowngrade(status);
+      if (downgrade.isPresent()) {
+        return downgrade.get();
+      }
+
       if (cluster.spec().postgresql().version().equals("9.3")
           || (status.groupOn().isPresent() && !status.isManagedWithCorosync())) {
         return Proposal.refused("import.unsupported");

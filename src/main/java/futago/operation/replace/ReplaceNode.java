@@ -7,6 +7,7 @@ import futago.command.UnansweredProbeException;
 import futago.engine.Plan;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
+import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.SecretResolver;
 import futago.operation.TypedConfirmation;
@@ -49,7 +50,8 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
   }
 
   @Override
-  public Proposal propose(ClusterContext cluster) throws RemoteException, InterruptedException {
+  public Proposal propose(ClusterContext cluster)
+      throws PlanningException, RemoteException, InterruptedException {
     try {
       Site site = Site.of(cluster);
       if (!site.platform().name().hasCorosync()) {
@@ -63,6 +65,9 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
           ? new Proposal.NothingToDo(Message.of("replacement.nothing"))
           : Proposal.refused("replacement.no-cluster");
     } catch (HostSurvey.UnsupportedHostException e) {
+      if (e.kind() == PlanningException.Kind.NEWER_CLUSTER) {
+        throw e;
+      }
       return refused(new Finding(e.userMessage(), Message.of("replacement.same-system")));
     } catch (IncompatibleSpecException e) {
       return Proposal.refused("replacement.incompatible", e.platform().id());
@@ -132,7 +137,7 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
     return Proposal.ready(plan, announcement)
         .confirmedByTyping(
             new TypedConfirmation(
-                TypedConfirmation.Subject.OLD_NODE, old, Message.of("replacement.confirm", old)))
+                TypedConfirmation.Subject.NODE, old, Message.of("replacement.confirm", old)))
         .overwriting(erase)
         .concluding(
             () ->

@@ -8,7 +8,6 @@ import futago.cluster.model.NodeReport;
 import futago.cluster.model.PacemakerView;
 import futago.operation.Proposal;
 import futago.operation.action.ActionGuards;
-import futago.operation.action.ActionRequest;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import java.util.Optional;
@@ -54,7 +53,7 @@ record UpdateGuards(ClusterSpec spec, ClusterStatus status) {
   /// Returns why the cluster does not count as healthy: the standby must be able to take over, and
   /// clients must be able to write.
   Optional<Finding> againstContinuing() {
-    return ActionGuards.refusal(spec, new ActionRequest.Switchover(Optional.empty()), status)
+    return ActionGuards.againstSwitchover(spec, Optional.empty(), status)
         .map(Proposal.Refused::why)
         .or(this::unverifiedWrites);
   }

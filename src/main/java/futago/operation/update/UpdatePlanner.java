@@ -8,7 +8,6 @@ import futago.engine.Stage;
 import futago.engine.Step;
 import futago.operation.Proposal;
 import futago.operation.action.ActionGuards;
-import futago.operation.action.ActionRequest;
 import futago.platform.DrbdSeries;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
@@ -107,8 +106,7 @@ record UpdatePlanner(
     }
     Optional<Proposal.Refused> cannotTakeOver =
         switchesOver(first) && !pending.of(first).inProgress()
-            ? ActionGuards.refusal(
-                spec(), new ActionRequest.Switchover(Optional.of(first.name())), status)
+            ? ActionGuards.againstSwitchover(spec(), Optional.of(first.name()), status)
             : Optional.empty();
     var guards = new UpdateGuards(spec(), status);
     return cannotTakeOver

@@ -45,6 +45,11 @@ public record SystemUpgrade(Mode mode) implements Operation {
   public Proposal propose(ClusterContext cluster)
       throws PlanningException, RemoteException, InterruptedException {
     ClusterStatus status = cluster.status();
+    Optional<Proposal.Refused> downgrade = ActionGuards.againstDowngrade(status);
+    if (downgrade.isPresent()) {
+      return downgrade.get();
+    }
+
     Optional<Finding> unreachable =
         status.nodes().stream()
             .filter(report -> !report.answered())

@@ -21,6 +21,11 @@ interface UpgradeOperation extends Operation {
   default Proposal propose(ClusterContext cluster)
       throws PlanningException, RemoteException, InterruptedException {
     ClusterStatus status = cluster.status();
+    Optional<Proposal.Refused> downgrade = ActionGuards.againstDowngrade(status);
+    if (downgrade.isPresent()) {
+      return downgrade.get();
+    }
+
     Optional<Proposal.Refused> refusal = ActionGuards.withoutActiveNode(cluster.spec(), status);
     if (refusal.isPresent() && (needsDatabase() || UpgradeSite.nodeWithDisk(status).isEmpty())) {
       return refusal.get();

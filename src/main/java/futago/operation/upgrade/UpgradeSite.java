@@ -12,7 +12,6 @@ import futago.operation.ClusterContext;
 import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.action.ActionGuards;
-import futago.operation.action.ActionRequest;
 import futago.operation.action.DiskDifferences;
 import futago.platform.Platforms;
 import futago.platform.program.NodeResult;
@@ -101,7 +100,7 @@ record UpgradeSite(
 
   /// Returns why the standby could not take over now.
   Optional<Proposal.Refused> withoutRedundancy() {
-    return ActionGuards.refusal(spec(), new ActionRequest.Switchover(Optional.empty()), status)
+    return ActionGuards.againstSwitchover(spec(), Optional.empty(), status)
         .or(() -> DiskDifferences.NONE.refusalIfExceeded(status));
   }
 

@@ -69,8 +69,7 @@ record DiskRepair(DiskSteps steps, Comparison found) {
         VerifyDisks.compare(
             steps, left -> Optional.of(Finding.of("storage.still-differs", left.kib(), standby)));
     return Proposal.ready(overwritePlan(), announcement)
-        .confirmedByTyping(
-            new TypedConfirmation(TypedConfirmation.Subject.STANDBY_NODE, standby, question))
+        .confirmedByTyping(new TypedConfirmation(TypedConfirmation.Subject.NODE, standby, question))
         .followedBy(() -> Optional.of(part(compareAgain)));
   }
 

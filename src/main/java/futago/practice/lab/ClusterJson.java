@@ -23,8 +23,21 @@ record ClusterJson(LabSettings settings, LabFiles files, SshPorts ports) {
 
   /// Returns the cluster with a witness.
   String withWitness() throws LabException {
-    String witness =
+    return of("", "", NO_FENCING + witness());
+  }
+
+  /// Returns the recommended cluster: a replication network, alerts, and a witness with the
+  /// backups.
+  String recommended() throws LabException {
+    String services =
         Resources.fill(
+            Resources.read("recommended.json"),
+            Map.of("scheme", backupScheme(), "server", settings.network().witness()));
+    return of(replication(0), replication(1), witness() + services.stripTrailing());
+  }
+
+  private String witness() throws LabException {
+    return Resources.fill(
             Resources.read("witness.json"),
             Map.of(
                 "witness",
@@ -32,19 +45,30 @@ record ClusterJson(LabSettings settings, LabFiles files, SshPorts ports) {
                 "ssh",
                 sshEndpoint(LabNode.witness(settings)),
                 "identity",
-                quoted()));
-    return of("", "", NO_FENCING + witness.stripTrailing());
+                quoted()))
+        .stripTrailing();
+  }
+
+  private String replication(int index) {
+    return Resources.fill(
+            Resources.read("replication.json"),
+            Map.of("cross", settings.network().replicationAddress(index)))
+        .stripTrailing();
+  }
+
+  private String backupScheme() {
+    return settings.suite() == Suite.BOOKWORM ? "pgbackrest" : "sftp";
   }
 
   /// Returns the basic cluster with backups and alerts, which go to the third machine.
   String withServices() throws LabException {
-    String scheme = settings.suite() == Suite.BOOKWORM ? "pgbackrest" : "sftp";
     String services =
         Resources.fill(
             Resources.read("services.json"),
             Map.of(
                 "repository",
-                    "%s://nosudo@%s/srv/backups".formatted(scheme, settings.network().witness()),
+                    "%s://nosudo@%s/srv/backups"
+                        .formatted(backupScheme(), settings.network().witness()),
                 "server", settings.network().witness(),
                 "identity", quoted()));
     return of("", "", NO_FENCING + services.stripTrailing());
@@ -80,10 +104,9 @@ record ClusterJson(LabSettings settings, LabFiles files, SshPorts ports) {
   }
 
   private String protection(int index) {
-    return Resources.fill(
-        Resources.read("protection.json"),
-        Map.of(
-            "cross", settings.network().replicationAddress(index),
-            "switch", settings.network().fenceDevice(index)));
+    return replication(index)
+        + Resources.fill(
+            Resources.read("protection.json"),
+            Map.of("switch", settings.network().fenceDevice(index)));
   }
 }

@@ -210,6 +210,23 @@ public final class Lab {
         });
   }
 
+  /// Gives a node that is off the disks of a new machine. It keeps its name, addresses and host
+  /// key.
+  public void blank(String node) throws LabException, InterruptedException {
+    withLock(
+        () -> {
+          LabRecord record = requireRecord();
+          if (isOn(node)) {
+            throw new LabException(
+                Message.of("lab.blank.on", node),
+                Message.of("lab.blank.on.cure", node, settings.name()));
+          }
+          new NodePreparation(files, settings)
+              .blankDisks(node(node), disks.image(record), record.machine());
+          return null;
+        });
+  }
+
   /// Returns the controls for the nodes' network links.
   public LabLinks links() {
     return links;

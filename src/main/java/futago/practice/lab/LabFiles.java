@@ -121,6 +121,11 @@ public record LabFiles(Path directory) {
     return directory.resolve("services.json");
   }
 
+  /// The spec of the recommended cluster.
+  public Path recommendedJson() {
+    return directory.resolve("recommended.json");
+  }
+
   static Path publicKey(Path privateKey) {
     return privateKey.resolveSibling(privateKey.getFileName() + ".pub");
   }

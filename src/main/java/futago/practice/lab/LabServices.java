@@ -2,6 +2,7 @@ package futago.practice.lab;
 
 import futago.command.Shell;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +23,12 @@ record LabServices(LabSettings settings, LabFiles files, SshAccess ssh) {
                 Lab.INBOX,
                 settings.suite().codename()));
     LocalCommand.require(TIMEOUT, ssh.command(LabNode.witness(settings), List.of(script)));
-    String spec = new ClusterJson(settings, files, SshPorts.of(files)).withServices();
-    Resources.write(files.servicesJson(), spec, "rw-r--r--");
+    var specs = new ClusterJson(settings, files, SshPorts.of(files));
+    Resources.write(files.servicesJson(), specs.withServices(), "rw-r--r--");
+    // The user might have edited it.
+    if (!Files.exists(files.recommendedJson())) {
+      Resources.write(files.recommendedJson(), specs.recommended(), "rw-r--r--");
+    }
     return files.servicesJson();
   }
 

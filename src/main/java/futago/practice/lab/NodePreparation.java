@@ -34,6 +34,13 @@ final class NodePreparation {
       throws IOException, LabException, InterruptedException {
     keyPair(files.hostKey(node), "root@" + node.name());
     Resources.write(files.firstBoot(node), firstBoot(node), "rw-------");
+    blankDisks(node, image, machine);
+  }
+
+  /// Creates the disks of a node that is off, in place of any that it has.
+  void blankDisks(LabNode node, LabImage image, MachineType machine)
+      throws IOException, LabException, InterruptedException {
+    Files.deleteIfExists(files.rootDisk(node));
     if (machine != MachineType.UML) {
       qemuImg(
           "create",

@@ -25,7 +25,7 @@ import java.util.Optional;
 /// Two real machines on a computer that cannot run the lab: a Vagrantfile for VirtualBox, and the
 /// matching `cluster.json`.
 public final class VagrantRecipe {
-  public static final String VAGRANTFILE = "Vagrantfile";
+  private static final String VAGRANTFILE = "Vagrantfile";
 
   /// By default, VirtualBox allows host-only networks only in 192.168.56.0/21. Its DHCP server uses
   /// the addresses from 192.168.56.100.
@@ -51,7 +51,7 @@ public final class VagrantRecipe {
     Files.createDirectories(absolute);
     PrivateFiles.writeNew(vagrantfile, vagrantfile(spec));
     PrivateFiles.writeNew(specFile, SpecWriter.write(spec));
-    return Message.of("workshop.vagrant.done", absolute.toString());
+    return Message.of("cli.init.vagrant-done", absolute.toString());
   }
 
   private static ClusterSpec spec(Path directory) {

@@ -5,6 +5,7 @@ import futago.command.Shell;
 import futago.command.Template;
 import futago.command.WriteFile;
 import futago.platform.program.AlertProgram;
+import futago.platform.program.VersionRecord;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import futago.text.Texts;
@@ -73,7 +74,7 @@ public record AlertFiles(ClusterSpec spec) {
     return ALL.stream()
         .map(
             path ->
-                WriteFile.text(path, filled(path, values))
+                WriteFile.text(path, VersionRecord.stamped(path, filled(path, values)))
                     .with(path.equals(AlertProgram.PATH) ? FileMode.EXECUTABLE : FileMode.PUBLIC))
         .toList();
   }

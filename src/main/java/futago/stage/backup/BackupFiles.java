@@ -11,6 +11,7 @@ import futago.command.WriteFile;
 import futago.platform.PostgresqlScripts;
 import futago.platform.program.BackupProgram;
 import futago.platform.program.NodeLibrary;
+import futago.platform.program.VersionRecord;
 import futago.spec.BackupRepository;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
@@ -116,13 +117,6 @@ record BackupFiles(ClusterSpec spec) {
         Template.render(NodeLibrary.resource("backup", path.replaceFirst(".*/", "")), values));
   }
 
-  /// Checks whether the cluster was restored from the repository and has not replaced the original.
-  Probe readOnly() {
-    return Probe.yesOrNo(
-        "backups-read-only",
-        "[ -e %s ]".formatted(Shell.quote(spec.drbd().mount() + "/futago-backup/read-only")));
-  }
-
   /// Returns all files with their content.
   ///
   /// @param programs PostgreSQL's binary directory
@@ -151,7 +145,10 @@ record BackupFiles(ClusterSpec spec) {
         .map(
             path ->
                 path.equals(BackupProgram.PATH)
-                    ? WriteFile.text(path, Template.render("backup/futago-backup.sh", values))
+                    ? WriteFile.text(
+                            path,
+                            VersionRecord.stamped(
+                                path, Template.render("backup/futago-backup.sh", values)))
                         .with(FileMode.EXECUTABLE)
                     : filled(path, values))
         .toList();

@@ -64,6 +64,13 @@ public final class BackupProbes {
 
   private BackupProbes() {}
 
+  /// Checks whether the cluster was restored from the repository and has not replaced the original.
+  public static Probe readOnly(ClusterSpec spec) {
+    return Probe.yesOrNo(
+        "backups-read-only",
+        "[ -e %s ]".formatted(Shell.quote(spec.drbd().mount() + "/futago-backup/read-only")));
+  }
+
   /// The running database.
   ///
   /// @param identity the system identifier

@@ -81,7 +81,7 @@ public final class BackupStages {
   public static Stage replaceOriginal() {
     return of(
         "restore",
-        step("restore.adopt", BackupProgram.call("adopt")),
+        step("restore.adopt", BackupProgram.call("adopt"), RehearsalMark.removal()),
         step("restore.backup", BackupProgram.call("backup")));
   }
 
@@ -140,7 +140,7 @@ public final class BackupStages {
     return step("restore.discard", BackupProgram.call("discard")).on(Target.BOTH);
   }
 
-  private static StepBuilder step(String id, Run run) {
+  private static StepBuilder step(String id, Run... run) {
     return BackupOutput.step(id)
         .on(Target.ACT)
         .probing(BackupProbes.SET_UP)

@@ -1,6 +1,7 @@
 package futago.stage.backup;
 
 import futago.command.Facts;
+import futago.command.Probe;
 import futago.platform.program.BackupCause;
 import futago.platform.program.BackupProgram;
 import futago.remote.CommandResult;
@@ -84,11 +85,12 @@ public sealed interface RepositoryCheck {
     }
     var files = new BackupFiles(spec);
     boolean inUse = false;
+    Probe isRestoredCopy = BackupProbes.readOnly(spec);
     boolean readOnly = depth == Depth.READ;
     for (NodeSpec node : spec.nodes()) {
       Facts facts =
-          ProbeRunner.runOrFail(List.of(files.inUse(), files.readOnly()), nodes.get(node.name()));
-      readOnly |= facts.isAnswered(files.readOnly()) && facts.yes(files.readOnly());
+          ProbeRunner.runOrFail(List.of(files.inUse(), isRestoredCopy), nodes.get(node.name()));
+      readOnly |= facts.isAnswered(isRestoredCopy) && facts.yes(isRestoredCopy);
       inUse |=
           facts.isAnswered(files.inUse()) && facts.yes(files.inUse()) && !secrets.key().isEmpty();
     }

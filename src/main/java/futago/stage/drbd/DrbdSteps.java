@@ -13,6 +13,7 @@ import futago.platform.DiskProgram;
 import futago.platform.DrbdSeries;
 import futago.platform.DrbdTools;
 import futago.platform.ResourceNames;
+import futago.platform.program.VersionRecord;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.stage.CommonProbes;
@@ -80,7 +81,7 @@ public final class DrbdSteps {
   private Action handlerFile(String file, NodeSpec node) {
     return file.equals(DrbdTools.NODE_NAME_FILE)
         ? WriteFile.text(file, node.name() + "\n")
-        : WriteFile.text(file, script(file)).with(FileMode.EXECUTABLE);
+        : WriteFile.text(file, VersionRecord.stamped(file, script(file))).with(FileMode.EXECUTABLE);
   }
 
   private String script(String file) {

@@ -11,21 +11,21 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// Shows a step failure: the error, its remedy, and the command with its output.
 ///
 /// @param titles returns the title of a step
-public record FailureCard(Language language, Function<StepId, String> titles) {
+public record FailureCard(Language language, Function<StepId, String> titles, Runnable saveBundle) {
   /// Creates the card in the current language.
   ///
   /// @param failures at most one per node
   /// @param form a button that opens the related form field, if any
   /// @param skip skips the step, if that is safe
   public Region of(List<StepFailure> failures, Optional<Button> form, Optional<Runnable> skip) {
-    HBox row = Widgets.row(8);
+    var row = new FlowPane(8, 6);
     form.ifPresent(row.getChildren()::add);
     skip.map(
             without ->
@@ -38,7 +38,14 @@ public record FailureCard(Language language, Function<StepId, String> titles) {
             language.bind("ui.failure.copy"),
             () -> Widgets.copy(failures.stream().map(this::text).collect(Collectors.joining("\n"))),
             "link");
-    row.getChildren().addAll(Widgets.spacer(), copy);
+    Button bundle =
+        Widgets.button(
+            Icon.SAVE.of(14),
+            language.bind("ui.bundle.save"),
+            saveBundle,
+            "#failure-bundle",
+            "link");
+    row.getChildren().addAll(copy, bundle);
     VBox card = Widgets.styled(new VBox(12), "#failure-card", "card", "notice", "failure");
     failures.forEach(failure -> card.getChildren().add(part(failure)));
     // Put the buttons above the output, which can be long.

@@ -100,7 +100,7 @@ final class Notices {
       case RunOutcome.Failed failed -> {
         StepFailure first = failed.failures().getFirst();
         yield Optional.of(
-            new FailureCard(language, titles)
+            new FailureCard(language, titles, context.saveBundle())
                 .of(
                     failed.failures(),
                     form(first.node(), first.remedy(), first.what()),

@@ -45,6 +45,7 @@ public final class WorkView extends BorderPane {
   /// @param presenting whether presentation mode is on
   /// @param explain shows the explanation of the selected stage
   /// @param form opens the cluster's form; empty if it has none
+  /// @param saveBundle saves the diagnostics for a bug report
   /// @param clock the nodes' clock
   /// @param introNote a note to show once, on the first slide
   public record Context(
@@ -52,6 +53,7 @@ public final class WorkView extends BorderPane {
       ObservableValue<Boolean> presenting,
       Runnable explain,
       Optional<FormOpener> form,
+      Runnable saveBundle,
       InstantSource clock,
       Optional<Message> introNote) {}
 

@@ -60,7 +60,7 @@ record ClusterConnector(
       this.watchable = watchable;
     }
 
-    /// The spec if one node is reachable, so that the cluster can still be monitored.
+    /// The spec if the cluster can still be monitored.
     Optional<ClusterSpec> watchable() {
       return watchable;
     }
@@ -140,7 +140,9 @@ record ClusterConnector(
     } catch (RemoteException e) {
       throw new NotOpenedException(List.of(e.userMessage(), e.remedy()));
     } catch (PlanningException e) {
-      throw new NotOpenedException(e.problems());
+      throw new NotOpenedException(
+          e.problems(),
+          Optional.of(spec).filter(_ -> e.kind() == PlanningException.Kind.NEWER_CLUSTER));
     }
   }
 

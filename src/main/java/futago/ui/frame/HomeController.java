@@ -2,21 +2,17 @@ package futago.ui.frame;
 
 import futago.local.Folders;
 import futago.local.FutagoVersion;
-import futago.practice.workshop.VagrantRecipe;
 import futago.spec.PlatformName;
-import futago.text.Message;
 import futago.ui.ask.LoginDialogs;
 import futago.ui.home.ClusterCard;
 import futago.ui.home.DraftStore;
 import futago.ui.home.HomeModel;
 import futago.ui.home.HomeView;
 import futago.ui.home.KnownCluster;
-import futago.ui.theme.FileDialogs;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -228,39 +224,13 @@ final class HomeController {
   }
 
   private List<Node> otherChoices(Language language) {
-    return List.of(
-        link(language.bind("ui.welcome.lab.button"), lab::start, "#enter-lab"),
-        lab.canDelete()
-            ? link(language.bind("workshop.lab.delete"), lab::delete, "#lab-delete")
-            : link(language.bind("workshop.vagrant"), this::saveVagrantRecipe, "#lab-vagrant"),
-        link(language.bind("recover.link"), recovery::start, "#recover-spec"));
-  }
-
-  private void saveVagrantRecipe() {
-    var question =
-        new FileDialogs.ChooserRequest(
-            frame.language().format("workshop.vagrant"),
-            VagrantRecipe.VAGRANTFILE,
-            Optional.empty(),
-            List.of());
-    frame
-        .context()
-        .files()
-        .save(question, frame.node().getScene().getWindow())
-        .map(file -> writeVagrantRecipe(file.toAbsolutePath().getParent()))
-        .ifPresent(
-            result ->
-                frame.dialogs().showMessage("workshop.vagrant", frame.language().format(result)));
-  }
-
-  private static Message writeVagrantRecipe(Path directory) {
-    try {
-      return VagrantRecipe.writeTo(directory);
-    } catch (FileAlreadyExistsException e) {
-      return Message.of("workshop.vagrant.exists", e.getFile());
-    } catch (IOException e) {
-      return Message.of("recover.not-written", directory.toString(), e.toString());
+    var links = new ArrayList<Node>();
+    links.add(link(language.bind("ui.welcome.lab.button"), lab::start, "#enter-lab"));
+    if (lab.canDelete()) {
+      links.add(link(language.bind("workshop.lab.delete"), lab::delete, "#lab-delete"));
     }
+    links.add(link(language.bind("recover.link"), recovery::start, "#recover-spec"));
+    return links;
   }
 
   private void choose() {

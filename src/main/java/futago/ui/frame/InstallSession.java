@@ -30,6 +30,7 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
       Language language,
       NodeTime time,
       Optional<FormOpener> form,
+      Runnable saveBundle,
       Consumer<RunModel> onComplete) {
     var run = new RunModel(opened.plan());
     var control =
@@ -45,6 +46,7 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
                 frame.presenting(),
                 frame::explain,
                 form,
+                saveBundle,
                 time.clock(),
                 time.explanation()));
     run.outcome()

@@ -86,7 +86,8 @@ final class OpenCluster {
         opened.practice());
     session =
         Optional.of(
-            InstallSession.start(shared, opened, runs, language, time, form(), this::installed));
+            InstallSession.start(
+                shared, opened, runs, language, time, form(), this::saveBundle, this::installed));
     buildWatcher =
         session.map(
             each -> new BuildWatcher(each, controller.model(), practice.map(Practice::state)));
@@ -285,6 +286,10 @@ final class OpenCluster {
         view.focus();
       }
     }
+  }
+
+  void saveBundle() {
+    new BundleSaver(shared, spec, environment.nodes(), time).save();
   }
 
   private void showProtection() {

@@ -50,6 +50,7 @@ record OperationsPage(
       view.addOutlines(() -> labReferral(language));
     } else {
       view.addImport(controller.importView());
+      view.addBundle(cluster::saveBundle);
       view.addUpkeep(controller.upkeepViews());
     }
     return view;

@@ -7,6 +7,7 @@ import futago.cluster.health.EndOfSupport;
 import futago.cluster.health.ProtectionFindings;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.health.StorageMessages;
+import futago.cluster.health.VersionNotice;
 import futago.cluster.model.Alerts;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
@@ -144,6 +145,10 @@ record Checklist(
         .findFirst()
         .map(what -> new Check(Badge.PENDING, what))
         .orElse(new Check(Badge.UNCHECKED, Message.of("checklist.updates.unchecked")));
+  }
+
+  Optional<Finding> version() {
+    return status.flatMap(VersionNotice::of);
   }
 
   /// Returns one notice for all software whose support is ending, if there is any.

@@ -81,7 +81,8 @@ public final class OperationsView extends StackPane {
     addCheck("disk", Icon.DISK, "operation.card.disk", Checklist::disk)
         .with(note(Message.of("operation.card.disk.state")));
     if (!cluster.simulated()) {
-      addEndOfSupport();
+      addNotice("version", Icon.UP, "checklist.version", Checklist::version);
+      addNotice("support", Icon.TIMER, "checklist.support", Checklist::endOfSupport);
     }
     addApplications();
     addSettings();
@@ -138,6 +139,13 @@ public final class OperationsView extends StackPane {
     addReplacementRow().with(upkeep.replacement);
     addTask("remove", Icon.POWER, "operation.card.remove", Message.of("checklist.remove"))
         .with(note(Message.of("operation.card.remove.state")), upkeep.removal);
+  }
+
+  public void addBundle(Runnable save) {
+    addTask("bundle", Icon.REPORT, "ui.bundle.title", Message.of("ui.bundle.line"))
+        .with(
+            Widgets.button(
+                Icon.SAVE.of(16), language.bind("ui.bundle.save"), save, "#bundle-save", "small"));
   }
 
   public void addImport(ImportView view) {
@@ -236,13 +244,14 @@ public final class OperationsView extends StackPane {
   }
 
   /// The row is shown only while there is a notice.
-  private void addEndOfSupport() {
-    ObservableValue<Optional<Finding>> notice = model.check(Checklist::endOfSupport);
+  private void addNotice(
+      String id, Icon icon, String title, Function<Checklist, Optional<Finding>> item) {
+    ObservableValue<Optional<Finding>> notice = model.check(item);
     ObservableValue<String> remedy =
         language.bindText(
             () -> notice.getValue().map(Finding::remedy).map(language::format).orElse(""), notice);
     ChecklistRow row =
-        add(checklist, "support", Icon.TIMER, "checklist.support")
+        add(checklist, id, icon, title)
             .showing(
                 notice.map(
                     found ->

@@ -1,6 +1,7 @@
 package futago.ui.settings;
 
 import futago.operation.build.HostReport;
+import futago.platform.Platform;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
@@ -49,6 +50,10 @@ final class CheckView extends VBox {
       return;
     }
     warn(!report.supported(), "ui.connect.unsupported");
+    report
+        .platform()
+        .flatMap(Platform::untestedNotice)
+        .ifPresent(notice -> line(Icon.WARNING, language.format(notice), "check-warn"));
     String typed = model.text(FormField.nodeName(node)).get().strip();
     warn(!report.hostName().equals(typed), "ui.connect.other-name", report.hostName(), typed);
     Duration off = report.clockAhead();

@@ -55,13 +55,13 @@ class VagrantTest {
 
   @ParameterizedTest
   @CsvSource({
-    "LINUX, lab up, --vagrant",
-    "WINDOWS, init --vagrant, lab up",
-    "MACOS, init --vagrant, lab up"
+    "LINUX, futago lab up, WSL",
+    "WINDOWS, WSL 2, lab up",
+    "MACOS, virtual machine, lab up"
   })
   void theDemoRecommendsWhatRunsOnThisSystem(OperatingSystem system, String named, String omitted) {
     assertThat(Texts.in(Locale.ENGLISH).format(DemoFailover.overview(system)))
-        .contains("futago " + named)
+        .contains(named)
         .doesNotContain(omitted);
   }
 }

@@ -191,14 +191,14 @@ class BackupCommandsTest {
     prepareFindsCorruption();
     TestCli.Result failed = restoreEverything("--confirm", "pgha");
     assertThat(failed.status()).isEqualTo(ExitStatus.FAILED);
-    assertThat(failed.err()).contains("app.public.t: invalid page", "--accept-corruption " + TOKEN);
+    assertThat(failed.err()).contains("app.public.t: invalid page", "--confirm " + TOKEN);
     assertThat(
             restoreEverything("--confirm", "pgha", "--accept-corruption", "corrupt-00000000")
                 .status())
         .isEqualTo(ExitStatus.FAILED);
     assertThat(backupCalls()).containsExactly("prepare");
 
-    TestCli.Result accepted = restoreEverything("--confirm", "pgha", "--accept-corruption", TOKEN);
+    TestCli.Result accepted = restoreEverything("--confirm", "pgha", "--confirm", TOKEN);
     assertThat(accepted.status()).as(accepted.toString()).isZero();
     assertThat(backupCalls()).containsExactly("prepare", "accept", "prepare", "replace", "backup");
   }

@@ -74,8 +74,7 @@ class PlannedMoveTest {
       })
   void knownDifferencesAreRefusedWithTheRemedy(String commandLine) throws IOException {
     disksDifferBy(9644);
-    assertRefused(
-        run(commandLine), "verify-disks cluster.json --repair", "--accept-differences 9644");
+    assertRefused(run(commandLine), "verify-disks cluster.json --repair", "--confirm 9644");
   }
 
   @Test

@@ -62,7 +62,7 @@ class OutcomePrinterTest {
                 new RunOutcome.Refused(
                     Events.SUMMARY, List.of(new Refusal(Events.FIRST, "bob", conflict)))))
         .contains("1.1 Create the mount point, on bob: /mnt is not mounted")
-        .contains("futago apply cluster.json --erase bob:/dev/sdb1");
+        .contains("futago apply cluster.json --confirm bob:/dev/sdb1");
   }
 
   @Test

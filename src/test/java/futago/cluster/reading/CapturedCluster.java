@@ -83,6 +83,11 @@ public final class CapturedCluster {
     return this;
   }
 
+  public CapturedCluster configuredBy(String version) {
+    alice.says("futago-version", version + "\nend");
+    return this;
+  }
+
   /// Sets the virtual IP in the CIB.
   public CapturedCluster hasAddress(String address) {
     String resources =

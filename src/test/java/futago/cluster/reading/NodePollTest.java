@@ -21,6 +21,7 @@ class NodePollTest {
           "data-disk",
           "guard",
           "health-unit",
+          "futago-version",
           "drbd.all",
           "drbd.overview",
           "drbd.generations",

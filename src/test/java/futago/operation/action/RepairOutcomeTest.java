@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.reading.Captures;
 import futago.cluster.reading.Situation;
-import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,12 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the verdict on a split-brain repair that began while no node ran the database.
 class RepairOutcomeTest {
-  private static final PlannedAction REPAIR =
-      new PlannedAction(
-          new ActionRequest.Repair("alice", false),
-          Message.of("cluster.expect.repair", "alice", "bob"),
-          List.of(),
-          Optional.empty());
+  private static final ActionVerdict REPAIR =
+      new ActionVerdict(new ActionRequest.Repair("alice", false), Optional.empty());
 
   @ParameterizedTest
   @CsvSource({
@@ -33,9 +28,9 @@ class RepairOutcomeTest {
   void theDatabaseMustStartUnlessItWasStopped(String state, String failure, boolean waits) {
     ClusterStatus after = status(state);
 
-    assertThat(ActionVerdict.unmetPostcondition(REPAIR, after).map(why -> why.what().key()))
+    assertThat(REPAIR.unmetPostcondition(after).map(why -> why.what().key()))
         .isEqualTo(Optional.ofNullable(failure));
-    assertThat(ActionVerdict.isStartPending(REPAIR, after)).isEqualTo(waits);
+    assertThat(REPAIR.isStartPending(after)).isEqualTo(waits);
   }
 
   @Test
@@ -45,7 +40,7 @@ class RepairOutcomeTest {
             "group-stopped-silently",
             "both: maintenance-mode=\"false\" -> maintenance-mode=\"true\"");
 
-    assertThat(ActionVerdict.unmetPostcondition(REPAIR, after)).isEmpty();
+    assertThat(REPAIR.unmetPostcondition(after)).isEmpty();
   }
 
   @Test
@@ -57,8 +52,8 @@ class RepairOutcomeTest {
             "both: online=\"true\" -> online=\"false\"");
 
     assertThat(after.currentView()).isEmpty();
-    assertThat(ActionVerdict.unmetPostcondition(REPAIR, after)).isPresent();
-    assertThat(ActionVerdict.isStartPending(REPAIR, after)).isTrue();
+    assertThat(REPAIR.unmetPostcondition(after)).isPresent();
+    assertThat(REPAIR.isStartPending(after)).isTrue();
   }
 
   private static ClusterStatus status(String state, String... changes) {

@@ -5,6 +5,9 @@ import futago.cluster.health.NodeHealth;
 import futago.cluster.health.Replication;
 import futago.cluster.health.StatusText;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.reading.ClusterNodes;
+import futago.engine.Step;
+import futago.operation.ClusterContext;
 import futago.operation.Proposal;
 import futago.operation.action.ActionRequest.Cleanup;
 import futago.operation.action.ActionRequest.Maintenance;
@@ -14,10 +17,13 @@ import futago.operation.action.ActionRequest.Repair;
 import futago.operation.action.ActionRequest.ServeOldData;
 import futago.operation.action.ActionRequest.Standby;
 import futago.operation.action.ActionRequest.Switchover;
+import futago.remote.ScriptedNode;
 import futago.slide.SlideText;
 import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
 import futago.text.Message;
 import futago.text.Texts;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -101,24 +107,30 @@ record Telling(ClusterSpec spec, ClusterStatus status, boolean whole) {
   }
 
   private List<String> describe(ActionRequest request) {
-    try {
-      PlannedAction action = Planner.plan(spec, request, status);
-      var lines = new ArrayList<>(List.of(say(action.expectation())));
-      for (PlannedAction.Work work : action.work()) {
-        lines.add("on " + work.node() + ":");
-        lines.addAll(new SlideText(ENGLISH, whole).work(work.commands()));
-      }
-      lines.add("the database will be on " + action.groupWillBeOn().orElse("?"));
-      return lines;
-    } catch (ActionRefusedException e) {
-      if (e.proposal() instanceof Proposal.NothingToDo nothing) {
-        return List.of("nothing to do: " + say(nothing.message()));
-      }
-      Proposal.Refused refused = e.refusal().orElseThrow();
-      return List.of(
-          (refused.retryable() ? "refused for now: " : "refused: ") + say(refused.why().what()),
-          say(refused.why().remedy()));
+    var nodes = new ClusterNodes(spec, node -> () -> new ScriptedNode(node.name()));
+    var cluster = new ClusterContext(spec, nodes, InstantSource.system(), 1);
+    return switch (new ActionOperation(request).propose(cluster, status)) {
+      case Proposal.NothingToDo nothing -> List.of("nothing to do: " + say(nothing.message()));
+      case Proposal.Refused refused ->
+          List.of(
+              (refused.retryable() ? "refused for now: " : "refused: ") + say(refused.why().what()),
+              say(refused.why().remedy()));
+      case Proposal.Overridable overridable -> describe(overridable.anyway());
+      case Proposal.Ready ready -> describe(ready);
+    };
+  }
+
+  private List<String> describe(Proposal.Ready ready) {
+    var lines = new ArrayList<>(List.of(say(ready.announcement().getFirst())));
+    List<Step> steps = ready.plan().steps();
+    for (Step step : steps.subList(0, steps.size() - 1)) {
+      NodeSpec node = step.namedNode().orElseThrow();
+      lines.add("on " + node.name() + ":");
+      lines.addAll(new SlideText(ENGLISH, whole).work(step.actions(node)));
     }
+    var outcome = (OutcomeGuard) steps.getLast().guards().getFirst();
+    lines.add("the database will be on " + outcome.verdict().groupWillBeOn().orElse("?"));
+    return lines;
   }
 
   /// Returns each action's verdict, assuming that the action produced the current status.
@@ -128,11 +140,11 @@ record Telling(ClusterSpec spec, ClusterStatus status, boolean whole) {
         List.of(),
         words -> {
           ActionRequest request = request(words);
-          var plan =
-              new PlannedAction(request, Message.of("test.done"), List.of(), whereTo(request));
-          String done = whole ? say(ActionVerdict.summary(request, status)) : "done";
+          var verdict = new ActionVerdict(request, whereTo(request));
+          String done = whole ? say(verdict.summary(status)) : "done";
           return List.of(
-              ActionVerdict.unmetPostcondition(plan, status)
+              verdict
+                  .unmetPostcondition(status)
                   .map(why -> "failed: " + say(why.what()))
                   .orElse(done));
         });

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The Home page's help with a lost file, a stopped cluster, and a computer without the lab.
+/// The Home page's help with a lost file and a stopped cluster.
 @Timeout(120)
 class HomeOffersTest {
   @TempDir private Path home;
@@ -75,17 +75,6 @@ class HomeOffersTest {
       window.fire(".welcome .primary");
 
       window.await(() -> window.has("#cluster-start"));
-    }
-  }
-
-  @Test
-  void theVagrantRecipeIsSaved() throws Exception {
-    try (var window = TestWindow.open(home)) {
-      window.fire("#lab-vagrant");
-
-      awaitDialog(window, "vagrant up");
-      assertThat(home.resolve("Vagrantfile")).exists();
-      assertThat(SpecReader.read(home.resolve("cluster.json")).act().ssh().sudo()).isTrue();
     }
   }
 }

@@ -88,7 +88,10 @@ class OperationsViewTest {
     ChecklistModel model = OperationsPages.opened(spec, "support");
     InstantSource clock = InstantSource.fixed(Instant.parse(day + "T12:00:00Z"));
     model.update(
-        new ClusterReader(spec, new CapturedCluster("healthy").runsDebian12().connections(), clock)
+        new ClusterReader(
+                spec,
+                new CapturedCluster("healthy").runsDebian12().configuredBy("0.1.0").connections(),
+                clock)
             .read());
     return new OperationsView(
         OperationsPages.context(spec), model, Optional.empty(), Optional.empty(), language);
@@ -99,6 +102,14 @@ class OperationsViewTest {
     assertThat(supportRow(on("2025-12-01", language)).isVisible()).isFalse();
     assertThat(String.join(" ", visibleTexts(supportRow(on("2027-06-01", language)))))
         .contains("Debian 12", "PostgreSQL 15 ends on 2027-11-11", "Upgrade PostgreSQL");
+  }
+
+  @Test
+  void olderNodeProgramsHaveARow() throws Exception {
+    Node page = ((ScrollPane) on("2025-12-01", language).getChildren().getFirst()).getContent();
+
+    assertThat(String.join(" ", visibleTexts(page.lookup("#row-version"))))
+        .contains("newer node programs");
   }
 
   private static Node supportRow(OperationsView view) {

@@ -64,8 +64,9 @@ class UpkeepScreenshots {
             "upkeep-support",
             () -> {
               var language = new Language(Locale.ENGLISH);
-              return new Picturing.Shown(
-                  OperationsViewTest.on("2027-06-01", language), language, () -> {});
+              OperationsView view = OperationsViewTest.on("2027-06-01", language);
+              view.addBundle(() -> {});
+              return new Picturing.Shown(view, language, () -> {});
             }));
   }
 

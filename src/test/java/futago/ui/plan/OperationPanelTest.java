@@ -92,7 +92,7 @@ class OperationPanelTest {
         () ->
             ready(step("discard").always())
                 .confirmedByTyping(
-                    new TypedConfirmation(TypedConfirmation.Subject.STANDBY_NODE, "bob", TITLE)));
+                    new TypedConfirmation(TypedConfirmation.Subject.NODE, "bob", TITLE)));
     type("alice");
     press("#test-yes");
     assertThat(bob.commands()).isEmpty();

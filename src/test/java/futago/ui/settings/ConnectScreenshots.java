@@ -2,7 +2,9 @@ package futago.ui.settings;
 
 import futago.cluster.reading.BackupExample;
 import futago.command.Secret;
+import futago.operation.build.HostReport;
 import futago.operation.build.ShareMount;
+import futago.platform.Platforms;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
@@ -11,6 +13,7 @@ import futago.ui.Picturing;
 import futago.ui.theme.Language;
 import futago.ui.theme.Value;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -68,6 +71,7 @@ class ConnectScreenshots {
       view(page.id(), page, filled);
     }
     view("unreachable", WizardPage.HOSTS, filled.andThen(ConnectScreenshots::loseAHost));
+    view("untested", WizardPage.HOSTS, filled.andThen(ConnectScreenshots::findUbuntu));
     view("fencing", WizardPage.PROTECTION, filled.andThen(ConnectScreenshots::chooseFencing));
     ClusterSpec shared = BackupExample.spec("{\"to\": \"/mnt/backup\"}");
     view("share", WizardPage.BACKUPS, model -> model.load(shared));
@@ -89,6 +93,26 @@ class ConnectScreenshots {
     }
     model.text(FormField.ADDRESS).set("192.168.1.50");
     model.text(AlertFields.MAIL).set("it@example.com");
+  }
+
+  private static void findUbuntu(ConnectModel model) {
+    PlatformName name = PlatformName.UBUNTU_COROSYNC;
+    var ubuntu = Platforms.planned(name, ExampleSpec.template(name));
+    model.checked(
+        0,
+        new NodeCheck.Found(
+            new HostReport(
+                "alice",
+                "alice",
+                ubuntu.title(),
+                Optional.of(ubuntu),
+                true,
+                2048,
+                List.of(),
+                List.of(),
+                Duration.ZERO,
+                List.of(),
+                false)));
   }
 
   private static void loseAHost(ConnectModel model) {

@@ -1,0 +1,84 @@
+package futago.report.bundle;
+
+import futago.cluster.reading.ClusterNodes;
+import futago.cluster.reading.ClusterReader;
+import futago.engine.JournalReader;
+import futago.local.FutagoVersion;
+import futago.report.ReportFile;
+import futago.spec.ClusterSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/// What a bug report needs, as one English text that its sender can read first. No filter could
+/// recognize row data, so the bundle takes free text only from sources that never see any.
+public final class Bundle {
+  public static final String FILE_NAME = "futago-bundle.txt";
+
+  /// The run that failed is often followed by a few attempts to recover.
+  private static final int RUNS = 5;
+
+  private final ClusterSpec spec;
+  private final Anonymizer anonymizer;
+  private final StringBuilder text = new StringBuilder();
+
+  private Bundle(ClusterSpec spec) {
+    this.spec = spec;
+    this.anonymizer = new Anonymizer(spec);
+  }
+
+  /// Collects the bundle. A host that is unreachable or only partly installed is no error.
+  ///
+  /// @param nodes the connections; empty to contact no host
+  /// @param state Futago's state directory
+  public static String collect(
+      ClusterSpec spec, Optional<ClusterNodes> nodes, Path state, InstantSource clock)
+      throws IOException, InterruptedException {
+    var bundle = new Bundle(spec);
+    bundle.addHeader(clock.instant());
+    bundle.add("cluster.json", SpecSummary.of(spec));
+    bundle.addRuns(state);
+    if (nodes.isPresent()) {
+      bundle.add(
+          "Status",
+          StatusSummary.of(new ClusterReader(spec, nodes.get(), clock).read(), bundle.anonymizer));
+      new HostDiagnostics(nodes.get(), bundle.anonymizer)
+          .collect(spec.hosts())
+          .forEach(bundle::add);
+    }
+    return bundle.text.toString();
+  }
+
+  private void addHeader(Instant now) {
+    text.append("%s --bundle, %s\n".formatted(ReportFile.MARK, now));
+    text.append(
+        "%s, Java %s, %s %s\n"
+            .formatted(
+                FutagoVersion.text(),
+                Runtime.version(),
+                System.getProperty("os.name"),
+                System.getProperty("os.arch")));
+  }
+
+  private void addRuns(Path state) throws IOException {
+    for (Path file :
+        JournalReader.all(state, spec.name()).reversed().stream().limit(RUNS).toList()) {
+      String title = "Journal " + file.getFileName();
+      try {
+        add(title, new JournalSummary(anonymizer).of(JournalReader.read(file)));
+      } catch (IOException damaged) {
+        add(title, List.of("The journal cannot be read."));
+      }
+    }
+  }
+
+  private void add(String title, List<String> lines) {
+    text.append("\n== ").append(anonymizer.line(title)).append('\n');
+    lines.stream()
+        .flatMap(String::lines)
+        .forEach(line -> text.append(anonymizer.line(line)).append('\n'));
+  }
+}

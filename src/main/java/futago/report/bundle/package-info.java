@@ -1,0 +1,2 @@
+/// The diagnostic bundle for a bug report.
+package futago.report.bundle;
