@@ -56,4 +56,6 @@ for generator in /lib/systemd/system-generators/systemd-*; do
 done
 
 mkdir -p /var/lib/futago-lab
+# A power cut must not leave this mark next to empty keys.
+sync
 : >/var/lib/futago-lab/first-boot-done

@@ -53,7 +53,7 @@ part_cluster_log() {
 }
 
 part_denials() {
-  getenforce
+  getenforce 2>/dev/null || echo 'SELinux is not installed'
   { tail -n 20000 /var/log/audit/audit.log; dmesg; } 2>/dev/null | grep -E 'avc: +denied|apparmor="DENIED"' | tail -n 50
 }
 

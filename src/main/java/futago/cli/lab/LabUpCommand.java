@@ -11,6 +11,7 @@ import futago.practice.lab.MachineType;
 import futago.practice.lab.Suite;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -74,21 +75,24 @@ final class LabUpCommand implements Callable<Integer> {
 
   private int bringUp(Lab lab) throws LabException, InterruptedException {
     Path spec = lab.up();
-    cli.out(cli.text("cli.lab.up", option.name(), spec.toString(), nameOption(), first(lab)));
+    var extras = new ArrayList<String>();
     // Labs created by an older Futago do not have this file.
     if (Files.exists(lab.files().protectedJson())) {
-      cli.out(cli.text("cli.lab.protected", lab.files().protectedJson().toString()));
+      extras.add(cli.text("cli.lab.protected", lab.files().protectedJson().toString()));
     }
     if (witness) {
-      cli.out(cli.text("cli.lab.witness", lab.addWitness().toString()));
+      extras.add(cli.text("cli.lab.witness", lab.addWitness().toString()));
     }
     if (services) {
-      cli.out(cli.text("cli.lab.services", lab.addServices().toString()));
-      cli.out(cli.text("cli.lab.recommended", lab.files().recommendedJson().toString()));
+      extras.add(cli.text("cli.lab.services", lab.addServices().toString()));
+      extras.add(
+          cli.text("cli.lab.recommended", lab.files().recommendedJson().toString(), nameOption()));
     }
     if (oldServer) {
-      cli.out(cli.text("cli.lab.old-server", lab.addOldServer(), Lab.OLD_SERVER_PASSWORD));
+      extras.add(cli.text("cli.lab.old-server", lab.addOldServer(), Lab.OLD_SERVER_PASSWORD));
     }
+    cli.out(cli.text("cli.lab.up", option.name(), spec.toString(), nameOption(), first(lab)));
+    extras.forEach(cli::out);
     return ExitStatus.DONE;
   }
 

@@ -14,6 +14,10 @@ import java.util.stream.Stream;
 /// @param newDiskBytes the size of the new host's disk; empty if it does not exist, which the
 ///   disk's own step reports
 record Obstacles(PlanInput input, Survivor survivor, Optional<Long> newDiskBytes) {
+  /// The new node might need these, and `apply` cannot add them once the old node has failed.
+  private static final List<String> SOFTWARE_FIELDS =
+      List.of("postgresql.locale", "postgresql.extensions");
+
   /// Returns every obstacle; empty if the replacement can start or continue.
   List<Finding> all() {
     Replacement replacement = input.hosts().replacement().orElseThrow();
@@ -39,7 +43,7 @@ record Obstacles(PlanInput input, Survivor survivor, Optional<Long> newDiskBytes
     String own = "nodes[%d].".formatted(input.spec().nodes().indexOf(newcomer));
     return input.changes().all().stream()
         .map(Change::field)
-        .filter(field -> !field.startsWith(own))
+        .filter(field -> !field.startsWith(own) && !SOFTWARE_FIELDS.contains(field))
         .reduce((one, other) -> one + ", " + other)
         .map(fields -> Finding.of("replacement.other-changes", fields, newcomer.name()));
   }

@@ -115,7 +115,7 @@ public final class Lab {
   /// @return the `cluster.json` that uses both
   public Path addServices() throws LabException, InterruptedException {
     addWitness();
-    return withLock(new LabServices(settings, files, ssh)::setUp);
+    return withLock(new LabServices(settings, files, ssh, progress)::setUp);
   }
 
   /// Adds the third machine, and sets up a database server on it to import from.
@@ -123,7 +123,7 @@ public final class Lab {
   /// @return the server's URI
   public String addOldServer() throws LabException, InterruptedException {
     addWitness();
-    return withLock(new LabServices(settings, files, ssh)::setUpOldServer);
+    return withLock(new LabServices(settings, files, ssh, progress)::setUpOldServer);
   }
 
   /// Writes the SSH client configuration with which a program outside the lab reaches its machines.

@@ -13,6 +13,8 @@ final class LocalCommand {
   /// The timeout for a command that only queries the kernel or writes a small file.
   static final Duration SHORT_TIMEOUT = Duration.ofSeconds(30);
 
+  static final int TIMED_OUT = 124;
+
   private static final int TAIL_LINES = 30;
 
   /// The result of a program.
@@ -92,7 +94,9 @@ final class LocalCommand {
             .redirectOutput(output.toFile())
             .start();
     try {
-      return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS) ? process.exitValue() : 124;
+      return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)
+          ? process.exitValue()
+          : TIMED_OUT;
     } finally {
       if (process.isAlive()) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);

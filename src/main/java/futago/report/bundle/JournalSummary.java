@@ -39,10 +39,6 @@ record JournalSummary(Anonymizer anonymizer) {
           Optional.of(note(step, node, missing.why()));
       case RunEvent.Delayed delayed ->
           Optional.of(note(delayed.step(), delayed.node(), delayed.why()));
-      case RunEvent.ActionFinished action when action.status() != 0 ->
-          Optional.of(
-              "%s on %s: command %d exited with status %d"
-                  .formatted(action.step(), action.node(), action.index(), action.status()));
       case RunEvent.Finished finished ->
           Optional.of(
               "%s %s in %d s"
@@ -62,6 +58,7 @@ record JournalSummary(Anonymizer anonymizer) {
   private String describe(StepFailure failure) {
     String summary =
         note(failure.step(), failure.node(), failure.what())
+            + failure.status().map(status -> " (exit status " + status + ")").orElse("")
             + "\n  "
             + anonymizer.message(failure.remedy());
     // Without a command, the output is that of the probes of many steps.

@@ -266,4 +266,16 @@ class ReplacementPlanTest {
         .contains(text);
     assertThat(obstacles(input(Progress.NOT_BEGUN), alone, DISK)).isEmpty();
   }
+
+  @Test
+  void aLocaleThatTheDatabasesNeedCanBeAdded() throws Exception {
+    PlanInput input =
+        input(
+            PlatformName.DEBIAN_COROSYNC,
+            Progress.NOT_BEGUN,
+            json -> json.replace("\"version\"", "\"locale\": \"ja_JP.UTF-8\", \"version\""));
+
+    assertThat(obstacles(input, ALONE, DISK)).isEmpty();
+    assertThat(plan(input, ALONE).actions().toString()).contains("ja_JP");
+  }
 }
