@@ -78,8 +78,10 @@ class BackupLabTest {
     assertThat(nas.futago(1, "drill", "restore")).contains("the backup is damaged");
     assertReported("the backup is damaged");
     assertThat(nas.futago(0, "backup")).containsPattern("Created backup \\S+F\\.");
-    // Start the service as its timer would.
-    cluster.runOrFail(TwoHosts.peerOf(inspector.active()), "systemctl start futago-backup.service");
+    // Start the service as its timer would, and wait for the drill that it leaves running.
+    String standby = TwoHosts.peerOf(inspector.active());
+    cluster.runOrFail(standby, "systemctl start futago-backup.service");
+    cluster.runOrFail(standby, "flock --shared --timeout 600 /run/futago-backup.drill/lock true");
     nas.futago(0, "backups");
   }
 
