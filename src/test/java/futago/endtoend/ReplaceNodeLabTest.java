@@ -42,6 +42,7 @@ class ReplaceNodeLabTest {
   private static final String GATEWAY = "192.168.137.1";
   private static final String WEBHOOK_PORT = "8099";
   private static final String SERVER_START = "SELECT pg_postmaster_start_time()";
+  private static final String LOCALE = "de_DE.UTF-8";
 
   @RegisterExtension static final LabFixture LAB = new LabFixture(ClusterKind.BACKUPS);
 
@@ -97,6 +98,8 @@ class ReplaceNodeLabTest {
     if (isActive("bob")) {
       futago(0, "switchover", "--yes");
     }
+    createDatabaseWithLocale("alice");
+    spec.withObject("/postgresql").putArray("locale").add("C").add(LOCALE);
     String started = sql("alice", SERVER_START);
     // Adding a machine restarts every fence device, so it must come first.
     addMachine(1, "carol", "eth0");
@@ -154,6 +157,7 @@ class ReplaceNodeLabTest {
     await("carol is active", DEADLINE, () -> isActive("carol"));
     log("failover to carol: " + longestPauseSince(failed).toMillis() + " ms");
     assertNothingIsLost("carol");
+    assertServesDatabaseWithLocale("carol");
     cluster.lab().powerOff("bob");
     cluster.lab().powerOn("alice");
     awaitHealthy();
@@ -189,7 +193,20 @@ class ReplaceNodeLabTest {
     futago(0, "switchover", "--yes");
     awaitWrites();
     assertNothingIsLost("dave");
+    assertServesDatabaseWithLocale("dave");
     awaitHealthy();
+  }
+
+  /// Like an import, this generates the locale on both nodes and does not change `cluster.json`.
+  private static void createDatabaseWithLocale(String active) throws Exception {
+    cluster.runOnBothOrFail("localedef --no-archive -i de_DE -f UTF-8 " + LOCALE + " && sync");
+    sql(active, "CREATE DATABASE german TEMPLATE template0 LOCALE '" + LOCALE + "'");
+    sqlIn(active, "german", "CREATE TABLE words AS SELECT unnest(ARRAY['B', 'a']) AS word");
+  }
+
+  /// The C locale would sort `B` first.
+  private static void assertServesDatabaseWithLocale(String active) throws Exception {
+    assertThat(sqlIn(active, "german", "SELECT min(word) FROM words")).isEqualTo("a");
   }
 
   /// Boots a blank machine, and puts it at this position in `cluster.json`.
@@ -255,8 +272,12 @@ class ReplaceNodeLabTest {
   }
 
   private static String sql(String node, String statement) throws Exception {
-    return machines.run(
-        node, "cd /; runuser -u postgres -- psql -XAt -d app -c " + Shell.quote(statement));
+    return sqlIn(node, "app", statement);
+  }
+
+  private static String sqlIn(String node, String database, String statement) throws Exception {
+    String arguments = Shell.quote(List.of("-d", database, "-c", statement));
+    return machines.run(node, "cd /; runuser -u postgres -- psql -XAt " + arguments);
   }
 
   /// Runs a command without the backup key, which the new nodes must get from their peer.
