@@ -38,6 +38,7 @@ class PlannedStopLabTest {
   @Test
   @Order(1)
   void aStopLeavesEqualDisksWithoutAFailoverOrAnAlert() throws Exception {
+    awaitBootAlerts();
     String active = CLUSTER.client().servingHost();
     String standby = CLUSTER.peerOf(active);
     LabMachines.inParallel(CLUSTER.nodes(), node -> machines.run(node, "dmesg --clear"));
@@ -134,6 +135,21 @@ class PlannedStopLabTest {
     // The check logs in to all three hosts, and uses the secrets that the nodes have.
     LabCluster.Result check = laptop.futagoWith(Map.of(), "check", file.toString());
     assertThat(check.status()).as(check.output()).isZero();
+  }
+
+  /// The boot from a snapshot is an outage, and its alerts must not count against the stop.
+  private void awaitBootAlerts() throws Exception {
+    String isSettled =
+        """
+        cd /run/futago-alert && [ -s problems ] && [ -z "$(ls outbox)" ] &&
+        ! grep -Eq '^(database|node|cluster):[^[:space:]]+[[:space:]](pending|open|recovering)' problems
+        """;
+    for (String node : CLUSTER.nodes()) {
+      await(
+          node + " has sent the alerts of its boot",
+          RunningApplication.RECOVERY_TIMEOUT,
+          () -> machines.tryRun(node, isSettled).isPresent());
+    }
   }
 
   /// Leaves out the last MiB, where DRBD keeps its metadata.
