@@ -77,13 +77,13 @@ public final class ApplyCommand implements Callable<Integer> {
   private int apply(OperationRunner runner, Site site) throws Exception {
     RunOptions selection = selection();
     var secrets = new InstallSecrets(cli, site, selection);
-    BuildSecrets existing = secrets.existing();
     Consent given = Consent.given();
     if (options.dryRun() || options.consent().yes() || !runner.canPrompt()) {
-      var apply = new Apply(selection, options.dryRun() ? existing : secrets.complete(existing));
+      var apply = new Apply(selection, options.dryRun() ? secrets.existing() : secrets.all());
       return runner.run(new Operation.Decided(Apply.NAME, apply.propose(site)), given);
     }
     // The user confirms before choosing new passwords.
+    BuildSecrets existing = secrets.existing();
     var preview = new Apply(selection, existing);
     Proposal.Ready shown = preview.propose(site);
     Confirmations confirmed = runner.confirm(shown, (_, _) -> askAboutPendingSteps(runner, shown));

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Collects the secrets of a build, and reports missing or invalid ones as usage errors. The user
 /// is prompted only for those that the selected steps need.
@@ -46,16 +47,32 @@ final class InstallSecrets {
   /// @throws NoSuchStepException if the selection names steps that the plan does not have
   BuildSecrets existing()
       throws CliFailure, NoSuchStepException, RemoteException, InterruptedException {
-    List<String> stages =
-        selection.stepsOf(site.installation(PostgresPassword.UNKNOWN)).stream()
-            .map(step -> step.id().stage())
-            .toList();
-    Map<String, Secret> alerts = stages.contains("alert") ? alerts() : Map.of();
-    BackupInput backups =
-        stages.contains("backup")
-            ? backupPrompts.access(site).resolve(backupPrompts)
-            : BackupInput.unchecked(site.survey().spec());
-    return new BuildSecrets(PostgresPassword.UNKNOWN, Map.of(), alerts, backups);
+    var errors = new ArrayList<CliError>();
+    Map<String, Secret> alerts = alerts(errors::add);
+    requireNone(errors);
+    return new BuildSecrets(PostgresPassword.UNKNOWN, Map.of(), alerts, backups());
+  }
+
+  /// Returns the secrets of a real run. Without a terminal, one error lists all that are missing.
+  BuildSecrets all()
+      throws CliFailure,
+          NoSuchStepException,
+          PlanningException,
+          RemoteException,
+          InterruptedException {
+    if (cli.context().prompter().isPresent()) {
+      return complete(existing());
+    }
+    var errors = new ArrayList<CliError>();
+    Map<String, Secret> alerts = alerts(errors::add);
+    missingPasswords().forEach(missing -> errors.add(CliError.of(missing)));
+    BackupInput backups = backups();
+    // If only the key is missing, the preflight checks report it, with their own exit status.
+    if (!errors.isEmpty() && backups.needsNewKey()) {
+      errors.add(CliError.of(Message.of("backups.key.unkept")));
+    }
+    requireNone(errors);
+    return complete(new BuildSecrets(PostgresPassword.UNKNOWN, Map.of(), alerts, backups));
   }
 
   /// Adds the passwords and the encryption key that only a real run needs.
@@ -69,22 +86,53 @@ final class InstallSecrets {
             .withKey(existing.backups(), BackupKey.generate(), backupPrompts));
   }
 
-  /// @throws CliFailure if required secrets are missing or invalid; it lists all of them
-  private Map<String, Secret> alerts() throws CliFailure, RemoteException, InterruptedException {
+  private static void requireNone(List<CliError> errors) throws CliFailure {
+    if (!errors.isEmpty()) {
+      throw new CliFailure(ExitStatus.BAD_INPUT, errors);
+    }
+  }
+
+  private boolean selects(String stage) throws NoSuchStepException {
+    return selection.stepsOf(site.installation(PostgresPassword.UNKNOWN)).stream()
+        .anyMatch(step -> step.id().stage().equals(stage));
+  }
+
+  /// @param errors receives each secret that is missing or invalid
+  private Map<String, Secret> alerts(Consumer<CliError> errors)
+      throws NoSuchStepException, RemoteException, InterruptedException {
+    if (!selects("alert")) {
+      return Map.of();
+    }
     var secrets = new AlertSecrets(site, resolver.environment());
-    var errors = new ArrayList<CliError>();
     secrets
         .resolve(resolver)
         .forEach(
             (question, problem) ->
-                errors.add(
+                errors.accept(
                     CliError.of(
                         problem.orElse(Message.of("cli.alerts.unasked", question.prompt())),
                         Message.of("cli.alerts.variable", question.variable()))));
-    if (!errors.isEmpty()) {
-      throw new CliFailure(ExitStatus.BAD_INPUT, errors);
-    }
     return secrets.fresh();
+  }
+
+  private BackupInput backups() throws NoSuchStepException, RemoteException, InterruptedException {
+    return selects("backup")
+        ? backupPrompts.access(site).resolve(backupPrompts)
+        : BackupInput.unchecked(site.survey().spec());
+  }
+
+  /// Describes the passwords that are needed, but are not in the environment.
+  private List<Message> missingPasswords() {
+    var missing = new ArrayList<Message>();
+    if (PostgresPassword.given(resolver.environment()).isEmpty()
+        && PostgresPassword.isNeeded(site, selection)) {
+      missing.add(
+          Message.of(
+              "cli.postgres.unasked", PostgresPassword.VARIABLE, PostgresPassword.role(site)));
+    }
+    FencingSecrets.missing(site, selection, FencingSecrets.given(site, resolver.environment()))
+        .forEach(node -> missing.add(FencingSecrets.missingMessage(node)));
+    return missing;
   }
 
   /// Returns the password of a new database, or a placeholder if none is needed.
@@ -107,12 +155,7 @@ final class InstallSecrets {
   private Secret askTwice(String role) throws PlanningException, InterruptedException {
     Message empty = Message.of("cli.postgres.empty");
     Message differ = Message.of("cli.postgres.differ");
-    Secret first =
-        resolver.require(
-            anyValue(Message.of("cli.postgres.ask", role)),
-            cli.context().prompter().isEmpty()
-                ? Message.of("cli.postgres.unasked", PostgresPassword.VARIABLE, role)
-                : empty);
+    Secret first = resolver.require(anyValue(Message.of("cli.postgres.ask", role)), empty);
     if (first.isEmpty()) {
       throw PlanningException.invalidInput(empty);
     }

@@ -155,8 +155,7 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
   /// is enough for a real run.
   public BackupInput withKey(BackupInput resolved, Secret key, UserPrompt user)
       throws InterruptedException {
-    if (!(resolved.repositoryCheck() instanceof RepositoryCheck.Empty)
-        || !resolved.secrets().key().isEmpty()) {
+    if (!resolved.needsNewKey()) {
       return resolved;
     }
 

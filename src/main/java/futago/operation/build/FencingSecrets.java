@@ -69,6 +69,11 @@ public final class FencingSecrets {
         : List.of();
   }
 
+  /// Says that the password of a node's fence device is missing, and how to provide it.
+  public static Message missingMessage(NodeSpec node) {
+    return Message.of("stage.switch-secret.missing", node.name(), VARIABLE);
+  }
+
   /// Returns the new passwords, by node name, and prompts for those that the run needs.
   ///
   /// @throws PlanningException if a password is missing or invalid
@@ -84,7 +89,7 @@ public final class FencingSecrets {
     for (NodeSpec node : missing(site, options, secrets)) {
       Message question =
           Message.of("stage.switch-secret.ask", node.name(), node.fencing().orElseThrow().agent());
-      Message missing = Message.of("stage.switch-secret.missing", node.name(), VARIABLE);
+      Message missing = missingMessage(node);
       var need =
           new SecretResolver.Need(
               VARIABLE,

@@ -43,4 +43,9 @@ public record BackupInput(
   public BackupInput withTarget(RestorePoint point) {
     return new BackupInput(secrets, storedSecrets, repositoryCheck, point, awaitsAccount);
   }
+
+  /// Whether the repository is empty and nobody has chosen its encryption key yet.
+  public boolean needsNewKey() {
+    return repositoryCheck instanceof RepositoryCheck.Empty && secrets.key().isEmpty();
+  }
 }
