@@ -222,7 +222,7 @@ class ImportTest {
             "--writable");
 
     assertThat(output)
-        .contains("the source puts \"B\" before \"a\"", "\"locale\": [\"en_US.UTF-8\"]");
+        .contains("the source puts \"B\" before \"a\"", "\"locale\": [\"C\", \"en_US.UTF-8\"]");
     assertThat(
             host.onCluster(
                 "office",

@@ -114,10 +114,8 @@ record Transfer(
     List<String> known = content.locales().stream().map(SystemLocale::name).toList();
     List<String> needed = locales.stream().map(SystemLocale::name).toList();
     if (!known.containsAll(needed)) {
-      // The first locale is that of new databases, which must suit the encoding in the file.
-      boolean keepsDefault =
-          known.isEmpty() && !locales.getFirst().suits(content.defaultEncoding());
-      fields.add(field("locale", keepsDefault ? List.of("C") : known, needed));
+      // The first locale is that of new databases, which an import must not change.
+      fields.add(field("locale", known.isEmpty() ? List.of("C") : known, needed));
     }
     List<String> extensions = NodeChecks.extensionsOf(databases);
     if (!content.extensions().containsAll(extensions)) {
