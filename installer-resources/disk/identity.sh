@@ -51,7 +51,7 @@ current_record() {
   read_disk_line "$RESOURCE_FILE" || return 0
   identity=$(identity_of "$configured_disk")
   [ "$identity" != none ] || return 0
-  if [ "$identity" = unreadable ] || ! type=$(type_of "$configured_disk"); then
+  if [ "$identity" = unreadable ] || ! type=$(type_of "$configured_disk") || [ -z "$type" ]; then
     fail "Cannot read $configured_disk. Check the disk with \"journalctl -k\"."
   fi
   echo "$identity $type $configured_name"
