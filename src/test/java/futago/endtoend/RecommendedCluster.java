@@ -72,6 +72,7 @@ final class RecommendedCluster extends LabFixture {
   }
 
   private void upgradeFutago() throws Exception {
+    application().awaitRedundancy();
     String serverStart = client().serverStartTime();
     assertThat(succeeds("status")).contains("newer node programs");
     succeeds("apply", "--yes");

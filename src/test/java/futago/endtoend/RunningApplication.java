@@ -110,10 +110,12 @@ final class RunningApplication implements AutoCloseable {
         cib=$(cibadmin --query) && ! echo "$cib" | grep -q drbd-fence-by-handler &&
         [ "$(echo "$cib" | grep -c 'name="master-drbd" value="10000"')" = 2 ]
         """;
-    await(
-        "the standby is ready",
-        RECOVERY_TIMEOUT,
-        () -> cluster.machines().tryRun(cluster.nodes().getFirst(), isRedundant).isPresent());
+    for (String node : cluster.nodes()) {
+      await(
+          node + " is ready for a failover",
+          RECOVERY_TIMEOUT,
+          () -> cluster.machines().tryRun(node, isRedundant).isPresent());
+    }
   }
 
   @Override
