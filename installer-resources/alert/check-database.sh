@@ -241,8 +241,10 @@ health_findings() {
   esac
   report_ok {disk:read-only,disk:inodes,failover:forced-stop,cluster:readiness}-"$NODE"
   report_ok {replication:comparison,monitoring:rollback}-"$NODE"
-  ! is_active "$own_check" ||
-    report_ok capacity:{connections,wraparound,slot} cluster:configuration monitoring:{limited,local-login,unchecked}
+  if is_active "$own_check"; then
+    report_ok capacity:{connections,wraparound,slot,invalid-index}
+    report_ok cluster:configuration monitoring:{limited,local-login,unchecked}
+  fi
   for file in "$HEALTH_DIRECTORY"/*.warnings; do
     [ ! -s "$file" ] || report_warnings <"$file"
   done

@@ -410,6 +410,16 @@ class NotificationTest {
         .startsWith("The replication slot old_replica is retaining 4096 MiB");
   }
 
+  @Test
+  void anInvalidIndexIsReportedUntilItIsRebuilt() throws Exception {
+    String warnings = "run/futago-health/configuration.warnings";
+    cluster.alice.write(warnings, "warning\tinvalid-index\ttoday\tapp: public.by_name\n");
+    assertThat(only(cluster.after(10, 300))).contains("public.by_name");
+
+    cluster.alice.write(warnings, "");
+    assertThat(only(cluster.after(10, 300, 3600))).startsWith("Resolved: ");
+  }
+
   private void bobDies() throws Exception {
     cluster.power(cluster.bob, false);
     cluster.shows("offline-bob");
