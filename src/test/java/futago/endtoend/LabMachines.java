@@ -1,5 +1,6 @@
 package futago.endtoend;
 
+import static futago.endtoend.LabCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
@@ -30,6 +31,8 @@ final class LabMachines implements AutoCloseable {
 
   /// SSH waits forever for a machine that loses power in the middle of a session.
   private static final Duration TIMEOUT_IF_IT_MIGHT_BE_OFF = Duration.ofSeconds(30);
+
+  private static final String HOLD_FILE = "/etc/systemd/system/corosync.service.d/lab-hold.conf";
 
   private final Lab lab;
   private final SpareMachines spares;
@@ -104,6 +107,28 @@ final class LabMachines implements AutoCloseable {
   SpareMachines.Addresses addSpare(String name, String interfaceName) throws Exception {
     nodes.add(name);
     return spares.add(name, interfaceName);
+  }
+
+  /// Keeps a node out of the cluster after its next boot. A fenced machine of the lab boots within
+  /// seconds, so it could otherwise get the database back before its peer has been promoted.
+  void holdClusterAtNextBoot(String node) throws Exception {
+    String unit =
+        """
+        [Service]
+        TimeoutStartSec=infinity
+        ExecStartPre=/bin/sh -c 'while [ -e %s ]; do sleep 1; done'
+        """
+            .formatted(HOLD_FILE);
+    run(
+        node,
+        "echo %s | install -D -m 644 /dev/stdin %s && sync"
+            .formatted(Shell.quote(unit), HOLD_FILE));
+  }
+
+  /// Waits until a held node has booted, and lets it join the cluster.
+  void releaseCluster(String node) throws Exception {
+    String release = "rm -f " + HOLD_FILE + " && systemctl daemon-reload";
+    await(node + " has booted", TIMEOUT, () -> tryRun(node, release).isPresent());
   }
 
   /// Powers off a node together with its fence device, so that the cluster cannot restart it.

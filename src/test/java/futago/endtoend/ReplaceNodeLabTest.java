@@ -150,6 +150,7 @@ class ReplaceNodeLabTest {
   @Test
   @Order(4)
   void theDatabaseFailsOverToTheNewNode() throws Exception {
+    machines.holdClusterAtNextBoot("alice");
     Instant failed = Instant.now();
 
     cluster.lab().powerOff("alice");
@@ -159,7 +160,7 @@ class ReplaceNodeLabTest {
     assertNothingIsLost("carol");
     assertServesDatabaseWithLocale("carol");
     cluster.lab().powerOff("bob");
-    cluster.lab().powerOn("alice");
+    machines.releaseCluster("alice");
     awaitHealthy();
     futago(0, "backup");
   }
