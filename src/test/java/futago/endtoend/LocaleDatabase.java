@@ -3,7 +3,8 @@ package futago.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /// A database with a language locale in a [RecommendedCluster]. A system upgrade must rebuild its
-/// text index, and no other.
+/// text index, and no other. That index is partial, because `amcheck` would prove a plain one to be
+/// in order, and the node would keep it.
 record LocaleDatabase(RecommendedCluster cluster) {
   private static final String NAME = "names";
   private static final String FILES =
@@ -25,7 +26,8 @@ record LocaleDatabase(RecommendedCluster cluster) {
     query(
         """
         ALTER DATABASE %s SET timezone = 'Japan';
-        CREATE TABLE person (id integer PRIMARY KEY, name text UNIQUE);
+        CREATE TABLE person (id integer PRIMARY KEY, name text);
+        CREATE UNIQUE INDEX person_name_key ON person (name) WHERE name IS NOT NULL;
         INSERT INTO person SELECT n, translate(md5(n::text), '012ab', 'Ää -Z') FROM generate_series(1, 5000) n;
         """
             .formatted(NAME));
