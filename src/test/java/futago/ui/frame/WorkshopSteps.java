@@ -197,8 +197,10 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
     await(() -> window.has("#action-repair"));
     window.click("#action-repair");
     window.write("#repair-name", "bob");
+    // After the reconnection, Pacemaker stops both databases before it starts one of them again.
+    await(() -> window.says("#repair-sides", "Still being written"));
     await(() -> window.isOn("#action-yes") && window.says("#repair-sides", "only on bob"));
-    assertThat(window.words("#repair-sides")).contains("Still being written").doesNotContain("–");
+    assertThat(window.words("#repair-sides")).doesNotContain("–");
     assertThat(window.text("#side-reminder")).contains("Repair split brain");
     picture.accept("repair");
     confirm();
