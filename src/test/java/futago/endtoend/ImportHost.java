@@ -73,14 +73,15 @@ final class ImportHost implements AutoCloseable {
     this(home, "2g");
   }
 
-  /// Starts the old server, and runs a script on it.
+  /// Starts the old server, and runs a script on it. The start script is passed as text, because
+  /// this host cannot see a checkout in `/srv` or `/mnt`.
   void startSource(String version, String script) throws Exception {
     String japanese = script.contains("ja_JP") || script.contains("Japanese") ? "yes" : "";
     sh(
-        "JAPANESE=%s unshare --mount bash %s %s %s %s 5432"
+        "JAPANESE=%s unshare --mount bash -c %s old-server %s %s %s 5432"
             .formatted(
                 japanese,
-                Shell.quote(OldPostgresql.SCRIPT.toString()),
+                Shell.quote(Files.readString(OldPostgresql.SCRIPT)),
                 OldPostgresql.programs(version),
                 SOURCE_HOME,
                 SOURCE_ADDRESS));
