@@ -3,6 +3,7 @@ package futago.ui.frame;
 import futago.cluster.reading.CapturedCluster;
 import futago.engine.Plan;
 import futago.remote.ssh.SecretRequest;
+import futago.report.bundle.Bundle;
 import futago.spec.SpecWriter;
 import futago.ui.Picturing;
 import futago.ui.ScriptedRuns;
@@ -247,6 +248,23 @@ class Screenshots {
               window.press(KeyCode.ESCAPE);
               window.on(window.frame()::explain);
               window.settle();
+            }));
+    views.put(
+        "bundle",
+        new View(
+            scene -> {
+              scene.build();
+              scene.window().turnTo(ClusterPage.CARE);
+              scene.window().fire("#care-bundle");
+            },
+            window -> {
+              if (window.ask(window.frame()::isDialogOpen)) {
+                window.fire("#dialog-close");
+              }
+              window.fire("#bundle-save");
+              window.draw();
+              window.await(() -> window.says("#dialog-reading", Bundle.FILE_NAME));
+              window.draw();
             }));
     views.put(
         "question",
