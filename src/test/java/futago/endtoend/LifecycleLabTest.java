@@ -106,7 +106,7 @@ class LifecycleLabTest {
   void powerLoss() throws Exception {
     int earlierAlerts = CLUSTER.alerts().size();
 
-    CLUSTER.lab().powerOff(active);
+    CLUSTER.cutPower(active);
 
     application.longestPauseSince(start);
     assertThat(client.servingHost()).isEqualTo(standby);
@@ -175,7 +175,7 @@ class LifecycleLabTest {
         RECOVERY_TIMEOUT,
         () -> CLUSTER.status().at("/health/whole").asBoolean());
 
-    CLUSTER.lab().powerOff(active);
+    CLUSTER.cutPower(active);
 
     trial.assertUpdated();
     assertThat(client.servingHost()).isEqualTo(standby);

@@ -33,7 +33,7 @@ class MediaWikiLabTest {
       readAndWrite("Imported");
 
       String active = CLUSTER.client().servingHost();
-      CLUSTER.lab().powerOff(active);
+      CLUSTER.cutPower(active);
       CLUSTER.application().awaitWrites();
       readAndWrite("Survived");
       CLUSTER.restorePower(active);

@@ -51,9 +51,20 @@ final class RecommendedCluster extends LabFixture {
     return cluster().protection().contains(LabProtection.FENCING);
   }
 
-  /// Boots a node that has lost power, unless that is the job of its fence device.
+  /// Powers a node off. It stays out of the cluster until [#restorePower], even if its fence device
+  /// boots it.
+  void cutPower(String node) throws Exception {
+    if (hasFenceDevices()) {
+      machines.holdClusterAtNextBoot(node);
+    }
+    lab().powerOff(node);
+  }
+
+  /// Lets a node that has lost power rejoin. If it has a fence device, that device boots it.
   void restorePower(String node) throws Exception {
-    if (!hasFenceDevices()) {
+    if (hasFenceDevices()) {
+      machines.releaseCluster(node);
+    } else {
       lab().powerOn(node);
     }
   }

@@ -71,7 +71,7 @@ class TemporaryCopyLabTest {
           awaitFile(active, "copy/data/base");
           machines.run(active, "sync");
           Instant cut = Instant.now();
-          CLUSTER.lab().powerOff(active);
+          CLUSTER.cutPower(active);
 
           application.longestPauseSince(cut);
           assertThat(CLUSTER.client().servingHost()).isEqualTo(CLUSTER.peerOf(active));

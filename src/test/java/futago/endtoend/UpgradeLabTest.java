@@ -222,9 +222,10 @@ class UpgradeLabTest {
     CLUSTER.succeeds("apply", "--yes");
     assertThat(client.serverStartTime()).isEqualTo(serverStart);
 
-    CLUSTER.lab().powerOff(active);
+    CLUSTER.cutPower(active);
 
     application.longestPauseSince(start);
+    CLUSTER.restorePower(active);
     application.assertHealthyAndComplete();
     assertThat(client.servingHost()).isEqualTo(standby);
     assertThat(client.query("app", "SHOW work_mem")).isEqualTo("8MB");
