@@ -78,10 +78,7 @@ class BackupLabTest {
     assertThat(nas.futago(1, "drill", "restore")).contains("the backup is damaged");
     assertReported("the backup is damaged");
     assertThat(nas.futago(0, "backup")).containsPattern("Created backup \\S+F\\.");
-    // Start the service as its timer would, and wait for the drill that it leaves running.
-    String standby = TwoHosts.peerOf(inspector.active());
-    cluster.runOrFail(standby, "systemctl start futago-backup.service");
-    cluster.runOrFail(standby, "flock --shared --timeout 600 /run/futago-backup.drill/lock true");
+    cluster.runOrFail(TwoHosts.peerOf(inspector.active()), LabNas.RUN_SCHEDULED_DRILL);
     nas.futago(0, "backups");
   }
 

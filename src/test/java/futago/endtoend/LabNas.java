@@ -17,6 +17,15 @@ record LabNas(LabCluster cluster) {
   static final String DIRECTORY = "/srv/nas/pg";
   static final ZoneId ZONE = ZoneId.of("Asia/Tokyo");
   static final boolean IS_HOST = "host".equals(System.getProperty("futago.lab.repository"));
+
+  /// Starts the backup service as its timer would, and waits until its drill has succeeded.
+  static final String RUN_SCHEDULED_DRILL =
+      """
+      systemctl start futago-backup.service &&
+      cd /run/futago-backup.drill && flock --shared --timeout 600 lock cat log &&
+      grep -qx 0 exit-status
+      """;
+
   private static final String ADDRESS = "192.168.137.9";
   private static final String INSTALL =
       "dpkg -s %1$s >/dev/null || apt-get -qy --no-install-recommends install %1$s";

@@ -117,6 +117,8 @@ class ReplaceNodeLabTest {
 
     assertNoDowntime("alice", started, began);
     assertThat(webhook.since(began).toString()).contains("carol");
+    // The last drill's result was on bob, and apply would repeat that drill before the timer does.
+    machines.run("carol", LabNas.RUN_SCHEDULED_DRILL);
     assertThat(futago(0, "apply")).contains("Nothing to do");
   }
 
