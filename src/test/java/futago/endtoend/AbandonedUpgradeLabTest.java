@@ -54,7 +54,9 @@ class AbandonedUpgradeLabTest {
       CLUSTER.lab().powerOn(standby);
       assertThat(upgrade.get().status()).isNotZero();
     }
-    assertThat(machines.tryRun(standby, "pgrep corosync")).isEmpty();
+    assertThat(machines.run(standby, "systemctl is-system-running --wait; ps -e -o comm="))
+        .as("the processes after the boot")
+        .doesNotContain("corosync");
     assertThat(client.serverStartTime()).isEqualTo(serverStart);
 
     CLUSTER.upgradeSucceeds(SYSTEM);
