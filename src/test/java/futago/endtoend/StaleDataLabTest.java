@@ -22,7 +22,7 @@ class StaleDataLabTest extends DoubleFailure {
 
   @Test
   @Order(1)
-  void aShortCutWithoutAWrite() throws Exception {
+  void aShortCutWithoutAClient() throws Exception {
     ClientRun client = startWriting(5);
     client.close();
     cutReplication();
@@ -30,7 +30,7 @@ class StaleDataLabTest extends DoubleFailure {
     TimeUnit.SECONDS.sleep(5);
     Instant repaired = Instant.now();
     restoreReplication();
-    assertHealthyWithAllRows("a cut of 5 s without a write", client, repaired);
+    assertHealthyWithAllRows("a cut of 5 s without a client", client, repaired);
   }
 
   @Test
