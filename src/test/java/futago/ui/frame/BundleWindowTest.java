@@ -44,7 +44,7 @@ class BundleWindowTest extends WindowFixture {
 
     saveFromOperationsPage();
 
-    awaitResult("The report could not be written");
+    awaitResult("The report could not be written. Save it to a writable folder");
     assertThat(window.says(DIALOG, bundle().toString())).isTrue();
   }
 
