@@ -149,6 +149,8 @@ class RestoreLabTest {
     String moment = localTime();
 
     inspector.sqlIn("pagila", "DROP TABLE c");
+    assertThat(restore(1, "--to", moment, "--table", "c"))
+        .contains("Database: app", "\"c\" was not found", "use --database");
     assertThat(restore(0, "--to", moment, "--database", "pagila", "--table", "c"))
         .contains("Rows in public.c: 1 in the backup, 1 restored.");
     inspector.sql("DROP DATABASE pagila");

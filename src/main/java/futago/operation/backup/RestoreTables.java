@@ -30,6 +30,7 @@ public record RestoreTables(
     Stage stage = BackupStages.importTables(point.get(), database, tables, rowsOnly);
     Message effect =
         Message.of(tables.isEmpty() ? "step.restore.database.why" : "step.restore.tables.why");
-    return state.forThisDatabase(state.ready(stage, state.describe(point.get()), effect));
+    Message source = Message.of("backups.target.database", database);
+    return state.forThisDatabase(state.ready(stage, state.describe(point.get()), source, effect));
   }
 }
