@@ -127,6 +127,22 @@ class Screenshots {
               window.on(() -> Scrolling.to(row));
               window.settle();
             }));
+    views.put(
+        "bundle-failed",
+        new View(
+            scene -> {
+              scene.window().frame().context().home().resolve("futago-bundle.txt").toFile().mkdir();
+              scene.build();
+              scene.window().turnTo(ClusterPage.CARE);
+              scene.window().fire("#care-bundle");
+            },
+            window -> {
+              window.press(KeyCode.ESCAPE);
+              window.fire("#bundle-save");
+              window.draw();
+              window.await(() -> window.says("#dialog-reading", "futago-bundle.txt"));
+              window.settle();
+            }));
     views.put("ready", new View(scene -> scene.openAt("drbd.resource")));
     views.put(
         "running",

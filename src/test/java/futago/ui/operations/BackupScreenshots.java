@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import javafx.application.Platform;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
@@ -39,6 +40,8 @@ class BackupScreenshots {
         Map.of(
             "backups",
             () -> page(ScriptedHosts.backedUp(""), _ -> {}),
+            "backups-table",
+            BackupScreenshots::tableRestore,
             "backups-postponed",
             BackupScreenshots::postponed,
             "checklist",
@@ -54,6 +57,14 @@ class BackupScreenshots {
                     model -> model.restoreEverything(RestorePoint.LAST)),
             "backups-full",
             () -> page(ScriptedHosts.backedUp(full), model -> model.backUp(new BackUp(false)))));
+  }
+
+  private static Picturing.Shown tableRestore() throws Exception {
+    Picturing.Shown page = page(ScriptedHosts.backedUp(""), _ -> {});
+    Node content = ((ScrollPane) page.view().getChildrenUnmodifiable().getFirst()).getContent();
+    ((TextField) content.lookup("#restore-moment")).setText("2026-12-21 12:00Z");
+    ((Button) content.lookup("#restore-take")).fire();
+    return page;
   }
 
   private static Picturing.Shown postponed() throws Exception {
