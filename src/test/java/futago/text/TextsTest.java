@@ -85,7 +85,7 @@ class TextsTest {
   /// exported scripts is exempt because it describes the CLI in both front ends. The GUI never
   /// shows the `cli` and `lab` bundles.
   private static final Pattern TYPED =
-      Pattern.compile("\\bfutago [a-z]+|\\bapply\\b|--erase|--from");
+      Pattern.compile("\\bfutago [a-z]+|\\bapply\\b|--database|--erase|--from");
 
   private static final Set<String> NEVER_IN_THE_WINDOW = Set.of("cli", "lab", "report");
 
