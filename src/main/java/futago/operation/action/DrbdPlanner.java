@@ -73,7 +73,8 @@ record DrbdPlanner(
       return new Proposal.NothingToDo(Message.of("cluster.nothing.no-split-brain"));
     }
     if (status.partitioned()) {
-      return Proposal.refused("cluster.refused.partitioned");
+      // After the network returns, DRBD can report the split brain before Pacemaker sees the peer.
+      return new Proposal.Refused(Finding.of("cluster.refused.partitioned"), true);
     }
     if (request.save() && !status.isManagedWithCorosync()) {
       return Proposal.refused("cluster.refused.save", victim);
