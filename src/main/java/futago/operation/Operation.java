@@ -18,11 +18,14 @@ public interface Operation {
   Proposal propose(ClusterContext cluster)
       throws PlanningException, RemoteException, InterruptedException;
 
-  /// An operation whose proposal has been made already, for example from the result of a run.
+  /// An operation whose proposal has been made already, for example from the result of a run. Its
+  /// refusal is final, because asking again would not read the cluster again.
   record Decided(String name, Proposal proposal) implements Operation {
     @Override
     public Proposal propose(ClusterContext cluster) {
-      return proposal;
+      return proposal instanceof Proposal.Refused refused
+          ? new Proposal.Refused(refused.why(), false)
+          : proposal;
     }
   }
 }

@@ -12,16 +12,17 @@ import futago.cluster.model.StaleData;
 import futago.cluster.reading.SplitBrainSideReader;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
+import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.action.ActionOperation;
 import futago.operation.action.ActionRequest;
+import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The dialog of the commands that discard one node's data. It shows what each node has and
@@ -48,35 +49,60 @@ record SideChoice(
     Optional<String> named = namedNode(options, chosen);
     try (var runner = new OperationRunner(cli, options)) {
       ClusterContext cluster = runner.cluster();
-      ClusterSpec spec = cluster.spec();
-      ClusterStatus status = cluster.status();
-      List<String> both = spec.nodes().stream().map(NodeSpec::name).toList();
-      String names =
-          both.stream()
-              .filter(node -> isEligible.test(actionOn(node).propose(cluster, status)))
-              .collect(Collectors.joining(", "));
-      if (names.isEmpty()) {
-        ActionOperation declined =
-            actionOn(
-                named
-                    .filter(both::contains)
-                    .or(() -> status.oldData().map(StaleData::node))
-                    .orElse(spec.act().name()));
+      ClusterStatus status = settledStatus(runner, named);
+      List<String> eligible = eligibleNodes(cluster, status);
+      if (eligible.isEmpty()) {
+        ActionOperation declined = likeliestAction(cluster.spec(), status, named);
         return runner.run(
             new Operation.Decided(declined.name(), declined.propose(cluster, status)),
             options.consent());
       }
-      show(runner, new SplitBrainSideReader(spec, cluster.nodes()).read());
-      String node = named.isPresent() ? named.get() : ask(names);
+      show(runner, new SplitBrainSideReader(cluster.spec(), cluster.nodes()).read());
+      String node = named.isPresent() ? named.get() : ask(String.join(", ", eligible));
       // A user who was prompted for the name has not seen the commands yet, and `--confirm` does
-      // not
-      // say whether the node keeps or loses its data, so ask again.
+      // not say whether the node keeps or loses its data, so ask again.
       Consent consent =
           chosen.isPresent() || options.consent().yes()
               ? Consent.given()
               : (_, _) -> Consent.requireYes(cli, cli.text(questions.confirm(), node));
       return runner.showingCommands().run(actionOn(node), consent);
     }
+  }
+
+  /// Reads the status. If no node can be chosen yet, for example during Pacemaker's election after
+  /// a boot, it first waits for the time given by `--wait`.
+  private ClusterStatus settledStatus(OperationRunner runner, Optional<String> named)
+      throws PlanningException, RemoteException, InterruptedException {
+    ClusterContext cluster = runner.cluster();
+    ClusterStatus status = cluster.status();
+    ActionOperation action = likeliestAction(cluster.spec(), status, named);
+    boolean mightClear =
+        action.propose(cluster, status) instanceof Proposal.Refused refused && refused.retryable();
+    if (!mightClear || !eligibleNodes(cluster, status).isEmpty()) {
+      return status;
+    }
+    runner.propose(action);
+    return cluster.status();
+  }
+
+  private List<String> eligibleNodes(ClusterContext cluster, ClusterStatus status) {
+    return nodeNames(cluster.spec()).stream()
+        .filter(node -> isEligible.test(actionOn(node).propose(cluster, status)))
+        .toList();
+  }
+
+  /// Returns the action whose refusal best explains why no node can be chosen.
+  private ActionOperation likeliestAction(
+      ClusterSpec spec, ClusterStatus status, Optional<String> named) {
+    return actionOn(
+        named
+            .filter(nodeNames(spec)::contains)
+            .or(() -> status.oldData().map(StaleData::node))
+            .orElse(spec.act().name()));
+  }
+
+  private static List<String> nodeNames(ClusterSpec spec) {
+    return spec.nodes().stream().map(NodeSpec::name).toList();
   }
 
   private static Optional<String> namedNode(OperationOptions options, Optional<String> chosen)

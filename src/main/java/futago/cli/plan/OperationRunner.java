@@ -98,7 +98,8 @@ public final class OperationRunner implements AutoCloseable {
     return execute(operation.name(), ready, confirmations, consent);
   }
 
-  private Proposal propose(Operation operation)
+  /// Returns an operation's proposal, after waiting out retryable refusals as [#run] does.
+  public Proposal propose(Operation operation)
       throws PlanningException, RemoteException, InterruptedException {
     return cluster.propose(operation, options.waitTimeout(), this::printWaiting);
   }
