@@ -11,6 +11,7 @@ import futago.log.DebugLog;
 import futago.operation.PlanningException;
 import futago.practice.lab.LabException;
 import futago.remote.RemoteException;
+import futago.text.FileErrors;
 import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -103,7 +104,8 @@ record CommandFailures(Cli cli) implements IParameterExceptionHandler, IExecutio
       case InterruptedException _ -> new CliFailure(ExitStatus.CANCELLED, "cli.failure.cancelled");
       case InvalidPathException name ->
           new CliFailure(ExitStatus.BAD_INPUT, "cli.failure.path", name.getInput());
-      case IOException io -> new CliFailure(ExitStatus.FAILED, "cli.failure.io", io.toString());
+      case IOException io ->
+          new CliFailure(ExitStatus.FAILED, "cli.failure.io", FileErrors.reason(io));
       default -> asInternalError(failure);
     };
   }

@@ -1,6 +1,7 @@
 package futago.log;
 
 import futago.command.Secret;
+import futago.text.FileErrors;
 import futago.text.Message;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -172,10 +173,10 @@ public final class DebugLog implements AutoCloseable {
   /// Stops verbose logging. The next failure tries to open the file again.
   ///
   /// @return the reason, for the user
-  private String abandonFile(IOException cause) {
+  private Message abandonFile(IOException cause) {
     verbose = false;
     closeFile();
-    return redactor.line(cause.toString());
+    return FileErrors.reason(cause);
   }
 
   private void closeFile() {

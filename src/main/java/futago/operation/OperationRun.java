@@ -8,6 +8,7 @@ import futago.engine.RunEvent;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
 import futago.engine.Runner;
+import futago.text.FileErrors;
 import futago.text.Message;
 import futago.text.Texts;
 import java.io.IOException;
@@ -117,8 +118,10 @@ public final class OperationRun {
         journal = Optional.of(Journal.begin(state.get(), cluster.spec().name(), event.at()));
       }
       journal.ifPresent(open -> open.onEvent(event));
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException e) {
       noteJournalProblem(e);
+    } catch (UncheckedIOException e) {
+      noteJournalProblem(e.getCause());
     }
     if (event instanceof RunEvent.RunFinished) {
       closeJournal();
@@ -129,13 +132,12 @@ public final class OperationRun {
     try {
       journal.ifPresent(Journal::close);
     } catch (UncheckedIOException e) {
-      noteJournalProblem(e);
+      noteJournalProblem(e.getCause());
     }
   }
 
-  private void noteJournalProblem(Exception failure) {
-    Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
-    journalProblem = Optional.of(Message.of("operation.no-journal", cause.toString()));
+  private void noteJournalProblem(IOException failure) {
+    journalProblem = Optional.of(Message.of("operation.no-journal", FileErrors.reason(failure)));
   }
 
   /// Returns the journal of the finished run.

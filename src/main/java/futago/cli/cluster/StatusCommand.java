@@ -17,6 +17,7 @@ import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.cluster.reading.ClusterWatch;
 import futago.spec.ClusterSpec;
+import futago.text.FileErrors;
 import futago.text.Message;
 import futago.text.TerminalText;
 import java.io.IOException;
@@ -105,7 +106,8 @@ public final class StatusCommand implements Callable<Integer> {
         return checkInTime(spec, nodes);
       }
     } catch (IOException e) {
-      return new CheckLine(CheckLine.Level.UNKNOWN, cli.text("cli.failure.io", e.toString()), "");
+      return new CheckLine(
+          CheckLine.Level.UNKNOWN, cli.text("cli.failure.io", FileErrors.reason(e)), "");
     } catch (CliFailure e) {
       return new CheckLine(
           CheckLine.Level.UNKNOWN,

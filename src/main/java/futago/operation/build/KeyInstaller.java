@@ -11,6 +11,7 @@ import futago.remote.ssh.NodeConnector;
 import futago.remote.ssh.SshKeys;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
+import futago.text.FileErrors;
 import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +48,8 @@ public record KeyInstaller(
       try {
         authorize(node).ifPresentOrElse(problems::add, () -> logIn(node).ifPresent(problems::add));
       } catch (IOException e) {
-        problems.add(Message.of("remote.key-unusable", keyFor(node).toString(), e.toString()));
+        problems.add(
+            Message.of("remote.key-unusable", keyFor(node).toString(), FileErrors.reason(e)));
       } catch (RemoteException e) {
         problems.add(e.userMessage());
       }

@@ -9,6 +9,7 @@ import futago.operation.build.Site;
 import futago.remote.RemoteException;
 import futago.spec.InvalidSpecException;
 import futago.spec.VersionEdit;
+import futago.text.FileErrors;
 import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,12 +65,16 @@ record Completion(String name, Path file) implements UpgradeOperation {
     try {
       VersionEdit.rewrite(file, version);
       return Optional.empty();
-    } catch (IOException | InvalidSpecException e) {
-      return Optional.of(
-          new Decided(
-              name,
-              Proposal.refused("upgrade.refused.file", file.toString(), version, e.toString())));
+    } catch (IOException e) {
+      return Optional.of(refusal(version, FileErrors.reason(e)));
+    } catch (InvalidSpecException e) {
+      return Optional.of(refusal(version, e.locatedProblems().getFirst()));
     }
+  }
+
+  private Operation refusal(String version, Message reason) {
+    return new Decided(
+        name, Proposal.refused("upgrade.refused.file", file.toString(), version, reason));
   }
 
   /// Refuses before anything changes if the new version could not be written to the file.

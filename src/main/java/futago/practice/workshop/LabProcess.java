@@ -1,5 +1,6 @@
 package futago.practice.workshop;
 
+import futago.text.FileErrors;
 import futago.text.Message;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -63,10 +64,11 @@ final class LabProcess {
         }
       }
       if (process.waitFor() != 0) {
-        throw failed(String.join("\n", last), null);
+        throw new PracticeException(
+            Message.of("workshop.lab.failed", String.join("\n", last)), null);
       }
     } catch (IOException e) {
-      throw failed(e.toString(), e);
+      throw new PracticeException(Message.of("workshop.lab.failed", FileErrors.reason(e)), e);
     }
   }
 
@@ -100,9 +102,5 @@ final class LabProcess {
     // With this variable, a packaged launcher takes itself for its own second stage.
     builder.environment().remove("_JPACKAGE_LAUNCHER");
     return builder;
-  }
-
-  private static PracticeException failed(String output, Throwable cause) {
-    return new PracticeException(Message.of("workshop.lab.failed", output), cause);
   }
 }

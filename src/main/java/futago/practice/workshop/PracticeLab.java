@@ -6,6 +6,7 @@ import futago.practice.lab.LabException;
 import futago.practice.lab.LabHome;
 import futago.practice.lab.Prerequisites;
 import futago.spec.InvalidSpecException;
+import futago.text.FileErrors;
 import futago.text.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,8 +65,11 @@ public final class PracticeLab implements LabLifecycle {
       return new LabHosts(Lab.named(NAME, home, _ -> {}), process, language, this::shutDown);
     } catch (LabException e) {
       throw new PracticeException(e.userMessage(), e);
-    } catch (IOException | InvalidSpecException e) {
-      throw new PracticeException(Message.of("workshop.lab.failed", e.toString()), e);
+    } catch (IOException e) {
+      throw new PracticeException(Message.of("workshop.lab.failed", FileErrors.reason(e)), e);
+    } catch (InvalidSpecException e) {
+      throw new PracticeException(
+          Message.of("workshop.lab.failed", e.locatedProblems().getFirst()), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package futago.ui.build;
 
+import futago.text.FileErrors;
 import futago.ui.theme.FileDialogs;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
@@ -153,7 +154,7 @@ final class PaneTools extends HBox {
       found.setText("");
     } catch (IOException e) {
       showSearch();
-      found.setText(language.format("ui.pane.save-failed", e.getMessage()));
+      found.setText(language.format("ui.pane.save-failed", FileErrors.reason(e)));
     }
   }
 }

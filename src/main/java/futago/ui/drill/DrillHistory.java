@@ -3,6 +3,8 @@ package futago.ui.drill;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillLog;
 import futago.operation.drill.DrillResult;
+import futago.text.FileErrors;
+import futago.text.Message;
 import futago.ui.theme.Value;
 import java.io.IOException;
 import java.util.List;
@@ -38,12 +40,12 @@ final class DrillHistory {
   /// Saves a result to the log. Blocks.
   ///
   /// @return the error; empty on success
-  Optional<String> save(DrillResult result) {
+  Optional<Message> save(DrillResult result) {
     try {
       log.add(result);
       return Optional.empty();
     } catch (IOException e) {
-      return Optional.of(e.toString());
+      return Optional.of(FileErrors.reason(e));
     }
   }
 

@@ -56,7 +56,7 @@ public final class DrillModel {
     /// The drill has finished.
     ///
     /// @param saveError why the result could not be saved; empty if it was saved
-    record Ended(DrillResult result, Optional<String> saveError) implements State {}
+    record Ended(DrillResult result, Optional<Message> saveError) implements State {}
 
     /// The drill was rejected and changed nothing.
     record Refused(List<Finding> why) implements State {}

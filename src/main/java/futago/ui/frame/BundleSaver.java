@@ -4,6 +4,7 @@ import futago.cluster.reading.ClusterNodes;
 import futago.report.ReportFile;
 import futago.report.bundle.Bundle;
 import futago.spec.ClusterSpec;
+import futago.text.FileErrors;
 import futago.text.Message;
 import futago.ui.theme.FileDialogs;
 import futago.ui.theme.Language;
@@ -40,19 +41,23 @@ record BundleSaver(
         .name("bundle")
         .start(
             () -> {
-              Message result = write(file);
-              shared.fxExecutor().execute(() -> state.setText(language.format(result)));
+              try {
+                Message result = write(file);
+                shared.fxExecutor().execute(() -> state.setText(language.format(result)));
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
             });
   }
 
-  private Message write(Path file) {
+  private Message write(Path file) throws InterruptedException {
     // Simulated hosts have no logs.
     Optional<ClusterNodes> hosts = Optional.of(nodes).filter(_ -> time.simulation().isEmpty());
     try {
       ReportFile.write(file, Bundle.collect(spec, hosts, time.state(), time.clock()), true);
       return Message.of("report.bundle.written", file.toString());
-    } catch (IOException | InterruptedException e) {
-      return Message.of("ui.report.failed", e.toString());
+    } catch (IOException e) {
+      return Message.of("ui.report.failed", FileErrors.reason(e));
     }
   }
 }

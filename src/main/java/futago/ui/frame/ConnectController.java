@@ -16,6 +16,7 @@ import futago.spec.PlatformName;
 import futago.spec.PlatformRules;
 import futago.spec.SpecWriter;
 import futago.stage.PlanInput;
+import futago.text.FileErrors;
 import futago.text.Message;
 import futago.ui.build.PreviewView;
 import futago.ui.home.DraftStore;
@@ -136,7 +137,9 @@ final class ConnectController {
           .dialogs()
           .showMessage(
               "ui.connect.not-saved",
-              frame.language().format("ui.connect.not-saved.text", path.toString(), e.toString()));
+              frame
+                  .language()
+                  .format("ui.connect.not-saved.text", path.toString(), FileErrors.reason(e)));
     }
   }
 
@@ -186,7 +189,8 @@ final class ConnectController {
       frame
           .dialogs()
           .showMessage(
-              "ui.connect.not-saved", frame.language().format("ui.connect.kept.not", e.toString()));
+              "ui.connect.not-saved",
+              frame.language().format("ui.connect.kept.not", FileErrors.reason(e)));
     }
   }
 

@@ -3,6 +3,7 @@ package futago.ui.frame;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.spec.SpecReader;
+import futago.text.FileErrors;
 import futago.text.Message;
 import futago.ui.home.DraftStore;
 import futago.ui.settings.ConnectModel;
@@ -109,7 +110,7 @@ final class FormAutosave {
       }
       status.set(statusMessage());
     } catch (IOException e) {
-      status.set(Message.of("ui.connect.kept.not", e.toString()));
+      status.set(Message.of("ui.connect.kept.not", FileErrors.reason(e)));
     }
   }
 

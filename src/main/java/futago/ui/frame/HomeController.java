@@ -3,6 +3,7 @@ package futago.ui.frame;
 import futago.local.Folders;
 import futago.local.FutagoVersion;
 import futago.spec.PlatformName;
+import futago.text.FileErrors;
 import futago.ui.ask.LoginDialogs;
 import futago.ui.home.ClusterCard;
 import futago.ui.home.DraftStore;
@@ -154,7 +155,8 @@ final class HomeController {
                         "ui.home.forget",
                         frame
                             .language()
-                            .format("ui.home.forget.failed", file.toString(), e.toString()));
+                            .format(
+                                "ui.home.forget.failed", file.toString(), FileErrors.reason(e)));
               }
             });
   }

@@ -4,6 +4,7 @@ import futago.practice.workshop.LabHosts;
 import futago.practice.workshop.PracticeLab;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
+import futago.text.FileErrors;
 import futago.text.Message;
 import futago.ui.ask.LoginDialogs;
 import futago.ui.workshop.LabModel;
@@ -114,7 +115,7 @@ final class LabController {
       planned = connector.open(spec, Optional.empty());
     } catch (IOException e) {
       throw new ClusterConnector.NotOpenedException(
-          List.of(Message.of("workshop.lab.failed", e.toString())));
+          List.of(Message.of("workshop.lab.failed", FileErrors.reason(e))));
     } catch (ClusterConnector.NotOpenedException e) {
       // Drop the offer to monitor one node, which would not use the lab's connections.
       throw new ClusterConnector.NotOpenedException(e.messages());

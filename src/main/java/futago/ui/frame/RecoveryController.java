@@ -4,6 +4,7 @@ import futago.operation.PlanningException;
 import futago.operation.recover.SpecRecovery;
 import futago.remote.RemoteException;
 import futago.spec.SshSpec;
+import futago.text.FileErrors;
 import futago.text.Message;
 import futago.ui.ask.LoginForm;
 import futago.ui.ask.Logins;
@@ -85,7 +86,7 @@ final class RecoveryController {
       Message why =
           e instanceof FileAlreadyExistsException
               ? Message.of("recover.exists", file.toString())
-              : Message.of("recover.not-written", file.toString(), e.toString());
+              : Message.of("recover.not-written", file.toString(), FileErrors.reason(e));
       frame
           .dialogs()
           .confirm(

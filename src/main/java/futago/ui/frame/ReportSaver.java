@@ -7,6 +7,7 @@ import futago.report.ReportFile;
 import futago.report.ReportSource;
 import futago.report.SessionSection;
 import futago.spec.ClusterSpec;
+import futago.text.FileErrors;
 import futago.text.Message;
 import futago.ui.theme.FileDialogs;
 import futago.ui.theme.Language;
@@ -76,7 +77,7 @@ record ReportSaver(
       }
       notifyDone(done, Message.of("ui.report.written", file.toString()));
     } catch (IOException e) {
-      notifyDone(done, Message.of("ui.report.failed", e.toString()));
+      notifyDone(done, Message.of("ui.report.failed", FileErrors.reason(e)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

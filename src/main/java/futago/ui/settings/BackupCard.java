@@ -2,6 +2,7 @@ package futago.ui.settings;
 
 import futago.spec.BackupRepository.Kind;
 import futago.spec.ClusterSpec;
+import futago.text.FileErrors;
 import futago.text.Message;
 import futago.ui.theme.Language;
 import futago.ui.theme.Segments;
@@ -187,7 +188,7 @@ final class BackupCard {
       file.set(key.file().toString());
       publicKey.set(key.publicKey());
     } catch (IOException e) {
-      test.show(TestResult.failed(Message.of("ui.backup.key.not-created", e.toString())));
+      test.show(TestResult.failed(Message.of("ui.backup.key.not-created", FileErrors.reason(e))));
     }
   }
 

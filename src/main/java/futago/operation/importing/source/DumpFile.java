@@ -1,5 +1,6 @@
 package futago.operation.importing.source;
 
+import futago.text.FileErrors;
 import futago.text.Message;
 import java.io.EOFException;
 import java.io.IOException;
@@ -22,7 +23,8 @@ public record DumpFile(Path path) implements ImportSource {
     } catch (EOFException _) {
       throw new UnusableDumpException(Message.of("import.file.cut", label()));
     } catch (IOException e) {
-      throw new UnusableDumpException(Message.of("import.file.unreadable", label(), e.toString()));
+      throw new UnusableDumpException(
+          Message.of("import.file.unreadable", label(), FileErrors.reason(e)));
     }
   }
 }
