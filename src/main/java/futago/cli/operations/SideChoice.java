@@ -51,7 +51,7 @@ record SideChoice(
       ClusterContext cluster = runner.cluster();
       ClusterStatus status = settledStatus(runner, named);
       List<String> eligible = eligibleNodes(cluster, status);
-      if (eligible.isEmpty()) {
+      if (eligible.isEmpty() || isSettling(cluster, status, named)) {
         ActionOperation declined = likeliestAction(cluster.spec(), status, named);
         return runner.run(
             new Operation.Decided(declined.name(), declined.propose(cluster, status)),
@@ -69,20 +69,26 @@ record SideChoice(
     }
   }
 
-  /// Reads the status. If no node can be chosen yet, for example during Pacemaker's election after
-  /// a boot, it first waits for the time given by `--wait`.
+  /// Reads the status, after waiting up to `--wait` for the cluster to settle. The user must not
+  /// compare the nodes while both can still accept writes.
   private ClusterStatus settledStatus(OperationRunner runner, Optional<String> named)
       throws PlanningException, RemoteException, InterruptedException {
     ClusterContext cluster = runner.cluster();
     ClusterStatus status = cluster.status();
-    ActionOperation action = likeliestAction(cluster.spec(), status, named);
-    boolean mightClear =
-        action.propose(cluster, status) instanceof Proposal.Refused refused && refused.retryable();
-    if (!mightClear || !eligibleNodes(cluster, status).isEmpty()) {
+    if (!isSettling(cluster, status, named)) {
       return status;
     }
-    runner.propose(action);
+    runner.propose(likeliestAction(cluster.spec(), status, named));
     return cluster.status();
+  }
+
+  /// Whether the request is refused for both nodes, for a reason that might clear.
+  private boolean isSettling(ClusterContext cluster, ClusterStatus status, Optional<String> named) {
+    Proposal likeliest = likeliestAction(cluster.spec(), status, named).propose(cluster, status);
+    return likeliest instanceof Proposal.Refused refused
+        && refused.retryable()
+        && nodeNames(cluster.spec()).stream()
+            .allMatch(node -> actionOn(node).propose(cluster, status) instanceof Proposal.Refused);
   }
 
   private List<String> eligibleNodes(ClusterContext cluster, ClusterStatus status) {

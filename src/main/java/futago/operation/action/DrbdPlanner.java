@@ -8,6 +8,8 @@ import futago.cluster.model.DrbdFenceConstraint;
 import futago.cluster.model.DrbdRole;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeReport;
+import futago.cluster.model.NodeState;
+import futago.cluster.model.PacemakerService;
 import futago.cluster.model.PacemakerView;
 import futago.command.Action;
 import futago.operation.Proposal;
@@ -84,9 +86,7 @@ record DrbdPlanner(
     if (!kept.disk().canBeSyncSource() && !revives) {
       return Proposal.refused("cluster.refused.survivor", survivor, kept.disk().toString());
     }
-    if (status.groupOn().isEmpty()
-        && status.nodes().stream().allMatch(NodeReport::isPrimary)
-        && status.currentView().filter(view -> !view.maintenanceMode()).isPresent()) {
+    if (isMerging()) {
       return new Proposal.Refused(Finding.of("cluster.refused.merging"), true);
     }
     // Do not wait if the database is permanently down: the repair might be what lets it start.
@@ -122,6 +122,19 @@ record DrbdPlanner(
             ? Message.of("cluster.expect.save", victim, SaveProgram.DIRECTORY, expectation)
             : expectation,
         moves ? Optional.of(survivor) : status.groupOn());
+  }
+
+  /// Whether Pacemaker has yet to demote one of two Primary nodes. After a partition, the nodes
+  /// first elect a DC, and one of them can still report its earlier view.
+  private boolean isMerging() {
+    return status.nodes().stream().allMatch(NodeReport::isPrimary)
+        && status.pacemaker().filter(view -> !view.maintenanceMode()).isPresent()
+        && (status.groupOn().isEmpty() || status.nodes().stream().anyMatch(this::isJoining));
+  }
+
+  private boolean isJoining(NodeReport report) {
+    return report.pacemaker() == PacemakerService.RUNNING
+        && preconditions.view().node(report.node()).filter(NodeState::online).isEmpty();
   }
 
   private Optional<Proposal.Refused> checkDevice(String node) {

@@ -19,21 +19,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `repair` and `serve-old-data` are run right after a fault, while Pacemaker is still settling.
 class WaitOptionTest {
   /// The commands read the status once to offer the nodes, and once more for the first proposal.
   private static final int READS_BEFORE_WAITING = 2;
 
+  private static final String LOSES_ITS_DC = ": <current_dc -> <former_dc";
   private static final Situation PARTITIONED =
       situation("pacemaker-2.1.5 offline-bob", "bob: mirrored");
   private static final Situation SPLIT_BRAIN = situation("pacemaker-2.1.5 split-brain-detected");
   private static final Situation ELECTING =
-      situation(
-          "pacemaker-2.1.5 newest-away",
-          "alice: silent",
-          "bob: <current_dc present=\"true\" version=\"2.1.5-a3f44794f94\" name=\"bob\" id=\"1\""
-              + " with_quorum=\"true\" mixed_version=\"false\"/> -> <current_dc present=\"false\"/>");
+      situation("pacemaker-2.1.5 newest-away", "alice: silent", "bob" + LOSES_ITS_DC);
   private static final Situation ALONE = situation("pacemaker-2.1.5 newest-away", "alice: silent");
 
   @TempDir private Path home;
@@ -43,7 +42,22 @@ class WaitOptionTest {
     TestCli.Result result = run(PARTITIONED, SPLIT_BRAIN, "repair", "--discard", "alice");
 
     assertThat(result.status()).as(result.toString()).isZero();
-    assertThat(result.out()).contains("cannot communicate", "Retrying", "--discard-my-data");
+    assertThat(result.out())
+        .containsSubsequence(
+            "cannot communicate", "Retrying", "changed since the split", "--discard-my-data");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"alice", "bob", "both"})
+  void repairWaitsForTheElectionAfterAPartition(String electing) throws IOException {
+    Situation merging =
+        situation("pacemaker-2.1.5 offline-bob", electing + LOSES_ITS_DC, "bob: mirrored");
+
+    TestCli.Result result = run(merging, SPLIT_BRAIN, "repair", "--discard", "alice");
+
+    assertThat(result.status()).as(result.toString()).isZero();
+    assertThat(result.out())
+        .containsSubsequence("just reconnected", "changed since the split", "--discard-my-data");
   }
 
   @Test
@@ -52,6 +66,7 @@ class WaitOptionTest {
         run(PARTITIONED, PARTITIONED, "repair", "--discard", "alice", "--wait", "0");
 
     assertThat(result.status()).isEqualTo(ExitStatus.REFUSED);
+    assertThat(result.out()).doesNotContain("changed since the split");
     assertThat(result.err()).contains("Restore the network between the nodes first");
   }
 
