@@ -1,7 +1,6 @@
 package futago.log;
 
 import futago.command.Secret;
-import futago.text.FileErrors;
 import futago.text.Message;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -173,10 +172,10 @@ public final class DebugLog implements AutoCloseable {
   /// Stops verbose logging. The next failure tries to open the file again.
   ///
   /// @return the reason, for the user
-  private Message abandonFile(IOException cause) {
+  private String abandonFile(IOException cause) {
     verbose = false;
     closeFile();
-    return FileErrors.reason(cause);
+    return redactor.line(cause.toString());
   }
 
   private void closeFile() {
