@@ -1,6 +1,7 @@
 package futago.text;
 
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -21,6 +22,7 @@ public final class FileErrors {
       case AccessDeniedException _ -> Message.of("file.denied", details);
       case FileAlreadyExistsException _ -> Message.of("file.exists", details);
       case NotDirectoryException _ -> Message.of("file.not-directory", details);
+      case CharacterCodingException _ -> Message.of("file.encoding");
       case FileSystemException other when other.getReason() == null ->
           Message.of("file.other", other.toString());
       default -> Message.of("file.other", details);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIOException;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
@@ -44,6 +45,14 @@ class FileErrorsTest {
   void aMissingPermissionIsExplained() {
     assertThat(english(new AccessDeniedException("/etc/cluster.json")))
         .isEqualTo("permission denied for /etc/cluster.json");
+  }
+
+  @Test
+  void anotherEncodingIsExplained() throws IOException {
+    Path file = Files.writeString(directory.resolve("key.pub"), "key", StandardCharsets.UTF_16);
+
+    assertThat(english(catchIOException(() -> Files.readString(file))))
+        .isEqualTo("the text is not valid UTF-8");
   }
 
   @Test

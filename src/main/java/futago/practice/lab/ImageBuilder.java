@@ -62,10 +62,7 @@ final class ImageBuilder {
       }
       return scripts;
     } catch (IOException e) {
-      throw new LabException(
-          Message.of("lab.notWritten", scripts.toString(), String.valueOf(e.getMessage())),
-          Message.of("lab.notWritten.cure"),
-          e);
+      throw LabException.ofFile(scripts, e);
     }
   }
 }

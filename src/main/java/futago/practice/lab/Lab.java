@@ -344,11 +344,7 @@ public final class Lab {
     try (var _ = LabLock.acquire(files)) {
       return change.make();
     } catch (IOException e) {
-      throw new LabException(
-          Message.of(
-              "lab.notWritten", files.directory().toString(), String.valueOf(e.getMessage())),
-          Message.of("lab.notWritten.cure"),
-          e);
+      throw LabException.ofFile(files.directory(), e);
     }
   }
 }

@@ -1,6 +1,9 @@
 package futago.practice.lab;
 
+import futago.text.FileErrors;
 import futago.text.Message;
+import java.io.IOException;
+import java.nio.file.Path;
 
 /// Thrown if a lab operation fails. It carries a message and a remedy for the user.
 public final class LabException extends Exception {
@@ -22,6 +25,14 @@ public final class LabException extends Exception {
     super(userMessage.key() + " " + userMessage.arguments(), cause);
     this.userMessage = userMessage;
     this.remedy = remedy;
+  }
+
+  /// Reports a file or directory of the lab that cannot be read or written.
+  static LabException ofFile(Path path, IOException cause) {
+    return new LabException(
+        Message.of("lab.notWritten", path.toString(), FileErrors.reason(cause)),
+        Message.of("lab.notWritten.cure"),
+        cause);
   }
 
   /// Returns what failed.

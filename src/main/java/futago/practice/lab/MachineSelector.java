@@ -101,10 +101,7 @@ final class MachineSelector {
       Resources.write(file, boot + (works ? " works" : " useless") + "\n", "rw-r--r--");
       return works;
     } catch (IOException e) {
-      throw new LabException(
-          Message.of("lab.notWritten", file.toString(), String.valueOf(e.getMessage())),
-          Message.of("lab.notWritten.cure"),
-          e);
+      throw LabException.ofFile(file, e);
     }
   }
 }

@@ -163,13 +163,7 @@ final class NodePower {
     try {
       Resources.write(files.powerOnScript(node), start.script(node, image, machine), "rw-------");
     } catch (IOException e) {
-      throw new LabException(
-          Message.of(
-              "lab.notWritten",
-              files.powerOnScript(node).toString(),
-              String.valueOf(e.getMessage())),
-          Message.of("lab.notWritten.cure"),
-          e);
+      throw LabException.ofFile(files.powerOnScript(node), e);
     }
     LocalCommand.require(
         START_TIMEOUT, namespace.outside(List.of("sh", files.powerOnScript(node).toString())));

@@ -42,10 +42,7 @@ public record RootlessLab(LabFiles files) {
       Resources.write(files.holder(), Resources.read("user-lab.sh"), "rw-------");
       hold();
     } catch (IOException e) {
-      throw new LabException(
-          Message.of("lab.notWritten", files.holder().toString(), String.valueOf(e.getMessage())),
-          Message.of("lab.notWritten.cure"),
-          e);
+      throw LabException.ofFile(files.holder(), e);
     }
   }
 

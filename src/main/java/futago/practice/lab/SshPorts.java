@@ -88,11 +88,7 @@ record SshPorts(LabFiles files, Path control) {
       checksum.update(Files.readAllBytes(LabFiles.publicKey(files.identity())));
       return 20000 + MACHINES * (int) (checksum.getValue() % 4000) + index;
     } catch (IOException e) {
-      throw new LabException(
-          Message.of(
-              "lab.notWritten", files.directory().toString(), String.valueOf(e.getMessage())),
-          Message.of("lab.notWritten.cure"),
-          e);
+      throw LabException.ofFile(files.directory(), e);
     }
   }
 }
