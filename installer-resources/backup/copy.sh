@@ -44,8 +44,9 @@ restore_files() {
   choose_databases "$1"
   for oid in $excluded_oids; do options+=("--db-exclude=$oid"); done
   create_copy_directory "$(copy_bytes $(($(catalog_field backup "$1" 5) - excluded_bytes)))"
-  transfer restore "--process-max=$(process_count)" "--set=$1" "--pg1-path=$into/data" "--tablespace-map-all=$into/tablespaces" \
-    "--recovery-option=restore_command=$self fetch $into %f %p" "${options[@]}" "${@:2}" && return
+  transfer_restore "$into" "--process-max=$(process_count)" "--set=$1" "--pg1-path=$into/data" \
+    "--tablespace-map-all=$into/tablespaces" "--recovery-option=restore_command=$self fetch $into %f %p" \
+    "${options[@]}" "${@:2}" && return
   [[ $said != *'No space left'* ]] || fail_with no-room "$into"
   return 1
 }

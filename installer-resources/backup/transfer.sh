@@ -13,9 +13,10 @@ process_count() {
   echo $((processors == 1 ? 1 : processors < 4 ? 2 : processors > 8 ? 4 : processors / 2))
 }
 
-# "futago apply" creates the file once both nodes can read such backups.
+# "futago apply" creates the file once both nodes can read such backups. It stays after a move to SFTP, where restoring
+# them would take a new connection for every few hundred tables; see transfer_restore.
 uses_block_increments() {
-  [ -e "$settings/block-incremental" ]
+  [ -e "$settings/block-incremental" ] && [ "$(configured type)" != sftp ]
 }
 
 # kill_descendants PID: spares the caller.
@@ -53,4 +54,17 @@ run_with_progress() {
 transfer() {
   # shellcheck disable=SC2034 # The callers read it.
   { said=$(run_with_progress "$@" 2>&1 >&3); } 3>&1
+}
+
+# transfer_restore DIRECTORY [OPTION...]: DIRECTORY contains all that is restored. pgBackRest never closes the files that
+# it restores from an SFTP server, which typically allows 1,024 per connection. The restore therefore resumes on new
+# connections, for as long as that adds files.
+transfer_restore() {
+  local resume=() files files_before=0
+  until transfer restore "${@:2}" "${resume[@]}"; do
+    [[ $said == *'for read: libssh2 error [-31]'* ]] || return
+    files=$(find "$1/" -type f | wc -l)
+    ((files > files_before)) || return
+    files_before=$files resume=(--delta)
+  done
 }

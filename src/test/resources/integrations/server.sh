@@ -1,6 +1,7 @@
 #!/bin/bash
 # Starts a server on the host of debian13.sh, and waits until it is ready. The server ends with the host.
 #   server.sh s3 SECRET        SeaweedFS on port 8333, with the key "futago" and the bucket "backups"
+#   server.sh sftp KEY LIMIT   OpenSSH on port 22, for postgres with that public key file and limit of open files
 #   server.sh ntfy             ntfy on port 443. Prints a token that may only publish to the topic "alerts"
 #   server.sh smtps PASSWORD   OpenSMTPD on port 465, with the user "it". All mail goes to /var/mail/nobody
 set -euo pipefail
@@ -36,6 +37,19 @@ start_s3() {
   await "${request[@]}" -X PUT https://servers.test:8333/backups
   # The volume server registers later than the gateway answers.
   await "${request[@]}" -X PUT --data-binary @$certificate https://servers.test:8333/backups/ready
+}
+
+start_sftp() {
+  mkdir -p /run/sshd
+  install -m 644 "$1" /etc/ssh/authorized_keys
+  cat >/etc/ssh/sshd_config <<END
+ListenAddress 127.0.0.1
+AuthorizedKeysFile /etc/ssh/authorized_keys
+UsePAM yes
+Subsystem sftp prlimit --nofile=$2 /usr/lib/openssh/sftp-server
+END
+  start /usr/sbin/sshd -D -e
+  await is_listening 22
 }
 
 start_ntfy() {

@@ -29,7 +29,7 @@ public final class EveryPlan {
   private static final String WITNESS =
       "\"witness\": {\"address\": \"192.168.137.9\", \"ssh\": {\"user\": \"root\"}},";
 
-  private static final String BACKUP = "\"backup\": {\"to\": \"sftp://backup@nas/srv/pg\"},";
+  private static final String BACKUP = "\"backup\": {\"to\": \"%s://backup@nas/srv/pg\"},";
 
   private static final String ALERTS =
       """
@@ -101,10 +101,12 @@ public final class EveryPlan {
       throws IOException, InvalidSpecException {
     String exporters =
         platform == PlatformName.EL_COROSYNC ? "" : "\"prometheus\": \"192.168.137.5\",";
+    String backup =
+        BACKUP.formatted(platform == PlatformName.UBUNTU_COROSYNC ? "pgbackrest" : "sftp");
     String json =
         platform.hasCorosync()
             ? read("protected")
-                .replace("\"virtualIp\"", WITNESS + BACKUP + ALERTS + exporters + "\"virtualIp\"")
+                .replace("\"virtualIp\"", WITNESS + backup + ALERTS + exporters + "\"virtualIp\"")
                 .replace("192.168.137.201", "10.1.0.201")
                 .replace("\"9.3\"", "\"14\", \"database\": \"shop\", \"owner\": \"keeper\"")
             : read("every-field").replace("\"upload\"", "\"path\"").replace("~/", "/srv/");

@@ -167,10 +167,12 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
   }
 
   /// Older versions cannot read block-level increments, so they begin only once both nodes can.
+  /// SFTP repositories get none; see `transfer.sh`.
   StepBuilder blockIncrements() {
     String flag = BackupProgram.SETTINGS + "/block-incremental";
     Probe isOn = Probe.yesOrNo("block-incremental", "[ -e " + flag + " ]");
     return StepBuilder.of("backup.blocks")
+        .plannedIf(backup().repository().kind() != BackupRepository.Kind.SFTP)
         .probing(BackupProbes.VERSION, isOn)
         .doneWhen(context -> context.yes(isOn))
         .missingIf(
