@@ -29,8 +29,6 @@ public final class EveryPlan {
   private static final String WITNESS =
       "\"witness\": {\"address\": \"192.168.137.9\", \"ssh\": {\"user\": \"root\"}},";
 
-  private static final String BACKUP = "\"backup\": {\"to\": \"%s://backup@nas/srv/pg\"},";
-
   private static final String ALERTS =
       """
       "alerts": [{"mail": "it@example.com", "by": "smtp://mail.example.com:587", "user": "it"}, {"webhook": "https://hooks.slack.com/..."}],
@@ -101,8 +99,8 @@ public final class EveryPlan {
       throws IOException, InvalidSpecException {
     String exporters =
         platform == PlatformName.EL_COROSYNC ? "" : "\"prometheus\": \"192.168.137.5\",";
-    String backup =
-        BACKUP.formatted(platform == PlatformName.UBUNTU_COROSYNC ? "pgbackrest" : "sftp");
+    String scheme = platform == PlatformName.UBUNTU_COROSYNC ? "pgbackrest" : "sftp";
+    String backup = "\"backup\": {\"to\": \"%s://backup@nas/srv/pg\"},".formatted(scheme);
     String json =
         platform.hasCorosync()
             ? read("protected")
