@@ -49,8 +49,8 @@ public record BackupCause(String name, String details) {
           "original-alive");
 
   /// Causes that can occur unattended, each with the pattern that identifies it. The first match
-  /// wins. After a short write, pgBackRest reports the errno of an earlier call. Futago's own
-  /// sentences are matched because releases up to 02821d5b stored them in the state files.
+  /// wins. After a short write, pgBackRest reports the errno of an earlier call, or none. Futago's
+  /// own sentences are matched because releases up to 02821d5b stored them in the state files.
   private static final List<Map.Entry<String, Pattern>> PATTERNS =
       """
       read-only: ^\\[read-only]
@@ -69,7 +69,7 @@ public record BackupCause(String name, String details) {
       host-forward: remote port forwarding failed
       parted: different checksum
       clock: ^\\[clock] (.*)|RequestTimeTooSkewed|^the clock (?:is behind|of the host)|not later than latest backup|certificate (?:is not yet valid|has expired)
-      full: No space left|unable to write '[^']*': \\[[02]]|[Qq]uota ?[Ee]xceeded|StorageFull|write remote .*Failure|(?:write|create path|for write).*sftp error \\[(?:4|14|15)]
+      full: No space left|unable to write '[^']*'(?:: \\[2]|(?!:))|[Qq]uota ?[Ee]xceeded|StorageFull|write remote .*Failure|(?:write|create path|for write).*sftp error \\[(?:4|14|15)]
       host-key: Host key verification failed|known hosts failure
       certificate: SSL certificate problem|unable to verify certificate|certificate subject name|in certificate common name
       login: SignatureDoesNotMatch|InvalidAccessKeyId|Permission denied \\(|public key authentication failed

@@ -36,6 +36,8 @@ class BackupFindingsTest {
       textBlock =
           """
           trouble archive 1798164600 [28] No space left on device | archiving has been failing … : the repository is full.
+          trouble archive 1798164600 [064]: unable to write '/nas/1' [FileWriteError] on retry | archiving has been failing … : the repository is full.
+          trouble archive 1798164600 [064]: unable to write '/nas/1': [13] Permission denied | archiving has been failing … : the repository is not writable or not readable.
           trouble list 1798164600 no answer in time               | unable to read the backups … : the repository did not respond in time.
           waiting 9 1798164000                                    | The backup repository is slow
           gap 1798164588 1798164600 dropped                       | until the next backup: WAL was discarded
