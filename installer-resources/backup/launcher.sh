@@ -35,6 +35,7 @@ start_sandboxed_server() {
 # serve DIRECTORY ARCHIVE_MODE, inside the sandbox: starts the server and prints its process ID.
 do_serve() {
   local directory=$1 location number=0 options
+  cd "$directory" || exit
   while IFS= read -r location; do
     number=$((number + 1))
     mkdir -p "$directory/tablespaces/later-$number" "$(dirname "$location")" || exit
@@ -46,7 +47,6 @@ do_serve() {
     "archive_mode=$2" hot_standby=off default_transaction_read_only=on max_wal_size=128MB log_timezone=UTC \
     $(recorded_settings "$directory/data"))"
   # Nothing waits for the server here, because the caller must answer WAL requests during the start.
-  cd "$directory" || exit
   setsid nice postgres -D "$directory/data" "${options[@]}" >>"$directory/log" 2>&1 </dev/null &
   echo $!
 }
@@ -55,6 +55,8 @@ do_serve() {
 # PostgreSQL takes any status up to 125 for the end of the archive, so an unreachable repository must give more.
 do_fetch() {
   local status
+  # Only the processes in the directory are killed with the server; see scratch.sh.
+  cd "$1" || exit 255
   echo "$2" 1<>"$1/requests"
   read -r -t 3600 status <>"$1/replies" || exit 255
   case $status in

@@ -83,6 +83,22 @@ class SmallSystemDiskTest {
   }
 
   @Test
+  void aDrillThatIsKilledWhileItWaitsForWalLeavesNoProcess() throws Exception {
+    here.override("get_wal() { touch fetching; sleep 600; }");
+    here.must(
+        """
+        futago-backup drill "$(futago-backup row)" >/dev/null 2>&1 &
+        timeout 200 sh -c 'until [ -e disk/futago-scratch/drill/fetching ]; do sleep 0.1; done'
+        """);
+    String restoreCommands = "pgrep -af \"[f]etch $PWD/disk/futago-scratch/drill\" || true";
+    assertThat(here.must(restoreCommands)).isNotEmpty();
+
+    here.must("futago-backup discard");
+
+    assertThat(here.must(restoreCommands)).isEmpty();
+  }
+
+  @Test
   void theStateWarnsBeforeACopyStopsFittingAndNoCopyFillsTheDisk() throws Exception {
     assertThat(here.state().space().tightDataDisk()).isEmpty();
     leaveFree((int) (here.state().space().copyBytes() >> 20) + 96 + 10);
