@@ -7,6 +7,7 @@ import futago.practice.lab.Lab;
 import futago.ui.frame.OfficeWindow;
 import java.nio.file.Files;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -118,6 +119,7 @@ class WizardLabTest {
     window.awaitAllIsWell();
     String time = client.query("app", "SELECT date_trunc('second', now())");
     client.query("app", "DELETE FROM invoices");
+    window.awaitStatusFrom(OffsetDateTime.parse(time.replace(' ', 'T')).toInstant());
 
     window.openRow("backups", "#restore-take");
     window.type("#restore-moment", time);

@@ -2,6 +2,8 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.model.Backups;
+import futago.cluster.model.ClusterStatus;
 import futago.practice.lab.Lab;
 import futago.remote.ssh.SshConnector;
 import futago.remote.ssh.SshFiles;
@@ -104,6 +106,21 @@ public final class OfficeWindow implements AutoCloseable {
     journey.picture("cluster");
   }
 
+  /// Waits until the window has a status from that time, by the active node's clock. The restore
+  /// form rejects any later target.
+  public void awaitStatusFrom(Instant time) {
+    journey.await(
+        () ->
+            window
+                .frame()
+                .cluster()
+                .flatMap(cluster -> cluster.model().status())
+                .flatMap(ClusterStatus::backups)
+                .flatMap(Backups::now)
+                .filter(now -> !now.isBefore(time))
+                .isPresent());
+  }
+
   /// Opens a row of the Operations page, and waits for one of its controls.
   public void openRow(String row, String control) {
     window.turnTo(ClusterPage.CARE);
@@ -115,7 +132,7 @@ public final class OfficeWindow implements AutoCloseable {
   public String operate(String button, String panel) throws Exception {
     String id = "#" + panel;
     window.fire(button);
-    awaitSlowly(() -> window.has(id + "-yes") || window.has(id + "-close"));
+    awaitSlowly(SOON, () -> window.has(id + "-yes") || window.has(id + "-close"));
     journey.picture(panel + "-asked");
     if (window.has(id + "-yes")) {
       if (window.has(id + "-typed")) {
@@ -123,7 +140,7 @@ public final class OfficeWindow implements AutoCloseable {
       }
       assertThat(window.isOn(id + "-yes")).as(this::screen).isTrue();
       window.fire(id + "-yes");
-      awaitSlowly(() -> window.has(id + "-close"));
+      awaitSlowly(LONG, () -> window.has(id + "-close"));
     }
     journey.picture(panel + "-outcome");
     String said = String.join("\n", window.words(id + "-panel"));
@@ -133,8 +150,9 @@ public final class OfficeWindow implements AutoCloseable {
   }
 
   /// Searching the page without a pause would take half a core from the lab.
-  private void awaitSlowly(BooleanSupplier condition) throws InterruptedException {
-    Instant deadline = Instant.now().plus(LONG);
+  private void awaitSlowly(Duration timeout, BooleanSupplier condition)
+      throws InterruptedException {
+    Instant deadline = Instant.now().plus(timeout);
     while (!window.ask(condition::getAsBoolean)) {
       assertThat(Instant.now()).as(this::screen).isBefore(deadline);
       Thread.sleep(Duration.ofSeconds(1));
