@@ -7,6 +7,7 @@ import futago.command.Secret;
 import futago.operation.drill.DrillEnvironment;
 import futago.practice.workshop.DatabaseGuestBook;
 import futago.practice.workshop.GuestBook;
+import futago.practice.workshop.GuestBookState;
 import futago.practice.workshop.Protection;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
@@ -25,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
 
 /// Owns the tabs next to the cluster diagram: the SQL panel and, on a practice cluster, the
 /// exercises.
@@ -35,7 +37,7 @@ final class WorkshopController {
   private final Optional<Workshop> workshop;
   private final SideTab sql;
   private final Optional<SideTab> exercises;
-  private int reportedLosses;
+  private final Subscription lossLogging;
 
   /// @param password the password of the application's role, if it is known
   /// @param host adds protections to a practice cluster
@@ -60,7 +62,6 @@ final class WorkshopController {
             state.book(),
             environment.clock(),
             fxExecutor);
-    reportedLosses = state.book().get().lost().size();
     workshop =
         practice.map(
             each ->
@@ -89,15 +90,18 @@ final class WorkshopController {
 
     cluster.diagram().follow(state.book());
     cluster.addStatusListener(this::update);
+    lossLogging = state.book().subscribe(this::logLostRows);
+  }
+
+  /// Logs a loss as soon as a read finds it, because the next exercise forgets the lost rows.
+  private void logLostRows(GuestBookState before, GuestBookState now) {
+    if (workshop.isPresent() && now.lost().size() > before.lost().size()) {
+      cluster.model().addEvent(Message.of("workshop.book.lost", now.lost().size()), Tone.BAD);
+    }
   }
 
   private void update(ClusterStatus status) {
     if (workshop.isPresent()) {
-      List<GuestBook.Entry> lost = guestBook.state().get().lost();
-      if (lost.size() > reportedLosses) {
-        cluster.model().addEvent(Message.of("workshop.book.lost", lost.size()), Tone.BAD);
-      }
-      reportedLosses = lost.size();
       workshop.get().update(status);
     } else if (sql.content().getScene() != null) {
       // The user's own database is queried only while the panel is shown.
@@ -155,6 +159,7 @@ final class WorkshopController {
   }
 
   void close() {
+    lossLogging.unsubscribe();
     guestBook.close();
   }
 }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.engine.StepId;
 import futago.practice.workshop.Exercise;
 import futago.spec.PlatformName;
+import futago.ui.workshop.GuestBookModel;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javafx.application.Platform;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +38,40 @@ class WorkshopTest extends WindowFixture {
     assertThat(home.resolve("pgha.html"))
         .content()
         .contains("(simulation)", "You cut the network", "1 guest book row was lost", " fenced ");
+  }
+
+  @Test
+  void aLostRowIsLoggedEvenIfTheNextExerciseIsSelectedAtOnce() throws Exception {
+    WorkshopSteps steps = steps("loss");
+    SimulatedPair.openEquipped(window, PlatformName.DEBIAN_COROSYNC);
+    steps.build();
+    window.click("#tab-sql");
+    String active = steps.insert("soon lost");
+    window.click("#tab-events");
+    OpenCluster cluster = window.ask(() -> window.frame().opened().get().orElseThrow());
+    var forgotten = new AtomicBoolean();
+    window.on(
+        () -> {
+          GuestBookModel model = cluster.workshop().workshop().orElseThrow().guestBook();
+          Runnable selectNextExercise =
+              () -> {
+                model.forgetLost();
+                forgotten.set(true);
+              };
+          model
+              .state()
+              .subscribe(
+                  book -> {
+                    if (!book.lost().isEmpty()) {
+                      Platform.runLater(selectNextExercise);
+                    }
+                  });
+        });
+
+    cluster.practice().orElseThrow().hosts().simulatedGuestBook().orElseThrow().clear(active);
+
+    window.await(TIMEOUT, forgotten::get);
+    assertThat(window.words("#cluster-events")).containsOnlyOnce("1 guest book row was lost");
   }
 
   @Test
