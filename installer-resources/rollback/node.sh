@@ -77,6 +77,22 @@ is_mirroring() {
   [ "$connection $disk $peer_disk" = 'Connected UpToDate UpToDate' ]
 }
 
+# Prints the TCP port that DRBD is using, which "futago apply" can change.
+replication_port() {
+  drbdsetup show "$RESOURCE" 2>/dev/null | sed -n '/ipv[46] .*:[0-9]*;/{s/.*:\([0-9]*\);/\1/p;q}'
+}
+
+# Sets sockets to the addresses of DRBD's TCP connections, which change whenever it reconnects. Argument: the port.
+read_sockets() {
+  local listing='' own_end peer_end
+  # Without a port, ss would list all connections.
+  [ -z "$1" ] || listing=$(exec ss -Htn state established "sport = :$1 or dport = :$1" 2>/dev/null)
+  sockets=
+  while read -r _ _ own_end peer_end; do
+    sockets+="$own_end $peer_end;"
+  done <<<"$listing"
+}
+
 is_attached() {
   [[ ! $disk =~ ^(Unknown|Diskless|Failed)$ ]]
 }

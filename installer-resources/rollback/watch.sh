@@ -17,6 +17,8 @@ verdict=unknown older_node=- data_time=0
 next_comparison=0
 last_state=
 agreed=false
+compared_port=
+compared_sockets=
 # These are uptimes, or empty.
 changed_at=
 primary_seen_at=
@@ -91,9 +93,23 @@ is_idle() {
   fi
 }
 
+# A comparison holds only for the connection that existed when it began.
+remember_connection() {
+  compared_port=$(replication_port)
+  read_sockets "$compared_port"
+  compared_sockets=$sockets
+}
+
+# DRBD can lose its connection and reconnect between two readings of its state.
+has_reconnected() {
+  read_sockets "$compared_port"
+  [ "$sockets" != "$compared_sockets" ]
+}
+
 compare_and_act() {
   next_comparison=$((uptime + COMPARE_SECONDS))
   [ "$verdict" != absent ] || ! peer_is_absent || return 0
+  ! is_mirroring || remember_connection
   compare_copies
   read_uptime
   next_comparison=$((uptime + COMPARE_SECONDS))
@@ -135,7 +151,12 @@ unmount_is_expected() {
 start_stamp_writer() {
   if [ "$role" != Primary ] || ! data_is_mounted; then
     failing_since=
-  elif [ -z "$stamp_writer" ] && ! unmount_is_expected; then
+  elif [ -n "$stamp_writer" ] || unmount_is_expected; then
+    return 0
+  elif has_reconnected; then
+    # Two more writes would make a disk that has been rolled back meanwhile look current.
+    agreed=false next_comparison=0
+  else
     advance_stamp &
     stamp_writer=$!
   fi

@@ -52,6 +52,43 @@ make_copy() {
   meta "$1" set-gi "$2"
 } >>log 2>&1
 
+# Arguments: a command. Waits for at most 30 s until it succeeds.
+await() {
+  local deadline=$((SECONDS + 30))
+  until "$@"; do
+    ((SECONDS < deadline)) || { echo "Timed out: $*" && exit 1; }
+    sleep 0.1
+  done
+}
+
+# Runs the service on an active node whose DRBD always appears to be mirroring. The stamp reaches only this node's
+# disk, so the next comparison finds the peer older. The stubs print the files "drbd-settings" and, for port 7790,
+# "sockets".
+start_service() {
+  mount -t ext4 "$own" "$mount_point"
+  stub drbdsetup "cat $work/drbd-settings"
+  stub ss "[[ \$* == *:7790* ]] && cat $work/sockets"
+  cat >>/usr/local/lib/futago-rollback/watch.sh <<'END'
+read_drbd_state() { role=Primary peer_role=Secondary connection=Connected disk=UpToDate peer_disk=UpToDate; }
+data_is_mounted() { true; }
+answer_questions() { exec sleep 120; }
+END
+  setsid futago-rollback watch >>log 2>&1 &
+  service=$!
+  trap 'kill -- "-$service"; losetup -d "$own" "$peer"' EXIT
+}
+
+# Argument: an earlier stamp.
+stamp_differs_from() {
+  [ "$(call stamp_on_disk "$own")" != "$1" ]
+}
+
+await_two_stamps() {
+  for _ in 1 2; do
+    await stamp_differs_from "$(call stamp_on_disk "$own")"
+  done
+}
+
 # Prints whether DRBD may attach this node's disk, and what drbdmeta then finds on it.
 attach() {
   local before after result=attaches

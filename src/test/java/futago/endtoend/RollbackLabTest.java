@@ -95,16 +95,35 @@ class RollbackLabTest extends RollbackFixture {
   /// DRBD reconnects without a resynchronization, and resends the pending write of the stamp.
   @Test
   void theStandbyWithItsMemoryWhileTheActiveNodeWaitsForFencing() throws Exception {
-    String handler = "/usr/lib/drbd/crm-fence-peer.sh";
     try (var snapshot = trial.snapshotAndUpdate(standby, active)) {
-      machines.run(
-          active,
-          """
-          cp -p %1$s /run/slow-fencing && mount --bind /run/slow-fencing %1$s && mount -o remount,bind,exec %1$s &&
-          printf '#!/bin/sh\\nuntil grep -q cs:Connected /proc/drbd; do sleep 0.1; done; umount -l $0; exit 1\\n' >%1$s
-          """
-              .formatted(handler));
+      delayFencingUntilDrbdReconnects();
       restoreWithMemory(snapshot, "cs:WFConnection");
+    }
+
+    assertRecovery(standby);
+  }
+
+  /// The service polls DRBD's state, so it can miss a short disconnection. Here both nodes miss it.
+  @Test
+  void theStandbyWithItsMemoryBetweenTwoPolls() throws Exception {
+    try (var snapshot = trial.snapshotAndUpdate(standby, active)) {
+      delayFencingUntilDrbdReconnects();
+      signalRollbackService(standby, "STOP");
+      snapshot
+          .machine()
+          .whilePaused(
+              () -> {
+                // The write of the next stamp remains pending, unless DRBD has already timed out.
+                machines.outputOf(
+                    active, "timeout 2 sh -c 'until pgrep -x dd; do sleep 0.1; done'");
+                signalRollbackService(active, "STOP");
+                snapshot.restoreUnderPausedMachine();
+                awaitDrbd(active, "cs:WFConnection");
+              });
+      awaitDrbd(active, "cs:Connected");
+      signalRollbackService(active, "CONT");
+      signalRollbackService(standby, "CONT");
+      awaitDrbd(active, "cs:SyncSource");
     }
 
     assertRecovery(standby);
@@ -194,6 +213,20 @@ class RollbackLabTest extends RollbackFixture {
               awaitDrbd(peerOf(snapshot.machine().name()), peerState);
             });
     awaitDrbd(peerOf(snapshot.machine().name()), "cs:SyncSource");
+  }
+
+  private void delayFencingUntilDrbdReconnects() throws Exception {
+    machines.run(
+        active,
+        """
+        cp -p %1$s /run/slow-fencing && mount --bind /run/slow-fencing %1$s && mount -o remount,bind,exec %1$s &&
+        printf '#!/bin/sh\\nuntil grep -q cs:Connected /proc/drbd; do sleep 0.1; done; umount -l $0; exit 1\\n' >%1$s
+        """
+            .formatted("/usr/lib/drbd/crm-fence-peer.sh"));
+  }
+
+  private void signalRollbackService(String node, String signal) throws Exception {
+    machines.run(node, "systemctl kill --kill-who=main --signal=" + signal + " futago-rollback");
   }
 
   private void changeBan(String option) throws Exception {

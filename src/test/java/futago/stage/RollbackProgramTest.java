@@ -13,9 +13,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The decisions of `futago-rollback`, with real file systems and real DRBD metadata on loop
-/// devices. The lab tests cover the service and the kernel module.
+/// devices. The lab tests cover the kernel module and Pacemaker.
 @Tag("disks")
 @Timeout(120)
 class RollbackProgramTest {
@@ -177,6 +178,29 @@ class RollbackProgramTest {
         call advance_stamp; call stamp_on_disk $own
         """;
     assertThat(run(commands)).isEqualTo("99999999998 99999999999");
+  }
+
+  /// The settings are as `drbdsetup show` prints them for DRBD 8.4 and 9.
+  @ParameterizedTest
+  @ValueSource(strings = {"address ipv4 10.0.0.2:7790;", "_this_host ipv6 [fd00::1]:7790;"})
+  void aReconnectionBetweenTwoPollsRepeatsTheComparisonButTrafficDoesNot(String settings)
+      throws Exception {
+    String commands =
+        """
+        { echo 'resource db_ipv4 {'; echo '%s'; } >drbd-settings
+        list_socket() { echo "$1" >sockets.new && mv sockets.new sockets; }
+        list_socket '0 0 10.0.0.1:7790 10.0.0.2:40001'
+        start_service
+        await_two_stamps
+        list_socket '512 8192 10.0.0.1:7790 10.0.0.2:40001'
+        await_two_stamps
+        cut -d ' ' -f 2,3 /run/futago-rollback/status
+        list_socket '0 0 10.0.0.1:7790 10.0.0.2:40002'
+        await grep -qv ' ok ' /run/futago-rollback/status
+        cut -d ' ' -f 2,3 /run/futago-rollback/status
+        """
+            .formatted(settings);
+    assertThat(run(EQUAL_COPIES + commands)).isEqualTo("ok -\nolder bob");
   }
 
   @Test
