@@ -27,8 +27,16 @@ silent_since=
 failing_since=
 stamp_writer=
 
+older_copy_is_on_standby() {
+  [[ "$older_node $peer_role" == "$NODE Primary" || "$older_node $role" == "$PEER Primary" ]]
+}
+
 keep_apart() {
   : >"$KEEP_APART"
+  # Pacemaker might be trying to promote the standby. A negotiated disconnection first marks its disk as outdated.
+  if is_mirroring && older_copy_is_on_standby; then
+    drbdadm disconnect "$RESOURCE" && return
+  fi
   disconnect
 }
 
