@@ -16,6 +16,7 @@ Before=pacemaker.service
 [Service]
 Type=oneshot
 RemainAfterExit=yes
+ExecStartPre=/bin/udevadm wait --timeout=60 /dev/vdb
 ExecStart=/bin/sh -c 'dmsetup create data --table "0 \$\$(cat /etc/data-sectors 2>/dev/null || blockdev --getsz /dev/vdb) linear /dev/vdb 0"'
 ExecStart=/bin/ip route replace default via $1 dev eth0 metric 900
 ExecStart=/bin/ip route replace unreachable 192.168.137.0/24 metric 9000
