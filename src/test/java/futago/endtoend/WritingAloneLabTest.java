@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.practice.lab.Lab;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +24,9 @@ class WritingAloneLabTest {
   /// The lab's clocks run on during a pause, so Corosync misses its peer as soon as it wakes. A
   /// hypervisor that stops the clock leaves it time to reach the witness first, and so does this.
   private static final String NOTICE_LATE = "corosync-cmapctl -s totem.consensus u32 12000";
+
+  private static final String DRBD_IS_DOWN = "! grep -q ro: /proc/drbd";
+  private static final Pattern QUORATE = Pattern.compile("Quorate:\\s+Yes");
 
   /// One for each client: a transaction that was replicated just before the pause.
   private static final int ROWS_IN_FLIGHT = 3;
@@ -80,7 +84,8 @@ class WritingAloneLabTest {
               .as("rows written to stale data")
               .hasSizeLessThanOrEqualTo(ROWS_IN_FLIGHT);
           return machines.bootId(stale).filter(id -> !id.equals(boot)).isPresent()
-              || machines.tryRun(stale, "grep -q ds:Outdated/ /proc/drbd").isPresent();
+              || machines.tryRun(stale, "grep -q ds:Outdated/ /proc/drbd").isPresent()
+              || hasStoppedWithoutQuorum(stale);
         });
     log(CLUSTER.futago("status").output());
     machines.outputOf(stale, "corosync-cfgtool -R");
@@ -88,11 +93,31 @@ class WritingAloneLabTest {
     assertRecovery();
   }
 
+  /// Corosync can notice the interruption of the witness's vote. Pacemaker then stops DRBD before
+  /// its handler is asked, and the node must stay without quorum although it has the vote again.
+  private boolean hasStoppedWithoutQuorum(String node) throws Exception {
+    return machines
+        .tryRun(node, DRBD_IS_DOWN + " && corosync-qdevice-tool -sv")
+        .filter(report -> report.contains("(cast vote)") && !QUORATE.matcher(report).find())
+        .isPresent();
+  }
+
   @Test
   void aLoneSurvivorResumesWhenTheWitnessReturns() throws Exception {
     lab.powerOff(active);
     clients.awaitWrites();
     new VirtualMachine(lab, "witness").whilePaused(() -> awaitStopOf(standby));
+    clients.awaitWrites();
+    lab.powerOn(active);
+    assertRecovery();
+  }
+
+  @Test
+  void aLoneSurvivorResumesAfterAPowerCut() throws Exception {
+    lab.powerOff(active);
+    clients.awaitWrites();
+    lab.powerOff(standby);
+    lab.powerOn(standby);
     clients.awaitWrites();
     lab.powerOn(active);
     assertRecovery();
@@ -125,7 +150,7 @@ class WritingAloneLabTest {
     await(
         "the database has stopped",
         RECOVERY_TIMEOUT,
-        () -> machines.tryRun(node, "! grep -q ro: /proc/drbd").isPresent());
+        () -> machines.tryRun(node, DRBD_IS_DOWN).isPresent());
   }
 
   private void assertRecovery() throws Exception {
