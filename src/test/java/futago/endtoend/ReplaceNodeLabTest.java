@@ -97,6 +97,8 @@ class ReplaceNodeLabTest {
   void aDestroyedNodeIsReplacedWithoutDowntime() throws Exception {
     if (isActive("bob")) {
       futago(0, "switchover", "--yes");
+      // alice ran the last drill, so carol's first one would otherwise wait for the daily backup.
+      futago(0, "backup");
     }
     createDatabaseWithLocale("alice");
     spec.withObject("/postgresql").putArray("locale").add("C").add(LOCALE);
@@ -117,7 +119,7 @@ class ReplaceNodeLabTest {
 
     assertNoDowntime("alice", started, began);
     assertThat(webhook.since(began).toString()).contains("carol");
-    // The last drill's result was on bob, and apply would repeat that drill before the timer does.
+    // If the last drill's result was on bob, apply would repeat that drill before the timer does.
     machines.run("carol", LabNas.RUN_SCHEDULED_DRILL);
     assertThat(futago(0, "apply")).contains("Nothing to do");
   }
