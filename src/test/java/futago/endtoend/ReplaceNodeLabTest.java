@@ -97,9 +97,9 @@ class ReplaceNodeLabTest {
   void aDestroyedNodeIsReplacedWithoutDowntime() throws Exception {
     if (isActive("bob")) {
       futago(0, "switchover", "--yes");
-      // alice ran the last drill, so carol's first one would otherwise wait for the daily backup.
-      futago(0, "backup");
     }
+    // Either node might have run the last drill. This test covers the loss of its result.
+    machines.run("alice", "rm -f /var/lib/futago-backup/proof-*");
     createDatabaseWithLocale("alice");
     spec.withObject("/postgresql").putArray("locale").add("C").add(LOCALE);
     String started = sql("alice", SERVER_START);
@@ -119,7 +119,7 @@ class ReplaceNodeLabTest {
 
     assertNoDowntime("alice", started, began);
     assertThat(webhook.since(began).toString()).contains("carol");
-    // If the last drill's result was on bob, apply would repeat that drill before the timer does.
+    // No node has a drill result now, so apply would run the drill if the timer has not.
     machines.run("carol", LabNas.RUN_SCHEDULED_DRILL);
     assertThat(futago(0, "apply")).contains("Nothing to do");
   }
