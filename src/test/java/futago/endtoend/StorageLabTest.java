@@ -128,7 +128,10 @@ class StorageLabTest {
   @Order(4)
   void applyFillsABlankReplacementDisk() throws Exception {
     String standby = TwoHosts.peerOf(inspector.active());
-    cluster.runOrFail(standby, "drbdadm detach pgsql && wipefs -a " + BACKING_DISK);
+    cluster.runOrFail(standby, "drbdadm detach pgsql");
+    // The kernel releases the disk in the background. Until then, wipefs finds it busy.
+    String wipe = "wipefs -a " + BACKING_DISK + " && echo wiped";
+    await("the disk is wiped", LONG, () -> cluster.on(standby, wipe).endsWith("wiped"));
     cluster.runOrFail(
         standby, "dd if=/dev/zero of=" + BACKING_DISK + " bs=1M count=64 oflag=direct");
     assertThat(status()).contains("The data disk of " + standby + " has failed");
