@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Runs the parts of .ci/run and .ci/full. A part is a line `part NAME DESCRIPTION` and a function part_NAME.
+source .ci/lib/inputs.sh
 source .ci/lib/records.sh
 
 part_names=()
@@ -41,7 +42,7 @@ require_known_parts() {
 run_part() {
   local part=$1 began=$SECONDS status
   printf '\n=== %s: %s (%s)\n' "$part" "${part_descriptions[$part]}" "$(date +%T)"
-  forget_pass "$part" "${digests[$part]}"
+  record "$part" "${digests[$part]}" started 0
   set +e
   (
     set -e
@@ -50,15 +51,16 @@ run_part() {
   status=$?
   set -e
   durations[$part]=$((SECONDS - began))
+  list_inputs "$part"
   if [ "$status" != 0 ]; then
     results[$part]=FAILED
-  elif [ "$(sources_digest "$part")" != "${digests[$part]}" ]; then
+  elif [ "$(inputs_digest "$part")" != "${digests[$part]}" ]; then
     echo "The sources have changed since this run began, so the pass does not count." >&2
     results[$part]=OUTDATED
   else
     results[$part]=passed
-    record_pass "$part" "${digests[$part]}" "${durations[$part]}"
   fi
+  record "$part" "${digests[$part]}" "${results[$part]}" "${durations[$part]}"
 }
 
 has_failed() {
@@ -67,23 +69,29 @@ has_failed() {
 
 # Lists the whole suite, and the extra parts that have a result.
 print_table() {
-  local name result seconds total=0 passes=0
+  local name result seconds attempts total=0 passes=0 unsteady=()
   for name in "${part_names[@]}"; do
+    attempts=$(bad_attempts "$name" "${digests[$name]}")
     if [[ -v results[$name] ]]; then
       result=${results[$name]} seconds=${durations[$name]}
     elif seconds=$(recorded_seconds "$name" "${digests[$name]}"); then
       result='passed earlier'
+    elif [ -n "$attempts" ]; then
+      result='no pass' seconds=0
     else
       result='not run' seconds=0
     fi
+    [[ $result != passed* || -z $attempts ]] || unsteady+=("$name")
     if [[ " ${suite_names[*]} " == *" $name "* ]]; then
       [[ $result != passed* ]] || passes=$((passes + 1)) total=$((total + seconds))
     elif [ "$result" = 'not run' ]; then
       continue
     fi
-    printf '%-14s %5d s  %s\n' "$result" "$seconds" "$name"
+    printf '%-14s %5d s  %s%s\n' "$result" "$seconds" "$name" "${attempts:+ ($attempts)}"
   done
   echo "$passes of ${#suite_names[@]} parts have passed with these sources, in $(((total + 30) / 60)) min."
+  [ ${#unsteady[@]} = 0 ] ||
+    echo "Passed, but not at every attempt with these sources: ${unsteady[*]}. The attempts are listed in $RECORDS."
 }
 
 print_test_totals() {
@@ -113,8 +121,9 @@ run_parts() {
   logs=$(mktemp -d)
   export FUTAGO_CI_TOTALS=$logs/totals
   : >"$FUTAGO_CI_TOTALS"
+  list_inputs "${part_names[@]}"
   for name in "${part_names[@]}"; do
-    digests[$name]=$(sources_digest "$name")
+    digests[$name]=$(inputs_digest "$name")
   done
   for name; do
     ! $resumes || ! recorded_seconds "$name" "${digests[$name]}" >/dev/null || continue

@@ -1,40 +1,37 @@
 # shellcheck shell=bash
-# Remembers with which sources a part has passed. A part depends on every file that it does not name as irrelevant.
+# Records every attempt at a part, in a file with the part's name. An attempt adds one line when it starts, and one when
+# it ends: the digest of its inputs, the result, the seconds, the time, the commit, and the directory of the logs.
 
 readonly RECORDS=${FUTAGO_CI_RECORDS:-${XDG_CACHE_HOME:-$HOME/.cache}/futago/ci}/${0##*/}
-declare -A irrelevant_files=() unrecorded=()
-
-# ignores PART PATHSPEC...: files that cannot change the part's result.
-ignores() {
-  irrelevant_files[$1]=$(printf ':(exclude)%s\n' "${@:2}")
-}
+declare -A unrecorded=()
 
 # always PART: the part runs even if it has passed before.
 always() {
   unrecorded[$1]=true
 }
 
-# sources_digest PART: covers the names, modes and contents in the working tree, including uncommitted files.
-sources_digest() {
-  local index=${logs:?}/index exclusions=() files
-  [[ ! -v irrelevant_files[$1] ]] || mapfile -t exclusions <<<"${irrelevant_files[$1]}"
-  GIT_INDEX_FILE=$index git add --all || return
-  files=$(GIT_INDEX_FILE=$index git ls-files --stage -- . "${exclusions[@]}") || return
-  sha256sum <<<"${FUTAGO_LAB_SUITE:-bookworm} $files" | cut -c 1-16
-}
-
-# recorded_seconds PART DIGEST: prints how long the pass took. Fails if there was none.
-recorded_seconds() {
-  [[ ! -v unrecorded[$1] ]] && cat "$RECORDS/$1-$2" 2>/dev/null
-}
-
-# record_pass PART DIGEST SECONDS
-record_pass() {
+# record PART DIGEST started|passed|FAILED|OUTDATED SECONDS
+record() {
   mkdir -p "$RECORDS"
-  echo "$3" >"$RECORDS/$1-$2"
+  echo "$2 $3 $4 $(date -u +%FT%TZ) $(git describe --always --dirty) ${logs:?}" >>"$RECORDS/$1"
 }
 
-# forget_pass PART DIGEST
-forget_pass() {
-  rm -f "$RECORDS/$1-$2"
+# records_of PART DIGEST: prints the lines about these inputs without the digest, oldest first.
+records_of() {
+  [ ! -e "$RECORDS/$1" ] || sed -n "s/^$2 //p" "$RECORDS/$1"
+}
+
+# recorded_seconds PART DIGEST: prints how long the last attempt took. Fails unless it has passed.
+recorded_seconds() {
+  [[ ! -v unrecorded[$1] && $(records_of "$1" "$2" | tail -n 1) =~ ^passed\ ([0-9]+) ]] && echo "${BASH_REMATCH[1]}"
+}
+
+# bad_attempts PART DIGEST: prints how many attempts have failed or never ended, or nothing if there were none.
+bad_attempts() {
+  records_of "$1" "$2" | awk '{ count[$1]++ } END {
+    unfinished = 2 * count["started"] - NR
+    if (count["FAILED"] || unfinished) {
+      printf "attempts: %d, failed: %d, unfinished: %d\n", count["started"], count["FAILED"], unfinished
+    }
+  }'
 }

@@ -6,27 +6,39 @@ import futago.command.Shell;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// When the CI scripts leave out a part, in a small Git repository.
-@Tag("tools")
+@Tag("slow")
 class CiRecordsTest {
   private static final String SCRIPT =
       """
       set -euo pipefail
       source .ci/lib/parts.sh
+      source .ci/lib/tests.sh
+      install_lab_packages() { :; }
+      install_old_postgresql() { :; }
+      run_tests() { eval "${DURING:-}"; }
       part first "First"
-      ignores first manual
-      part_first() { eval "${FIRST:-}"; echo done; }
+      part_first() {
+        lab_tests lab -Dtest='*Test,!OtherTest,!OneTest#skipped'
+      }
       part second "Second"
-      part_second() { :; }
+      part_second() {
+        run_tests 'slow|medium'
+      }
       extra_part third "Third"
-      part_third() { :; }
+      ignores third docs
+      part_third() {
+        touch "$TMPDIR/third-has-run"
+      }
       run_parts continue "$@"
       """;
 
@@ -35,50 +47,103 @@ class CiRecordsTest {
 
   @BeforeEach
   void passOnce() throws Exception {
-    Files.writeString(project.resolve("suite"), SCRIPT);
     shell(0, "cp -R " + Shell.quote(Path.of(".ci").toAbsolutePath().toString()) + " .");
-    shell(
-        0,
-        "touch code manual && git init && git add . && git -c user.name=CI -c user.email= commit -m"
-            + " Start");
+    Files.writeString(project.resolve(".ci/full"), SCRIPT);
+    write("OneTest", "class OneTest extends Base {\n@Test\n/// See OtherTest.\nHelper helper;");
+    write("Base", "@Tag(\"lab\")\nabstract class Base {");
+    write("Helper", "class Helper { SharedTest shared;");
+    write("SharedTest", "class SharedTest {\n@Test");
+    write("OtherTest", "@Tag(\"lab\")\nclass OtherTest {\n@Test");
+    write("PageTest", "class PageTest {\n@Tag(\"medium\")\n@Test\nread(\"docs/read.md\");");
+    shell(0, "mkdir docs && touch code docs/read.md docs/other.md && git init && git add .");
+    shell(0, "git -c user.name=CI -c user.email= commit -m Start");
 
-    assertThat(shell(0, "bash suite"))
+    assertThat(shell(0, "bash .ci/full"))
         .contains("=== first", "=== second", "2 of 2")
         .doesNotContain("third");
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "echo >code",
-        "touch new",
-        "rm code",
-        "mv code other",
-        "chmod +x code",
-        "export FUTAGO_LAB_SUITE=trixie"
-      })
-  void anyChangeMakesAPartRunAgain(String change) throws Exception {
-    assertThat(shell(0, change + "; bash suite")).contains("=== first");
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          echo >code                                        | first second
+          touch new                                         | first second
+          rm code                                           | first second
+          mv code other                                     | first second
+          chmod +x code                                     | first second
+          echo >>src/test/java/Helper.java                  | first second
+          sed -i '2i export OPTION=1' .ci/full              | first second
+          export FUTAGO_LAB_SUITE=bookworm                  | first
+          export FUTAGO_LAB_SUITE=trixie                    | ~~
+          echo >>src/test/java/OneTest.java                 | first
+          echo >>src/test/java/SharedTest.java              | first
+          echo >>src/test/java/OtherTest.java               | ~~
+          cp src/test/java/{Other,New}Test.java             | first
+          sed -i s/lab/slow/ src/test/java/OtherTest.java   | second
+          rm src/test/java/PageTest.java                    | second
+          echo >docs/read.md                                | second
+          echo >docs/other.md                               | ~~
+          sed -i s/skipped/another/ .ci/full                | first
+          sed -i s/Second/Renamed/ .ci/full                 | ~~
+          """)
+  void aChangeRunsOnlyThePartsThatDependOnIt(String change, String parts) throws Exception {
+    Stream<String> started =
+        Pattern.compile("=== (\\w+):")
+            .matcher(shell(0, change + "; bash .ci/full"))
+            .results()
+            .map(match -> match.group(1));
+
+    assertThat(String.join(" ", started.toList())).isEqualTo(parts);
   }
 
   @Test
-  void anIrrelevantFileIsIgnoredOnlyByThePartThatNamesIt() throws Exception {
-    assertThat(shell(0, "echo >manual; bash suite"))
-        .contains("=== second", "2 of 2")
-        .doesNotContain("=== first");
-    assertThat(shell(0, "git status --short")).isEqualTo(" M manual\n");
+  void aPartWithOtherCommandsRunsOnlyOnRequestAndDependsOnAllThatItDoesNotIgnore()
+      throws Exception {
+    assertThat(records.resolve("third-has-run")).doesNotExist();
+    shell(0, "bash .ci/full third");
+    assertThat(records.resolve("third-has-run")).exists();
+
+    assertThat(shell(0, "echo >docs/read.md; bash .ci/full --status")).contains("third");
+    assertThat(shell(0, "git status --short")).isEqualTo(" M docs/read.md\n");
+    assertThat(shell(0, "echo >>src/test/java/OtherTest.java; bash .ci/full --status"))
+        .doesNotContain("third");
   }
 
   @Test
-  void aFailureCancelsAnEarlierPassAndTheNextRunResumesThere() throws Exception {
-    assertThat(shell(1, "FIRST=false bash suite --all")).contains("FAILED", "=== second", "1 of 2");
-    assertThat(shell(0, "bash suite")).contains("=== first", "2 of 2").doesNotContain("=== second");
+  void aFailureCancelsAnEarlierPassAndStaysInTheTableAfterARerun() throws Exception {
+    String attempts = "first (attempts: %d, failed: 1, unfinished: 0)";
+    assertThat(shell(1, "DURING='[ $part != first ]' bash .ci/full --all"))
+        .contains("FAILED", "=== second", "1 of 2");
+    assertThat(shell(0, "bash .ci/full --status")).contains("no pass", attempts.formatted(2));
+
+    assertThat(shell(0, "bash .ci/full"))
+        .contains("=== first", "2 of 2", attempts.formatted(3), "with these sources: first.")
+        .doesNotContain("=== second");
+
+    assertThat(shell(0, "echo >code; bash .ci/full")).doesNotContain("attempt");
   }
 
   @Test
-  void aPassDoesNotCountIfTheSourcesChangeMeanwhile() throws Exception {
-    assertThat(shell(1, "FIRST='echo >code' bash suite --all")).contains("OUTDATED", "0 of 2");
-    assertThat(shell(0, "bash suite --status")).contains("0 of 2");
+  void anInterruptedAttemptIsShownToo() throws Exception {
+    shell(1, "DURING='kill -KILL $$' bash .ci/full first || exit 1");
+
+    assertThat(shell(0, "bash .ci/full"))
+        .contains("=== first", "first (attempts: 3, failed: 0, unfinished: 1)");
+  }
+
+  @Test
+  void aPassDoesNotCountIfItsSourcesChangeMeanwhile() throws Exception {
+    assertThat(shell(1, "DURING='echo >>src/test/java/OneTest.java' bash .ci/full --all"))
+        .contains("OUTDATED", "1 of 2");
+    assertThat(shell(0, "git checkout . && bash .ci/full --status")).contains("1 of 2");
+  }
+
+  private void write(String name, String source) throws Exception {
+    Path directory = Files.createDirectories(project.resolve("src/test/java"));
+    Files.writeString(directory.resolve(name + ".java"), source + "\n}\n");
   }
 
   private String shell(int status, String command) throws Exception {
