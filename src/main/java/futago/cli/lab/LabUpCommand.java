@@ -107,12 +107,13 @@ final class LabUpCommand implements Callable<Integer> {
         || machine.isPresent();
   }
 
+  /// An existing lab keeps its release, which might have been the default when it was created.
   private Lab wanted() throws CliFailure, LabException {
     LabSettings usual = LabSettings.defaults(option.name());
     return Lab.of(
         new LabSettings(
             option.name(),
-            suite.isPresent() ? suite(suite.get()) : usual.suite(),
+            suite.isPresent() ? suite(suite.get()) : option.lab(cli).settings().suite(),
             nodes.isEmpty() ? usual.nodeNames() : nodes,
             network.isPresent() ? network(network.get()) : usual.network(),
             memory.orElse(usual.memoryMiB()),

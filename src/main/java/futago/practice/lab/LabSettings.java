@@ -37,11 +37,11 @@ public record LabSettings(
     nodeNames = List.copyOf(nodeNames);
   }
 
-  /// Returns the default settings: Debian 12, with the nodes alice and bob.
+  /// Returns the default settings: Debian 13, with the nodes alice and bob.
   public static LabSettings defaults(String name) {
     return new LabSettings(
         name,
-        Suite.BOOKWORM,
+        Suite.TRIXIE,
         List.of("alice", "bob"),
         LabNetwork.DEFAULT,
         1024,

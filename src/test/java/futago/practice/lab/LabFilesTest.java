@@ -54,7 +54,11 @@ class LabFilesTest {
         """);
 
     assertThat(LabRecord.read(files))
-        .contains(new LabRecord(LabSettings.defaults("lab"), "bookworm-1", MachineType.KVM));
+        .contains(
+            new LabRecord(
+                LabSettings.defaults("lab").withSuite(Suite.BOOKWORM),
+                "bookworm-1",
+                MachineType.KVM));
   }
 
   @Test
@@ -71,7 +75,7 @@ class LabFilesTest {
 
   @Test
   void clusterJsonIsTheDesigns() throws Exception {
-    var settings = LabSettings.defaults("lab").withSuite(Suite.TRIXIE);
+    var settings = LabSettings.defaults("lab");
     var files = new LabFiles(Path.of("/a \"b\""));
 
     var json =
