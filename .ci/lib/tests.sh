@@ -63,12 +63,12 @@ display_tests() {
 # The name that the tests give their lab. It is shut down when the part ends, even if it is interrupted.
 lab_name="test"
 
-# lab_tests GROUP [OPTIONS...]: runs tests in the practice lab, on the Debian release $FUTAGO_LAB_SUITE.
+# lab_tests GROUP [OPTIONS...]: runs tests in the practice lab, on Debian 13 or the release $FUTAGO_LAB_SUITE.
 lab_tests() {
   install_lab_packages
   install_old_postgresql 14
   trap 'target/futago/bin/futago lab down --name "$lab_name" >/dev/null 2>&1 || true' EXIT
-  run_tests "$@" -Dfutago.lab.suite="${FUTAGO_LAB_SUITE:-bookworm}" -Dfutago.jvm=-XX:TieredStopAtLevel=1
+  run_tests "$@" -Dfutago.lab.suite="${FUTAGO_LAB_SUITE:-trixie}" -Dfutago.jvm=-XX:TieredStopAtLevel=1
 }
 
 # build_release COMMIT: builds that release, and sets $release to its futago command.

@@ -41,6 +41,13 @@ final class LabCluster {
   static final Optional<Path> OLDER_RELEASE =
       Optional.ofNullable(System.getProperty("futago.lab.builtBy")).map(Path::of);
 
+  static final Suite SUITE =
+      Suite.of(System.getProperty("futago.lab.suite", "trixie")).orElseThrow();
+
+  /// `-Dfutago.lab.reuse=NAME` names a lab that the tests use as it is.
+  static final Optional<String> REUSED =
+      Optional.ofNullable(System.getProperty("futago.lab.reuse"));
+
   private final Lab lab;
   private final Path state = KEPT.resolve("state");
   private List<LabProtection> protection = List.of();
@@ -51,21 +58,19 @@ final class LabCluster {
   }
 
   LabCluster(String name, int diskMiB) throws Exception {
-    Suite suite =
-        Suite.valueOf(
-            System.getProperty("futago.lab.suite", "bookworm").toUpperCase(java.util.Locale.ROOT));
     Files.createDirectories(KEPT);
     LabSettings fresh = LabSettings.defaults(name);
     LabHome home = LabHome.ofUser(System.getenv());
     Consumer<Message> said = message -> log("lab: " + message.key() + " " + message.arguments());
-    // An existing lab might use a different network, so keep its settings.
     Lab there = Lab.named(name, home, said);
+    // A lab that an aborted run has left behind must not choose the release.
     lab =
-        there.settings().equals(fresh)
-            ? Lab.of(
+        REUSED.isPresent() && Files.exists(there.files().clusterJson())
+            ? there
+            : Lab.of(
                 new LabSettings(
                     name,
-                    suite,
+                    SUITE,
                     fresh.nodeNames(),
                     fresh.network(),
                     fresh.memoryMiB(),
@@ -73,8 +78,7 @@ final class LabCluster {
                     fresh.mirror(),
                     fresh.machine()),
                 home,
-                said)
-            : there;
+                said);
   }
 
   Lab lab() {
@@ -83,9 +87,11 @@ final class LabCluster {
 
   Path spec() {
     try {
-      return protection.isEmpty()
-          ? lab.files().clusterJson()
-          : LabProtection.spec(lab, protection, KEPT);
+      Path spec =
+          protection.isEmpty()
+              ? lab.files().clusterJson()
+              : LabProtection.spec(lab, protection, KEPT);
+      return UbuntuParts.WANTED ? UbuntuParts.withSudoLogins(spec) : spec;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -114,9 +120,19 @@ final class LabCluster {
   }
 
   /// Applies a spec with the older release if one is named, and otherwise with this one.
-  void build(Path spec, Map<String, String> environment) throws IOException, InterruptedException {
+  void build(Path spec, Map<String, String> environment) throws Exception {
+    if (OLDER_RELEASE.isPresent()) {
+      // Releases up to 1.0.0 need this package, but do not install it.
+      runOnBothOrFail(installCommand("e2fsprogs"));
+    }
     Result result = run(OLDER_RELEASE.orElse(COMMAND), environment, words("apply", spec, "--yes"));
     assertThat(result.status()).as(result.output()).isZero();
+  }
+
+  /// Returns the shell command that installs a package on a machine, unless it is installed.
+  static String installCommand(String name) {
+    return "dpkg -s %1$s >/dev/null || apt-get -qy --no-install-recommends install %1$s"
+        .formatted(name);
   }
 
   Result run(Path program, Map<String, String> environment, String... arguments)

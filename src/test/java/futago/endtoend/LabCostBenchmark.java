@@ -49,6 +49,8 @@ class LabCostBenchmark {
       try {
         cluster.lab().down(false);
         cluster.lab().up();
+        // Releases up to 1.0.0 do not install it.
+        cluster.runOnBothOrFail(LabCluster.installCommand("e2fsprogs"));
         measure(cluster, program, cluster.lab().addServices());
       } finally {
         cluster.lab().down(false);

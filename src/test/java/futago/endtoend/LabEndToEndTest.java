@@ -135,7 +135,8 @@ class LabEndToEndTest {
       inspector.assertNothingIsLost(client);
       inspector.sql("DROP TABLE client_rows");
     }
-    assertThat(cluster.on(other, "cibadmin --query --scope constraints")).doesNotContain("cli-");
+    assertThat(cluster.runOrFail(other, "cibadmin --query --scope constraints"))
+        .doesNotContain("cli-");
   }
 
   /// Sets what a switchover leaves behind if its node loses power: a ban and a cluster property.
@@ -187,7 +188,8 @@ class LabEndToEndTest {
       inspector.assertNothingIsLost(client);
       inspector.sql("DROP TABLE client_rows");
     }
-    assertThat(cluster.on(source, "cibadmin --query --scope constraints")).doesNotContain("cli-");
+    assertThat(cluster.runOrFail(source, "cibadmin --query --scope constraints"))
+        .doesNotContain("cli-");
     cluster.lab().powerOn(target);
     inspector.awaitHealthy(Duration.ofMinutes(10));
   }

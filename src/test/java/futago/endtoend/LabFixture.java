@@ -1,19 +1,20 @@
 package futago.endtoend;
 
+import static futago.endtoend.LabCluster.REUSED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import futago.cli.context.ExitStatus;
 import futago.practice.lab.Lab;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Gives a test class a lab of its own, with blank nodes or a healthy cluster. Each [ClusterKind]
-/// is built once, and later classes start from its [LabSnapshot].
+/// Gives a test class a lab of its own, with blank nodes or a healthy cluster in which alice is
+/// active. Each [ClusterKind] is built once, and later classes start from its [LabSnapshot].
 ///
 /// `-Dfutago.lab.reuse=NAME` uses that lab as it is if it runs, and leaves it up.
 class LabFixture implements BeforeAllCallback, AfterAllCallback {
-  private static final Optional<String> REUSED =
-      Optional.ofNullable(System.getProperty("futago.lab.reuse"));
   private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(10);
 
   private final ClusterKind kind;
@@ -42,13 +43,16 @@ class LabFixture implements BeforeAllCallback, AfterAllCallback {
     cluster.protect(kind.protection());
     startClients();
     if (startsLab) {
-      awaitHealthy(kind);
+      awaitAliceActive(kind);
     }
   }
 
   private void start(ClusterKind wanted) throws Exception {
     if (wanted == ClusterKind.BLANK) {
       lab().up();
+      if (UbuntuParts.WANTED) {
+        UbuntuParts.install(cluster);
+      }
       return;
     }
     String snapshot = LabSnapshot.nameOf(wanted);
@@ -57,17 +61,38 @@ class LabFixture implements BeforeAllCallback, AfterAllCallback {
     } else {
       LabSnapshot.deleteOutdated();
       start(wanted.base());
-      awaitHealthy(wanted.base());
+      awaitAliceActive(wanted.base());
       cluster.protect(wanted.protection());
       wanted.build(cluster);
+      if (UbuntuParts.WANTED) {
+        UbuntuParts.assertUsed(cluster);
+      }
       lab().saveSnapshot(snapshot);
     }
   }
 
-  private void awaitHealthy(ClusterKind started) throws Exception {
-    if (started != ClusterKind.BLANK) {
-      new LabInspector(cluster).awaitHealthy(BOOT_TIMEOUT);
+  /// Either node can win the race after a boot.
+  private void awaitAliceActive(ClusterKind started) throws Exception {
+    if (started == ClusterKind.BLANK) {
+      return;
     }
+    var inspector = new LabInspector(cluster);
+    inspector.awaitHealthy(BOOT_TIMEOUT);
+    if (!inspector.active().equals("alice")) {
+      LabCluster.await("the database has moved to alice", BOOT_TIMEOUT, this::switchesOverToAlice);
+      inspector.awaitHealthy(BOOT_TIMEOUT);
+    }
+    assertThat(inspector.active()).isEqualTo("alice");
+  }
+
+  /// Futago refuses until a node that has just booted is ready.
+  private boolean switchesOverToAlice() throws Exception {
+    LabCluster.Result result =
+        cluster.futago(
+            LabCluster.words(
+                "switchover", cluster.spec(), "--to", "alice", "--yes", "--wait", "5m"));
+    assertThat(result.status()).as(result.output()).isIn(ExitStatus.DONE, ExitStatus.REFUSED);
+    return result.status() == ExitStatus.DONE;
   }
 
   /// Saves the nodes' logs after a failure.

@@ -115,11 +115,13 @@ class LabGuardTest {
         .as(run.output())
         .isTrue();
 
-    // Kill every SSH session except this one.
+    // Kill every SSH session except this one, which has two processes since OpenSSH 9.8.
     cluster.runOrFail(
         "bob",
-        "sleep 5; for p in $(pgrep -f '^sshd.*: root'); do"
-            + " [ \"$p\" = \"$PPID\" ] || kill -9 \"$p\"; done");
+        """
+        sleep 5; monitor=$(($(ps -o ppid= -p $PPID)))
+        kill -9 $(pgrep -f '^sshd.*: root' | grep -vx -e $PPID -e $monitor)
+        """);
 
     assertOutcome(
         run,

@@ -7,16 +7,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
-/// Uses the lab's third machine as the cluster's backup repository. Access is by SFTP if pgBackRest
-/// supports it, and by NFS otherwise. With `-Dfutago.lab.repository=host`, the machine runs
-/// pgBackRest itself.
+/// Uses the lab's third machine as the cluster's backup repository. `-Dfutago.lab.repository`
+/// selects the [Access]. The default is SFTP, or a share on Debian 12, whose pgBackRest lacks SFTP.
 record LabNas(LabCluster cluster) {
+  enum Access {
+    SFTP,
+    /// An NFS mount.
+    SHARE,
+    /// The machine runs pgBackRest itself.
+    HOST
+  }
+
   static final String KEY = "7Q2M-K9XD-4TRB-W6HC-0NZF-1VGJ-8PYS";
   static final String DIRECTORY = "/srv/nas/pg";
   static final ZoneId ZONE = ZoneId.of("Asia/Tokyo");
-  static final boolean IS_HOST = "host".equals(System.getProperty("futago.lab.repository"));
+  static final Access ACCESS =
+      Access.valueOf(
+          System.getProperty(
+                  "futago.lab.repository", LabCluster.SUITE == Suite.BOOKWORM ? "share" : "sftp")
+              .toUpperCase(Locale.ROOT));
 
   /// Starts the backup service as its timer would, and waits until its drill has succeeded.
   static final String RUN_SCHEDULED_DRILL =
@@ -27,33 +39,32 @@ record LabNas(LabCluster cluster) {
       """;
 
   private static final String ADDRESS = "192.168.137.9";
-  private static final String INSTALL =
-      "dpkg -s %1$s >/dev/null || apt-get -qy --no-install-recommends install %1$s";
 
   boolean bySftp() {
-    return cluster.lab().settings().suite() != Suite.BOOKWORM;
+    return ACCESS == Access.SFTP;
   }
 
   boolean runsPgbackrest() {
-    return IS_HOST;
+    return ACCESS == Access.HOST;
   }
 
   boolean isShare() {
-    return !bySftp() && !runsPgbackrest();
+    return ACCESS == Access.SHARE;
   }
 
   void setUp() throws Exception {
     cluster.lab().addWitness();
+    run(LabCluster.installCommand("e2fsprogs"));
     run("mkfs.ext4 -q -m 0 -L nas /dev/vdb && mount -m /dev/vdb /srv/nas");
     run("echo 'LABEL=nas /srv/nas ext4 defaults 0 0' >>/etc/fstab");
     run("install -d -m 777 -o nosudo " + DIRECTORY);
     if (runsPgbackrest()) {
-      run(INSTALL.formatted("pgbackrest"));
+      run(LabCluster.installCommand("pgbackrest"));
     }
     if (isShare()) {
-      run(INSTALL.formatted("nfs-kernel-server"));
+      run(LabCluster.installCommand("nfs-kernel-server"));
       run("echo \"/srv/nas 192.168.137.0/24(rw,no_subtree_check)\" >/etc/exports && exportfs -a");
-      cluster.runOnBothOrFail(INSTALL.formatted("nfs-common"));
+      cluster.runOnBothOrFail(LabCluster.installCommand("nfs-common"));
       cluster.runOnBothOrFail(
           "grep -q /srv/nas /etc/fstab || { echo '%s:/srv/nas /srv/nas nfs lookupcache=none,actimeo=1 0 0' >>/etc/fstab && mount -m /srv/nas; }"
               .formatted(ADDRESS));

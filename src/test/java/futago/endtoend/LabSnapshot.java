@@ -8,13 +8,15 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Names the snapshots of built clusters, so that a test never starts from what other sources have
-/// built. `-Dfutago.lab.snapshot=NAME` keeps the snapshots of that name across changes instead.
+/// Names the snapshots of built clusters after the product and the [BuildInputs], so that a test
+/// never starts from what other sources have built. `-Dfutago.lab.snapshot=NAME` keeps the
+/// snapshots of that name across changes instead.
 final class LabSnapshot {
   private static final String PREFIX = "test-";
 
@@ -24,8 +26,11 @@ final class LabSnapshot {
     String chosen = System.getProperty("futago.lab.snapshot");
     var name = new StringBuilder(chosen == null ? currentPrefix() : chosen);
     name.append('-').append(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    if (kind == ClusterKind.BACKUPS && LabNas.IS_HOST) {
-      name.append("-host");
+    if (kind == ClusterKind.BACKUPS) {
+      name.append('-').append(LabNas.ACCESS.name().toLowerCase(Locale.ROOT));
+    }
+    if (UbuntuParts.WANTED) {
+      name.append("-ubuntu");
     }
     if (LabCluster.OLDER_RELEASE.isPresent()) {
       name.append('-').append(digest(List.of(librariesOf(LabCluster.OLDER_RELEASE.get()))));
@@ -47,8 +52,8 @@ final class LabSnapshot {
   /// Includes the date, because a cluster from an older snapshot would report its backups as
   /// overdue.
   private static String currentPrefix() throws Exception {
-    List<Path> inputs =
-        List.of(librariesOf(LabCluster.COMMAND), Path.of("src/test"), FilmDatabase.PAGILA);
+    var inputs = new ArrayList<>(List.of(librariesOf(LabCluster.COMMAND), FilmDatabase.PAGILA));
+    inputs.addAll(BuildInputs.files());
     return PREFIX + LocalDate.now(ZoneOffset.UTC) + "-" + digest(inputs);
   }
 
@@ -56,22 +61,22 @@ final class LabSnapshot {
     return command.getParent().resolveSibling("lib");
   }
 
-  private static String digest(List<Path> directories) throws Exception {
+  private static String digest(List<Path> inputs) throws Exception {
     var digest = MessageDigest.getInstance("SHA-256");
-    for (Path directory : directories) {
-      for (Path file : walk(directory).stream().filter(Files::isRegularFile).toList()) {
-        digest.update(directory.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
+    for (Path input : inputs) {
+      for (Path file : walk(input).stream().filter(Files::isRegularFile).toList()) {
+        digest.update(file.getFileName().toString().getBytes(StandardCharsets.UTF_8));
         digest.update(Files.readAllBytes(file));
       }
     }
     return HexFormat.of().formatHex(digest.digest(), 0, 6);
   }
 
-  private static List<Path> walk(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
+  private static List<Path> walk(Path start) throws IOException {
+    if (!Files.exists(start)) {
       return List.of();
     }
-    try (Stream<Path> paths = Files.walk(directory)) {
+    try (Stream<Path> paths = Files.walk(start)) {
       return paths.sorted().toList();
     }
   }

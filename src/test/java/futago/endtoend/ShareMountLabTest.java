@@ -46,7 +46,7 @@ class ShareMountLabTest {
         """
         set -e
         apt-get -q update
-        apt-get -qy --no-install-recommends install nfs-kernel-server samba
+        apt-get -qy --no-install-recommends install e2fsprogs nfs-kernel-server samba
         mkfs.ext4 -q /dev/vdb && mount -m /dev/vdb /srv/nas
         install -d -m 777 /srv/nas/nfs /srv/nas/smb
         echo '/srv/nas 192.168.137.0/24(rw,no_subtree_check)' >/etc/exports && exportfs -a

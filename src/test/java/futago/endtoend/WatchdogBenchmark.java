@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Measures the downtime under load when the active node dies together with its fence device.
-/// [FailoverBenchmark] cannot, because a namespace has no watchdog. It needs
-/// `-Dfutago.lab.suite=trixie`.
+/// [FailoverBenchmark] cannot, because a namespace has no watchdog. It needs Debian 13.
 @Tag("benchmark")
 class WatchdogBenchmark {
   private static final Duration LOAD = Duration.ofSeconds(15);

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The watchdog of a new cluster with fence devices and a witness. It needs
-/// `-Dfutago.lab.suite=trixie`.
+/// The watchdog of a new cluster with fence devices and a witness. It needs Debian 13.
 @Tag("witness")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(StopAtFirstFailure.class)
