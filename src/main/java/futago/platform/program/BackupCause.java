@@ -44,6 +44,11 @@ public record BackupCause(String name, String details) {
           "identity",
           "rsa-key",
           "not-shared",
+          "future-user",
+          "account",
+          "greeting",
+          "sftp-path",
+          "sftp-root",
           "busy",
           "gap",
           "original-alive");
@@ -75,6 +80,7 @@ public record BackupCause(String name, String details) {
       login: SignatureDoesNotMatch|InvalidAccessKeyId|Permission denied \\(|public key authentication failed
       region: AuthorizationHeaderMalformed|PermanentRedirect
       idle: libssh2 error \\[-(?:7|39|43)]
+      sftp-off: subsystem request failed|unable to init libssh2_sftp session
       away: [Uu]nable to (?:connect|get address)|(?:Failed to|timeout) connect|Connection (?:refused|closed|reset|timed out)|No route to host|Could not resolve|Host is down|not connected
       slow: ^\\[slow]|no answer in time|timeout|timed out
       unreached: ^\\[unreached]|recovery ended before configured recovery target
