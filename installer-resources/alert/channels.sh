@@ -119,6 +119,7 @@ test_channels() {
     [ "$queue_state" != works ] || continue
     say "alerts.unsent" "$NODE" "${recipient:-$shown}" "$(format_time "$failing_since")" "$failure_cause" \
       "$failure_detail" >&2
+    [ -z "${WORDS[$failure_cause.cure]:-}" ] || say "$failure_cause.cure" >&2
     status=1
   done
   print_state

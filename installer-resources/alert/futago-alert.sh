@@ -32,6 +32,7 @@ readonly PARTS='{{directory}}'
 . "$PARTS/round.sh"
 . "$PARTS/schedule.sh"
 . "$PARTS/formats.sh"
+. "$PARTS/replies.sh"
 . "$PARTS/transport.sh"
 . "$PARTS/outbox.sh"
 . "$PARTS/channels.sh"

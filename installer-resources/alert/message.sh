@@ -13,8 +13,13 @@ add_paragraph() {
   mentioned[$problem]=true
 }
 
+# If a cause among the values has a remedy of its own, it replaces that of the finding.
 action_line() {
-  say "${DEADLINES[$found_severity]}" "$(say "$found_key.cure" "${found_values[@]}")"
+  local remedy=$found_key.cure value
+  for value in "${found_values[@]}"; do
+    [[ $value != alerts.cause.* || -z ${WORDS[$value.cure]:-} ]] || remedy=$value.cure
+  done
+  say "${DEADLINES[$found_severity]}" "$(say "$remedy" "${found_values[@]}")"
 }
 
 raise_problem() {

@@ -45,7 +45,7 @@ record_outcome() {
     [ "$queue_state" = fails ] || failing_since=$now
     queue_state=fails next_attempt=$((now + RETRY_SECONDS)) failure_cause=$cause failure_detail=$detail
     [ "$outcome" = failed ] || next_attempt=$now
-    [[ $cause != *.login ]] || ! queue_has_failed_long || next_attempt=$((now + LONG_FAILURE_SECONDS))
+    [[ $cause != *.login && $cause != *password ]] || ! queue_has_failed_long || next_attempt=$((now + LONG_FAILURE_SECONDS))
   fi
   store_queue "$1"
 }

@@ -15,6 +15,9 @@ readonly FULL_BYTES={{full}} BACKUP_OVERDUE_SECONDS={{old}} ARCHIVE_LAG_SECONDS=
 readonly BACKUP_CAUSES=({{#signs}}
   {{.}}{{/signs}}
 )
+readonly MAIL_LOGIN_CAUSES=({{#logins}}
+  {{.}}{{/logins}}
+)
 
 # A mail channel has one queue per recipient, named CHANNEL-NUMBER. Any other channel has one queue.
 readonly CHANNELS=({{channels}}) QUEUES=({{queues}})

@@ -10,7 +10,7 @@ readonly CONNECT_SECONDS=20 HTTP_SECONDS=40
 # Mail servers may scan a message for minutes before they confirm it.
 readonly SMTP_SECONDS=240
 readonly LATE_SECONDS=$((3 * MINUTE))
-readonly REPLY_CHARACTERS=160 TITLE_CHARACTERS=200
+readonly TITLE_CHARACTERS=200
 
 read_secret() {
   secret=
@@ -28,21 +28,6 @@ ehlo_name() {
   else
     echo "%5B$NODE_ADDRESS%5D"
   fi
-}
-
-# Prints the server's reply on one line, without anything that is part of the secret.
-printable_reply() {
-  local reply words part parts
-  reply=$(head -c 2000 "$1" 2>/dev/null | tr -d '\0' | iconv -c -f UTF-8 -t UTF-8 | sed 's/<[^>@]*>/ /g')
-  [ -z "$secret" ] || reply=${reply//"$secret"/…}
-  IFS='/?&=:@' read -r -a parts <<<"${secret#*://}"
-  for part in "${parts[@]}"; do
-    ((${#part} < 4)) || reply=${reply//"$part"/…}
-  done
-  # An encoded form of the secret would be a long word.
-  read -r -a words < <(sed -E 's/[A-Za-z0-9+\/=%_-]{32,}/…/g' <<<"${reply//[[:cntrl:]]/ }")
-  reply=${words[*]}
-  echo "${reply:0:REPLY_CHARACTERS}"
 }
 
 # Arguments: curl's exit status, the server's status code, the bytes that were sent. Sets outcome and cause.
@@ -80,6 +65,10 @@ request() {
   # Healthchecks answers 200 for a check that does not exist.
   if [ "$kind" = alive ] && grep -qsxF 'OK (not found)' "$reply"; then
     outcome=failed cause="alerts.cause.login"
+  elif [[ $kind != mail && $outcome == accepted ]] && reports_error "$reply"; then
+    outcome=refused
+  elif [[ $kind == mail && -n $user && $cause == *.login ]]; then
+    explain_mail_login "$reply"
   fi
   if [ "$outcome" != accepted ]; then
     [ "$kind" != mail ] || sed -i '/^[45][0-9][0-9]/!d' "$reply"
@@ -162,9 +151,9 @@ probe_channel() {
     mail) mail_request --request NOOP ;;
     discord) web_request "$secret" ;;
     slack)
-      # A valid webhook refuses the empty message with 400.
+      # A valid webhook refuses the empty message with 400. Servers that imitate Slack might do so in the body.
       web_request "$secret" --data-binary '{}' -H 'Content-Type: application/json'
-      [ "$code" != 400 ] || outcome=accepted
+      [ "$outcome" != refused ] || outcome=accepted
       ;;
     ntfy)
       if [[ $secret =~ ^[A-Za-z]+://[^/?]*@|[?\&]auth= ]]; then probe_ntfy_login; else probe_server; fi

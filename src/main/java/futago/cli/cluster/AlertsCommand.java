@@ -52,6 +52,7 @@ public final class AlertsCommand implements Callable<Integer> {
       }
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.alerts.none");
     }
+    AlertMessages.retirements(spec.alerts().channels()).forEach(this::print);
     try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
       List<Finding> failures = test ? send(spec, nodes) : list(spec, nodes);
       if (!failures.isEmpty()) {

@@ -2,10 +2,12 @@ package futago.cluster.health;
 
 import futago.cluster.model.Alerts;
 import futago.cluster.model.Finding;
+import futago.cluster.reading.AlertStatusQuery;
 import futago.platform.program.Exporter;
 import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
+import futago.spec.RetiredService;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,25 +51,17 @@ public final class AlertMessages {
         .failure()
         .map(
             failure ->
-                Finding.of(
-                    "alerts.unsent",
+                AlertStatusQuery.unsent(
                     channel.node(),
                     channel.shown(),
                     BackupMessages.time(failure.since()),
-                    Message.of(failure.cause()),
+                    failure.cause(),
                     failure.code()));
   }
 
   /// Warnings about settings that are valid, but known to cause problems.
   public static List<Message> cautions(ClusterSpec spec) {
-    var cautions = new ArrayList<Message>();
-    spec.alerts().channels().stream()
-        .flatMap(channel -> channel.mail().stream())
-        .filter(
-            mail ->
-                mail.user().isPresent()
-                    && mail.by().matches(".*//smtp(-legacy)?\\.office365\\.com(:\\d+)?"))
-        .forEach(mail -> cautions.add(Message.of("alerts.office365", mail.by())));
+    var cautions = new ArrayList<>(retirements(spec.alerts().channels()));
     spec.alerts().channels().stream()
         .flatMap(channel -> channel.mail().stream())
         .filter(mail -> mail.by().matches("smtps://.*:(25|587)"))
@@ -77,6 +71,14 @@ public final class AlertMessages {
       cautions.add(Message.of("alerts.old-exporter", version));
     }
     return cautions;
+  }
+
+  /// Warnings about channels whose service has ended or is about to.
+  public static List<Message> retirements(List<AlertChannel> channels) {
+    return channels.stream()
+        .flatMap(channel -> RetiredService.of(channel).map(it -> it.caution(channel)).stream())
+        .distinct()
+        .toList();
   }
 
   /// Lists the notification channels.

@@ -5,6 +5,7 @@ import futago.cluster.model.Finding;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.platform.program.AlertProgram;
+import futago.platform.program.MailLoginCause;
 import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Reads the state of `futago-alert`, if the spec enables alerts. Its findings are passed on
 /// without being evaluated again.
@@ -79,14 +79,34 @@ public final class AlertStatusQuery {
     return new Alerts(
         lacking,
         channels,
-        findings.stream().map(found -> Finding.of(found.group(3), values(found.group(4)))).toList(),
+        findings.stream()
+            .map(found -> finding(found.group(3), found.group(4).split("\t", -1)))
+            .toList(),
         findings.stream().anyMatch(found -> Integer.parseInt(found.group(2)) >= URGENT));
   }
 
-  private static Object[] values(String line) {
-    return Stream.of(line.split("\t"))
-        .map(value -> value.matches(CAUSE) ? Message.of(value) : value)
-        .toArray();
+  private static Finding finding(String key, String[] values) {
+    if (key.equals("alerts.unsent") && values.length == 5 && values[3].matches(CAUSE)) {
+      return unsent(
+          values[0], values[1], values[2], MailLoginCause.of(values[3], values[4]), values[4]);
+    }
+    return Finding.of(key, (Object[]) values);
+  }
+
+  /// The finding that a node cannot deliver to a channel.
+  ///
+  /// @param cause the message key of the cause
+  public static Finding unsent(
+      String node, String channel, String since, String cause, String reply) {
+    Finding general = Finding.of("alerts.unsent", node, channel, since, Message.of(cause), reply);
+    return MailLoginCause.remedy(cause)
+        .map(remedy -> new Finding(general.what(), remedy))
+        .orElse(general);
+  }
+
+  /// Returns the channel's failure in one node's output, if it has one.
+  public static Optional<Alerts.Failure> failure(AlertChannel channel, String output) {
+    return parseChannel(channel, "", output).flatMap(Alerts.Way::failure);
   }
 
   private static Optional<Alerts.Way> parseChannel(
@@ -96,7 +116,10 @@ public final class AlertStatusQuery {
         Optional<Alerts.Failure> failure =
             Optional.ofNullable(line.group(3))
                 .map(since -> Instant.ofEpochSecond(Long.parseLong(since)))
-                .map(since -> new Alerts.Failure(since, line.group(4), line.group(5)));
+                .map(
+                    since ->
+                        new Alerts.Failure(
+                            since, MailLoginCause.of(line.group(4), line.group(5)), line.group(5)));
         return Optional.of(
             new Alerts.Way(
                 channel.id(), channel.displayName(), node, line.group(2) == null, failure));

@@ -1,13 +1,16 @@
 package futago.operation.build;
 
+import futago.cluster.reading.AlertStatusQuery;
 import futago.command.Run;
 import futago.command.Secret;
 import futago.operation.SecretResolver;
 import futago.platform.program.AlertProgram;
+import futago.platform.program.MailLoginCause;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.spec.AlertChannel;
 import futago.spec.NodeSpec;
+import futago.spec.RetiredService;
 import futago.spec.WebhookUrl;
 import futago.stage.alert.AlertFiles;
 import futago.text.Message;
@@ -18,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -33,6 +37,9 @@ public final class AlertSecrets {
       "for each in \"$1\"/*; do [ ! -e \"$each\" ] || { printf 'secret %s ' \"${each##*/}\" && cat"
           + " \"$each\"; } || exit; done\n"
           + AlertProgram.STATE;
+
+  private static final Set<String> CURED_BY_ANOTHER_SECRET =
+      Set.of(MailLoginCause.WRONG_PASSWORD, MailLoginCause.APP_PASSWORD, "alerts.cause.refused");
 
   private final Map<String, Secret> fresh = new HashMap<>();
   private final Map<String, Secret> found = new HashMap<>();
@@ -116,11 +123,12 @@ public final class AlertSecrets {
     Optional<Secret> wanted = Stream.concat(own.stream(), held.stream()).findFirst();
     wanted.ifPresent(it -> found.put(channel.id(), it));
     wanted.filter(it -> !held.equals(List.of(it, it))).ifPresent(it -> fresh.put(channel.id(), it));
+    // No other URL of a retired connector would work either.
     boolean refused =
-        outputs.stream()
-            .flatMap(String::lines)
-            .anyMatch(
-                line -> line.matches("way\t" + channel.id() + "\tfails\t.*\\.(login|refused)\t.*"));
+        !RetiredService.of(channel).equals(Optional.of(RetiredService.TEAMS_CONNECTOR))
+            && outputs.stream()
+                .flatMap(output -> AlertStatusQuery.failure(channel, output).stream())
+                .anyMatch(failure -> CURED_BY_ANOTHER_SECRET.contains(failure.cause()));
     if (own.isEmpty() && (given.isPresent() || wanted.isEmpty() || refused)) {
       questions.add(new Question(channel, variable, given.isPresent() || wanted.isEmpty(), given));
     }

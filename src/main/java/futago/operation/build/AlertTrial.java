@@ -4,6 +4,7 @@ import futago.cluster.health.AlertMessages;
 import futago.cluster.model.Alerts;
 import futago.cluster.reading.AlertStatusQuery;
 import futago.command.Secret;
+import futago.platform.program.MailLoginCause;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
@@ -76,13 +77,16 @@ public record AlertTrial(List<Alerts.Way> channels, List<Message> obstacles) {
     Stream<Message> remedies =
         channels.stream()
             .flatMap(each -> each.failure().stream())
-            .map(
-                failure ->
-                    Message.of("alerts.trial.fix." + failure.cause().replace("alerts.cause.", "")))
+            .map(failure -> remedy(failure.cause()))
             .distinct();
     return Stream.of(channels.stream().map(AlertTrial::describe), remedies, obstacles.stream())
         .flatMap(each -> each)
         .toList();
+  }
+
+  private static Message remedy(String cause) {
+    return MailLoginCause.remedy(cause)
+        .orElseGet(() -> Message.of("alerts.trial.fix." + cause.replace("alerts.cause.", "")));
   }
 
   private static Message describe(Alerts.Way channel) {

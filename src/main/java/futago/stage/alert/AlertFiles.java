@@ -50,6 +50,7 @@ public record AlertFiles(ClusterSpec spec) {
                   "round",
                   "schedule",
                   "formats",
+                  "replies",
                   "transport",
                   "outbox",
                   "channels",
@@ -85,7 +86,8 @@ public record AlertFiles(ClusterSpec spec) {
     Map<String, Object> values = new AlertSettings(spec).values();
     values.putAll(Map.of("run", ".", "state", ".", "secrets", "secrets"));
     List<String> parts =
-        parts("settings", "words", "common", "formats", "transport", "outbox", "channels");
+        parts(
+            "settings", "words", "common", "formats", "replies", "transport", "outbox", "channels");
     addWords(parts, values);
     return joined(parts, values);
   }

@@ -6,6 +6,7 @@ import futago.platform.program.AlertProgram;
 import futago.platform.program.BackupCause;
 import futago.platform.program.BackupProgram;
 import futago.platform.program.HealthProgram;
+import futago.platform.program.MailLoginCause;
 import futago.platform.program.StorageProgram;
 import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
@@ -43,6 +44,7 @@ record AlertSettings(ClusterSpec spec) {
             .flatMap(_ -> BackupCause.unattendedPatterns())
             .map(Shell::quote)
             .toList());
+    values.put("logins", MailLoginCause.patterns().map(Shell::quote).toList());
     values.put(
         "settings",
         queues()

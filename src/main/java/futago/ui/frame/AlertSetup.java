@@ -1,5 +1,6 @@
 package futago.ui.frame;
 
+import futago.cluster.health.AlertMessages;
 import futago.operation.build.AlertTrial;
 import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
@@ -32,8 +33,13 @@ record AlertSetup(ConnectTask connectTask) implements AlertTester {
       boolean toPeople = channels.stream().anyMatch(AlertChannel::notifiesPeople);
       messages.add(Message.of(toPeople ? "ui.alert.trial.sent" : "ui.alert.trial.pinged"));
     }
-    return trial.awaitsCurl()
-        ? new TestResult(TestResult.Verdict.CAUTION, List.of(Message.of("wizard.test.no-curl")))
-        : new TestResult(trial.passed(), messages);
+    TestResult result =
+        trial.awaitsCurl()
+            ? new TestResult(TestResult.Verdict.CAUTION, List.of(Message.of("wizard.test.no-curl")))
+            : new TestResult(trial.passed(), messages);
+    List<Message> retirements = AlertMessages.retirements(channels);
+    return retirements.isEmpty()
+        ? result
+        : result.and(new TestResult(TestResult.Verdict.CAUTION, retirements));
   }
 }

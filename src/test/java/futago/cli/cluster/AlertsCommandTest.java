@@ -74,6 +74,43 @@ class AlertsCommandTest {
             "The clocks on alice and b ob differ by about 4 minutes.|nodes=2;;;0;2 findings=1");
   }
 
+  /// Release 1.0.0 stores the cause `login`.
+  @ParameterizedTest
+  @CsvSource({
+    "nopassword, 250, No password will work",
+    "login, 550 5.7.30 Basic authentication is not supported, No password will work",
+    "apppassword, 534, Create an app password",
+    "login, 535 5.7.8 Authentication failed, To replace a rejected password"
+  })
+  void alertsAndStatusGiveTheRemedyForTheCause(String cause, String reply, String remedy) {
+    String failure = "\talerts.cause." + cause + "\t" + reply + "\n";
+    String state =
+        works.replace("works\n", "fails\t1" + failure)
+            + "found\tchannel:a\t30\t1\talerts.unsent\talice\tit@example.com\t09:00"
+            + failure
+            + "end";
+    var situation = Situation.of(List.of("pacemaker-2.1.5 healthy", "both: alerts = " + state));
+    cli.connector = (node, _, _) -> situation.node(node.name());
+
+    assertThat(cli.run("alerts", file).err()).contains(remedy);
+    assertThat(cli.run("status", file).out().replaceAll("\\s+", " ")).contains(remedy);
+  }
+
+  @Test
+  void aRetiredServiceIsNamedEvenIfItsServerAcceptsAlerts() throws Exception {
+    String connector = HOOK.replace("hooks.slack.com", "example.webhook.office.com");
+    Files.writeString(Path.of(file), AlertExample.json(connector));
+    String id = AlertExample.spec(connector).alerts().channels().getFirst().id();
+    var situation =
+        Situation.of(
+            List.of("pacemaker-2.1.5 healthy", "both: alerts = way\t" + id + "\tworks\nend"));
+    cli.connector = (node, _, _) -> situation.node(node.name());
+
+    assertThat(cli.run("alerts", file).out())
+        .contains("create a workflow")
+        .doesNotContain("canary");
+  }
+
   /// Monitoring systems read exit status 2 as CRITICAL, so a usage error must exit with 3.
   @Test
   void aWrongCommandLineIsUnknownForAMonitoringSystem() {

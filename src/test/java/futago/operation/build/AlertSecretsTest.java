@@ -73,6 +73,16 @@ class AlertSecretsTest {
     assertThat(secrets.fresh()).isEqualTo(Map.of(mail, Secret.of("new")));
   }
 
+  @Test
+  void aPasswordIsAskedForAgainOnlyIfAnotherOneCanWork() throws Exception {
+    String failing = all + "way\t" + mail + "\tfails\t1\talerts.cause.";
+
+    assertThat(with(failing + "apppassword\t534\n", all, Map.of()).questions()).hasSize(1);
+    assertThat(with(failing + "nopassword\t550\n", all, Map.of()).questions()).isEmpty();
+    assertThat(with(failing + "login\tcurl 67, 550: 550 5.7.30\n", all, Map.of()).questions())
+        .isEmpty();
+  }
+
   private AlertSecrets with(String alice, String bob, Map<String, String> environment)
       throws Exception {
     var setUp = new Facts("alice", Map.of("alerts-set-up", new Facts.Answer(0, "")));

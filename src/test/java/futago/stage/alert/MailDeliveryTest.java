@@ -84,7 +84,7 @@ class MailDeliveryTest {
         .filteredOn(command -> command.startsWith("AUTH"))
         .containsExactly("AUTH LOGIN");
     assertThat(result.error())
-        .contains("rejected the credentials", "535 5.7.139 Basic authentication is disabled");
+        .contains("No password will work", "535 5.7.139 Basic authentication is disabled");
     assertThat(result.toString()).doesNotContain("canary");
   }
 
