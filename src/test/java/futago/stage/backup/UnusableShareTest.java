@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnusableShareTest {
   private static final String HOST =
       """
-      grep -v ^postgres: /etc/passwd >"$1/passwd"; mount --bind "$1/passwd" /etc/passwd
+      for each in passwd group; do grep -v ^postgres: /etc/$each >"$1/$each"; mount --bind "$1/$each" /etc/$each; done
       mount -t tmpfs -o mode=755 tmpfs /mnt; mkdir -p /mnt/nas/backup
       mount -t tmpfs -o mode=755,size=1m tmpfs /mnt/nas/backup; cd /mnt/nas/backup
-      add_postgres() { echo postgres:x:926:926::/:/bin/sh >>/etc/passwd; }
+      add_postgres() { echo postgres:x:926:926::/:/bin/sh >>/etc/passwd; echo postgres:x:926: >>/etc/group; }
       backups_of() { mkdir -p archive/$1 backup/$1; echo x >archive/$1/archive.info; chown -R 926:926 .; }
       eval "$2"; shift 2; before=$(find .)
       "$@" && status=0 || status=$?
