@@ -8,6 +8,7 @@ import futago.cli.plan.Consent;
 import futago.cli.plan.DryRunResult;
 import futago.cli.plan.OperationRunner;
 import futago.cli.plan.PlanOptions;
+import futago.cluster.health.AlertMessages;
 import futago.engine.Confirmations;
 import futago.engine.RunOptions;
 import futago.operation.ClusterContext;
@@ -55,6 +56,8 @@ public final class ApplyCommand implements Callable<Integer> {
             + until.map(step -> " --until " + step).orElse(""));
     if (!options.json()) {
       HostNotices.printWarnings(cli, spec);
+      AlertMessages.retirements(spec.alerts().channels())
+          .forEach(caution -> cli.err(cli.texts().format(caution)));
     }
     ClusterContext cluster = CliConnections.connectAll(cli, spec, options.acceptHostKeys());
     try (var runner = new OperationRunner(cli, cluster, options)) {

@@ -240,6 +240,8 @@ public final class OperationsView extends StackPane {
     view.ifPresentOrElse(
         details -> row.with(corrections(Checklist::alerts, "alert", "ui.care.no-alerts"), details),
         () -> row.with(note(Message.of("ui.care.no-alerts"))).offering(setUp("ui.care.no-alerts")));
+    AlertMessages.retirements(cluster.spec().alerts().channels())
+        .forEach(caution -> row.with(note(caution)));
     AlertMessages.targets(cluster.spec()).map(this::note).ifPresent(row::with);
   }
 

@@ -1,5 +1,6 @@
 package futago.ui.settings;
 
+import futago.cluster.health.AlertMessages;
 import futago.cluster.health.StorageMessages;
 import futago.operation.build.HostReport;
 import futago.spec.Advice;
@@ -76,6 +77,8 @@ record Review(ClusterSpec spec, ConnectModel model) {
         .filter(old -> spec.backup().isPresent() && !spec.backup().get().to().equals(old))
         .ifPresent(old -> lines.add(new Line(false, Message.of("wizard.review.moved", old))));
     lines.add(alerts());
+    AlertMessages.retirements(spec.alerts().channels())
+        .forEach(caution -> lines.add(new Line(false, caution)));
     spec.failover()
         .toleratedPauseSeconds()
         .ifPresent(
