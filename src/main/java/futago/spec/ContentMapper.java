@@ -6,9 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Reads and writes `locale`, `encoding` and `extensions` in the `postgresql` section.
+/// Reads and writes `sortLanguage`, `locale`, `encoding` and `extensions` in the `postgresql`
+/// section.
 final class ContentMapper {
   private static final int MAX_ITEMS = 100;
+  private static final Rule LANGUAGE =
+      Rule.of(name -> SortLanguage.parse(name).isPresent(), "sorting.unknown");
   private static final Rule LOCALE =
       Rule.of(name -> SystemLocale.parse(name).isPresent(), "spec.postgresql.locale");
   private static final Rule ENCODING =
@@ -24,6 +27,7 @@ final class ContentMapper {
   static ContentSpec read(FieldReader postgresql, String version) {
     var content =
         new ContentSpec(
+            Optional.empty(),
             list(postgresql, "locale", LOCALE).stream()
                 .flatMap(name -> SystemLocale.parse(name).stream())
                 .toList(),
@@ -37,12 +41,30 @@ final class ContentMapper {
               content.defaultEncoding(),
               content.defaultLocale().name()));
     }
-    if (version.equals("9.3")) {
-      Stream.of("locale", "encoding", "extensions")
+    if (!ContentSpec.isConfigurable(version)) {
+      Stream.of("sortLanguage", "locale", "encoding", "extensions")
           .filter(postgresql::has)
           .forEach(field -> postgresql.reject(field, Message.of("spec.postgresql.not-for-talk")));
     }
-    return content;
+    Optional<SortLanguage> language =
+        postgresql.text("sortLanguage", LANGUAGE).flatMap(SortLanguage::parse);
+    language
+        .flatMap(each -> conflict(each, content))
+        .ifPresent(problem -> postgresql.reject("sortLanguage", problem));
+    return language.map(each -> content.sortedBy(each, version)).orElse(content);
+  }
+
+  /// Returns why the other fields contradict a sort language, so that neither silently wins.
+  private static Optional<Message> conflict(SortLanguage language, ContentSpec others) {
+    // A list that begins with C is the way to install further locales.
+    boolean onlyInstalls = others.locales().size() > 1 && others.defaultLocale().isBuiltIn();
+    if (!others.locales().isEmpty() && !onlyInstalls) {
+      return Optional.of(
+          Message.of("sorting.locale-conflict", language.tag(), others.defaultLocale().name()));
+    }
+    return Optional.of(others.defaultEncoding())
+        .filter(encoding -> !encoding.equals(DatabaseEncodings.UTF8))
+        .map(encoding -> Message.of("sorting.encoding", encoding));
   }
 
   private static List<String> list(FieldReader postgresql, String field, Rule rule) {
@@ -57,8 +79,9 @@ final class ContentMapper {
   }
 
   static void write(ContentSpec content, ObjectNode postgresql) {
+    content.sortLanguage().ifPresent(language -> postgresql.put("sortLanguage", language.tag()));
     if (content.locales().size() == 1) {
-      postgresql.put("locale", content.defaultLocale().name());
+      postgresql.put("locale", content.locales().getFirst().name());
     } else if (!content.locales().isEmpty()) {
       content.locales().stream()
           .map(SystemLocale::name)

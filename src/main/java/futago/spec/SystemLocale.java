@@ -13,6 +13,10 @@ import java.util.regex.Pattern;
 public record SystemLocale(String name, String definition, Optional<String> encoding) {
   public static final SystemLocale C = new SystemLocale("C", "C", Optional.empty());
 
+  /// Sorts by code point and knows all of Unicode's letters. Every node has it.
+  public static final SystemLocale C_UTF8 =
+      new SystemLocale("C.UTF-8", "C", Optional.of(DatabaseEncodings.UTF8));
+
   private static final Pattern NAME =
       Pattern.compile(
           "(?<language>C|[a-z]{2,3}_[A-Z]{2})\\.(?<charset>[\\w-]+)(?<modifier>@[a-z]+)?");

@@ -44,9 +44,13 @@ class IndexRebuildTest extends UpgradeFixture {
         CREATE OR REPLACE FUNCTION drift(text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN upper($1); END';
         CREATE TABLE locked (name text PRIMARY KEY);
         """);
+    String record = DATA + "/futago-collations";
+    String ofTheBuild = activeHost().sh("cat %1$s && rm %1$s".formatted(record));
+    assertThat(ofTheBuild).containsPattern("libc [0-9.]+\nicu [0-9]+");
     assertThat(activeHost().run(program.install()).status()).isZero();
     assertThat(activeHost().run(UpgradeProgram.callAsPostgres("watch_collations")).status())
         .isZero();
+    assertThat(activeHost().sh("cat " + record)).isEqualTo(ofTheBuild);
     List<String> before = indexFiles();
 
     futago.switchOver();

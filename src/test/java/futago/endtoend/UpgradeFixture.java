@@ -9,12 +9,16 @@ import futago.platform.Platforms;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
+import futago.spec.SpecReader;
+import futago.spec.SpecWriter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/// A cluster with a real Pacemaker that runs PostgreSQL 15 and also has 18, and an application's
-/// database with an ICU locale.
+/// A cluster with a real Pacemaker that runs PostgreSQL 15 and also has 18, and whose databases
+/// sort with ICU.
 abstract class UpgradeFixture {
   static final String DATA = "/mnt/pgsql-data/data";
   private static final String HASH = "SELECT md5(string_agg(name, ',' ORDER BY id)) FROM person";
@@ -26,7 +30,12 @@ abstract class UpgradeFixture {
 
   @BeforeAll
   static void buildCluster() throws Exception {
-    ClusterSpec spec = ExampleSpec.template(PlatformName.DEBIAN_COROSYNC);
+    var json =
+        (ObjectNode)
+            JsonMapper.shared()
+                .readTree(SpecWriter.write(ExampleSpec.template(PlatformName.DEBIAN_COROSYNC)));
+    json.withObject("/postgresql").put("sortLanguage", "de");
+    ClusterSpec spec = SpecReader.parse(json.toString());
     hosts = new TwoHosts();
     futago = new Futago(hosts, spec);
     program = new UpgradeProgram(spec, Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec));
@@ -37,8 +46,7 @@ abstract class UpgradeFixture {
     }
     futago.awaitHealthy();
     futago.sql("CREATE ROLE app LOGIN PASSWORD 'app'");
-    futago.sql(
-        "CREATE DATABASE app OWNER app TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'de'");
+    futago.sql("CREATE DATABASE app OWNER app");
     futago.sql("ALTER SYSTEM SET work_mem = '5MB'");
     asClient(
         """

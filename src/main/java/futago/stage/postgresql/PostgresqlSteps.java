@@ -11,7 +11,6 @@ import futago.command.Shell;
 import futago.command.WaitFor;
 import futago.engine.Step;
 import futago.engine.Target;
-import futago.spec.ContentSpec;
 import futago.spec.PlatformName;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
@@ -133,7 +132,7 @@ public final class PostgresqlSteps {
             "-c",
             """
             %s || { echo "nothing is mounted at %s: no database was made" >&2; exit 1; }
-            %s%s %s -D %s %s%s%s\
+            %s%s %s -D %s %s%s%s%s\
             """
                 .formatted(
                     CommonProbes.isMounted(Shell.quote(mount)),
@@ -142,19 +141,21 @@ public final class PostgresqlSteps {
                     input.postgresql("initdb"),
                     (open ? "-A " : "--auth-local=peer --auth-host=") + method,
                     Shell.quote(data),
-                    localeOptions(),
+                    input.spec().postgresql().content().initdbOptions(),
                     // DRBD replicates corruption faithfully; data checksums detect it.
                     input.platform().name().hasCorosync() ? " -k" : "",
-                    open ? " --pwfile=/dev/stdin" : ""));
+                    open ? " --pwfile=/dev/stdin" : "",
+                    watchCollations()));
     return open ? run.withInput(new Content.Confidential(input.secrets().postgres().line())) : run;
   }
 
-  /// The log stays in English, because Futago's programs read it.
-  private String localeOptions() {
-    ContentSpec content = input.spec().postgresql().content();
-    String options =
-        "-E %s --locale=%s".formatted(content.defaultEncoding(), content.defaultLocale().name());
-    return content.locales().isEmpty() ? options : options + " --lc-messages=C";
+  /// With a record of the libraries that sorted the indexes, the resource agent rebuilds them
+  /// whenever a node has other versions. Its first start fills the record in; see
+  /// `agent/reindex.sh`.
+  private String watchCollations() {
+    return input.spec().postgresql().content().choosesLocale()
+        ? " &&\n  touch " + Shell.quote(data + "/futago-collations")
+        : "";
   }
 
   /// Configures PostgreSQL to listen on all addresses, so that the virtual IP works on either node,

@@ -59,7 +59,8 @@ public final class Postgresql {
     Request.install(
         machine,
         version.programs() + "/initdb",
-        "A:L:D:E:kl:P: auth-host=A auth-local=L locale=l pwfile=P",
+        "A:L:D:E:kl:P:p:i:m: auth-host=A auth-local=L locale=l pwfile=P locale-provider=p"
+            + " icu-locale=i lc-messages=m",
         request -> ServerPrograms.initdb(request, version));
     Request.install(machine, version.programs() + "/pg_ctl", "D:wt:m:l:", ServerPrograms::control);
     Request.install(

@@ -54,7 +54,10 @@ record Statements(Store store, String role, String now) {
     know("SELECT now\\(\\)", (asked, _) -> Answer.value(asked.now()));
     know("SELECT CASE WHEN pg_is_in_recovery.* ELSE 'ok' END", (_, _) -> Answer.value("ok"));
     know("BEGIN|COMMIT", (_, words) -> Answer.done(words.group()));
-    know("CREATE DATABASE <name>(?: OWNER <name>)?", Statements::createDatabase);
+    know(
+        "CREATE DATABASE <name>(?: OWNER <name>)?"
+            + "(?: TEMPLATE template0(?: (?:ENCODING|LOCALE|LOCALE_PROVIDER|ICU_LOCALE) \\S+)+)?",
+        Statements::createDatabase);
     know("CREATE ROLE <name> LOGIN(?: PASSWORD '([^']*)')?", Statements::createRole);
     know("ALTER ROLE <name> PASSWORD '(\\w+)'", Statements::changePassword);
     know(
