@@ -22,7 +22,7 @@ read_job() {
   source_environment=() source_files=() maintenance_database='' expected_bytes=1
   names=() targets=() copies=() encodings=() load_options=() path_options=() search_paths=() setup_sql=() keeps_unlogged=false
   create_sql='' settings_sql='' password_sql='' rename_sql='' stop_sql='' close_sql='' reopen_sql=''
-  database='' statements='' format='' transcoding='' rewriting='' locales=() locale=C encoding=UTF8 default_owner=''
+  database='' statements='' format='' transcoding='' rewriting='' locales=() locale=C icu_locale='' encoding=UTF8 default_owner=''
   is_pg_dump=false drops_oids=false creates_postgres=false login_password='' virtual_ip=''
   hidden_schemas='^pg_' skipped_extensions='^$' skipped_objects='' libraries=''
   job=$(cat)

@@ -147,7 +147,8 @@ load_file() {
   export PGHOST=$scratch PGUSER=$LOADER PGOPTIONS='-c default_transaction_read_only=off -c statement_timeout=0 -c lc_messages=C'
   # Old versions of pg_dump create the event triggers before other objects.
   ! $is_pg_dump || PGOPTIONS+=' -c session_replication_role=replica'
-  generate_locales && initdb -N -A trust -U postgres -E "$encoding" "--locale=$locale" --lc-messages=C empty >/dev/null || return
+  generate_locales && initdb -N -A trust -U postgres -E "$encoding" "--locale=$locale" --lc-messages=C \
+    ${icu_locale:+--locale-provider=icu "--icu-locale=$icu_locale"} empty >/dev/null || return
   : >roles
   run_file schema
   while :; do

@@ -3,6 +3,7 @@ package futago.operation.importing;
 import futago.operation.importing.catalog.DatabaseContents;
 import futago.operation.importing.catalog.SourceServer;
 import futago.operation.importing.catalog.SourceServer.Database;
+import futago.spec.ContentSpec;
 import futago.spec.SystemLocale;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,7 @@ record DatabaseCopy(
   }
 
   /// Only a superuser can connect until it has its name.
-  Stream<String> creation() {
+  Stream<String> creation(int clusterVersion) {
     String create =
         "CREATE DATABASE %s TEMPLATE template0 OWNER %s ENCODING %s LC_COLLATE %s LC_CTYPE %s CONNECTION LIMIT 0%s"
             .formatted(
@@ -84,11 +85,12 @@ record DatabaseCopy(
                 Sql.literal(source.encoding()),
                 Sql.literal(collate.name()),
                 Sql.literal(ctype.name()),
-                provider());
+                provider(clusterVersion));
     return Stream.concat(Stream.of(create), source.grants().stream().flatMap(this::privileges));
   }
 
-  private String provider() {
+  /// The provider is always named, because the cluster's template might have another.
+  private String provider(int clusterVersion) {
     String locale =
         Sql.literalOrNull(source.column("datlocale").or(() -> source.column("daticulocale")));
     return switch (source.column("datlocprovider").orElse("c")) {
@@ -100,7 +102,8 @@ record DatabaseCopy(
                   .map(rules -> " ICU_RULES " + Sql.literal(rules))
                   .orElse("");
       case "b" -> " LOCALE_PROVIDER builtin BUILTIN_LOCALE " + locale;
-      default -> "";
+      default ->
+          ContentSpec.hasProviders(Integer.toString(clusterVersion)) ? " LOCALE_PROVIDER libc" : "";
     };
   }
 

@@ -6,11 +6,13 @@ import futago.command.Run;
 import futago.operation.importing.source.DumpContents;
 import futago.spec.ClusterSpec;
 import futago.spec.DatabaseEncodings;
+import futago.spec.SortLanguage;
 import futago.spec.SystemLocale;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// How a dump file gets into the scratch server on the active node.
@@ -38,7 +40,12 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
     }
     var locales = new Locales(request.locale(), findings);
     if (localeRules(locales).isEmpty() && request.locale().isEmpty()) {
-      findings.warning("import.warning.no-locale", file, defaultLocale(locales).name());
+      findings.warning(
+          "import.warning.no-locale",
+          file,
+          sortLanguage(locales)
+              .map(SortLanguage::tag)
+              .orElseGet(() -> defaultLocale(locales).name()));
     }
     if (!dump.text().samples().isEmpty()) {
       findings.warning(
@@ -59,6 +66,7 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
         "stage",
         dump.digest(),
         request.locale(),
+        spec.postgresql().content().initdbOptions(),
         request.has(ImportRequest.Choice.DROP_OIDS),
         request.exclusions());
   }
@@ -93,6 +101,7 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
                 .orElse(Integer.parseInt(spec.postgresql().version()) * 10_000))
         .set("encoding", encoding())
         .set("locale", defaultLocale(locales).name())
+        .set("icu_locale", sortLanguage(locales).map(SortLanguage::tag).orElse(""))
         .list("locales", locales.needed().stream().map(SystemLocale::recipe).toList())
         .set(
             "creates_postgres",
@@ -120,12 +129,36 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
                                 LocaleMapping.find(name, database.encoding().orElse(encoding()))
                                     .stream()));
     SystemLocale locale =
-        Stream.concat(named, Stream.of(spec.postgresql().content().defaultLocale()))
+        Stream.concat(
+                named,
+                Stream.of(spec.postgresql().content().defaultLocale()).filter(this::suitsAll))
             .filter(each -> each.suits(encoding()))
             .findFirst()
             .orElse(SystemLocale.C);
     return locales.ofDatabase(
         request.source().label(), request.locale().orElse(locale).name(), encoding());
+  }
+
+  /// Whether the cluster's own locale can be that of every database in the file. Bytes of unknown
+  /// encoding must not be read as UTF-8.
+  private boolean suitsAll(SystemLocale locale) {
+    return Stream.concat(
+            Stream.of(encoding()),
+            dump.header().databases().stream().flatMap(database -> database.encoding().stream()))
+        .allMatch(
+            encoding ->
+                spec.postgresql().content().sortLanguage().isPresent()
+                    ? encoding.equals(DatabaseEncodings.UTF8)
+                    : locale.suits(encoding));
+  }
+
+  /// Returns the cluster's sort language if neither the file nor the user chooses a locale.
+  private Optional<SortLanguage> sortLanguage(Locales locales) {
+    return spec.postgresql()
+        .content()
+        .sortLanguage()
+        .filter(_ -> request.locale().isEmpty() && localeRules(locales).isEmpty())
+        .filter(_ -> suitsAll(SystemLocale.C_UTF8));
   }
 
   /// Returns the commands of sed(1) that replace the locales in `CREATE DATABASE`.

@@ -52,7 +52,9 @@ record Transfer(
   JobVariables schemas(SourceAccess access, Destination destination, Stream<String> first) {
     int clusterVersion = Integer.parseInt(destination.spec().postgresql().version());
     Stream<String> creation =
-        Stream.concat(roles.creation(), databases.stream().flatMap(DatabaseCopy::creation));
+        Stream.concat(
+            roles.creation(),
+            databases.stream().flatMap(database -> database.creation(clusterVersion)));
     return access
         .variables()
         .set("source_version", server.identity().version())
@@ -115,7 +117,9 @@ record Transfer(
     List<String> needed = locales.stream().map(SystemLocale::name).toList();
     if (!known.containsAll(needed)) {
       // The first locale is that of new databases, which an import must not change.
-      fields.add(field("locale", known.isEmpty() ? List.of("C") : known, needed));
+      fields.add(
+          field(
+              "locale", known.isEmpty() ? List.of(content.defaultLocale().name()) : known, needed));
     }
     List<String> extensions = NodeChecks.extensionsOf(databases);
     if (!content.extensions().containsAll(extensions)) {
