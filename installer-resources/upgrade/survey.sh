@@ -127,9 +127,10 @@ describe_collated_indexes() {
     SELECT 'invalid', current_database(), indexrelid::regclass FROM pg_index JOIN pg_class c ON c.oid = indexrelid
       WHERE relkind = 'i' AND indisready AND NOT indisvalid;
     SELECT DISTINCT 'partitioned', current_database(), partrelid::regclass
-      FROM pg_partitioned_table JOIN pg_collation l ON l.oid = ANY (partcollation::oid[]), pg_database
+      FROM pg_partitioned_table JOIN pg_collation l ON l.oid = ANY (partcollation::oid[]), pg_database d
       WHERE partstrat = 'r' AND datname = current_database()
-        AND CASE collprovider WHEN 'd' THEN datcollate ELSE collcollate END !~ '^(C|POSIX)(\\.|\$)'" \
+        AND CASE CASE collprovider WHEN 'd' THEN to_jsonb(d) ->> 'datlocprovider' ELSE collprovider::text END WHEN 'i' THEN :icu
+          ELSE CASE collprovider WHEN 'd' THEN datcollate ELSE collcollate END !~ '^(C|POSIX)(\\.|\$)' END" \
     -v libc=true -v "icu=$1" | results index
 }
 
