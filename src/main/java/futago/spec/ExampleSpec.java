@@ -48,7 +48,13 @@ public final class ExampleSpec {
         all.virtualIp(),
         all.drbd(),
         platform.hasCorosync()
-            ? new PostgresqlSpec(talk.version(), talk.port(), talk.clients(), AccessSpec.NEW)
+            ? new PostgresqlSpec(
+                talk.version(),
+                talk.port(),
+                talk.clients(),
+                AccessSpec.NEW,
+                talk.settings(),
+                ContentSpec.forNewCluster(talk.version()))
             : talk,
         all.pacemaker(),
         all.platform());

@@ -169,7 +169,7 @@ final class SpecMapper {
             "postgresql",
             "{\"version\": \"15\"}",
             "version port clients database owner superuser tls settings locale encoding"
-                + " extensions");
+                + " extensions sortLanguage");
     String version = fields.required("version", "15", PostgresqlRules::version);
     return new PostgresqlSpec(
         version,

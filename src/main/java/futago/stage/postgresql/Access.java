@@ -10,7 +10,6 @@ import futago.platform.Superuser;
 import futago.platform.program.HealthProgram;
 import futago.spec.AccessSpec;
 import futago.spec.ClusterSpec;
-import futago.spec.ContentSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
 import futago.stage.NodePaths;
@@ -150,16 +149,15 @@ public final class Access {
                 "-p",
                 port,
                 "-c",
-                "CREATE DATABASE %s OWNER %s%s".formatted(name, access.role(), localeClause())));
-  }
-
-  /// The templates of an existing cluster might have another locale than the spec.
-  private String localeClause() {
-    ContentSpec content = input.spec().postgresql().content();
-    return content.locales().isEmpty() && content.encoding().isEmpty()
-        ? ""
-        : " TEMPLATE template0 ENCODING '%s' LOCALE '%s'"
-            .formatted(content.defaultEncoding(), content.defaultLocale().name());
+                "CREATE DATABASE %s OWNER %s%s"
+                    .formatted(
+                        name,
+                        access.role(),
+                        input
+                            .spec()
+                            .postgresql()
+                            .content()
+                            .createDatabaseOptions(input.spec().postgresql().version()))));
   }
 
   /// Transfers ownership of an existing database when `postgresql.owner` has changed.

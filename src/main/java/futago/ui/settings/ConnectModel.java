@@ -134,7 +134,10 @@ public final class ConnectModel {
     }
     if (value(FormField.WITNESS).isEmpty()) {
       Stream.<Function<FormField.Login, FormField>>of(
-              FormField.Login::user, FormField.Login::identity, FormField.Login::sudo)
+              FormField.Login::user,
+              FormField.Login::port,
+              FormField.Login::identity,
+              FormField.Login::sudo)
           .forEach(
               part ->
                   text(part.apply(FormField.login(WITNESS)))
@@ -344,6 +347,7 @@ public final class ConnectModel {
             .collect(
                 Collectors.toMap(field -> field, field -> alerts.unmask(field, text(field).get())));
     safeguards.applyTo(values);
+    SortLanguageView.applyTo(values);
     boolean isProtected = safeguards.protection.get() != Safeguards.Protection.NONE;
     Draft kept = safeguards.alerts.get() == Safeguards.Alerts.NONE ? base.withoutAlerts() : base;
     return kept.with(

@@ -59,7 +59,8 @@ final class DiskPage extends VBox {
     return Form.card(
         form.grid(List.of(50, 30, 20), FormField.ADDRESS, FormField.DATABASE, FormField.VERSION),
         Widgets.showWhen(overrule, subnet.failed()),
-        form.note("wizard.address.text"));
+        form.note("wizard.address.text"),
+        new SortLanguageView(form));
   }
 
   private VBox advanced() {

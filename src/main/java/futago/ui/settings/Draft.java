@@ -23,7 +23,9 @@ final class Draft {
 
   /// All fields with a fixed JSON path, which excludes those of fence devices.
   static final List<FormField> FIELDS =
-      Stream.concat(FormField.ALL.stream(), AlertFields.ALL.stream()).toList();
+      Stream.of(FormField.ALL, List.of(SortLanguageView.FIELD), AlertFields.ALL)
+          .flatMap(List::stream)
+          .toList();
 
   private final ObjectNode root;
 

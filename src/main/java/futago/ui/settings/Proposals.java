@@ -61,6 +61,8 @@ final class Proposals {
       propose(login.sudo(), Boolean.toString(!value.isBlank() && !value.strip().equals("root")));
     } else if (edited.equals(first.user())) {
       propose(login.user(), value);
+    } else if (edited.equals(first.port())) {
+      propose(login.port(), value);
     } else if (edited.equals(first.identity())) {
       propose(login.identity(), value);
     }
