@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.net.SocketFactory;
@@ -23,8 +24,11 @@ final class SshClients {
   /// Intervals below 15 s are known to cause problems with some servers (SSHJ issue 910).
   private static final int KEEP_ALIVE_SECONDS = 15;
 
-  /// A node that does not respond for 45 s is considered dead.
   private static final int KEEP_ALIVES_UNANSWERED = 3;
+
+  /// A node that does not respond for this long is considered dead.
+  static final Duration DEAD_AFTER =
+      Duration.ofSeconds(KEEP_ALIVE_SECONDS).multipliedBy(KEEP_ALIVES_UNANSWERED);
 
   private final CompletableFuture<Config> config =
       CompletableFuture.supplyAsync(SshClients::load, Thread::startVirtualThread);

@@ -14,15 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
-import net.schmizz.sshj.connection.channel.OpenFailException;
-import net.schmizz.sshj.connection.channel.direct.Session;
 
-/// A node reached over one SSH connection, which runs several commands concurrently. If the
-/// connection is found dead before a command starts, it is reestablished. A command that might have
-/// started is never retried.
+/// A node reached over SSH, which runs several commands concurrently. A command that is slow, hangs
+/// or cannot be killed fails by itself, and leaves the connection to the others. A command that
+/// might have started is never retried.
 final class SshNode implements RemoteNode {
   /// OpenSSH allows ten sessions per connection (sshd_config(5), MaxSessions); two are reserved for
   /// killing commands.
@@ -30,47 +28,46 @@ final class SshNode implements RemoteNode {
 
   private static final int MAX_CONCURRENT_KILLS = 2;
 
+  /// How long a command queues behind others. They might hang, so it then starts anyway, if
+  /// necessary on another connection.
+  private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
+
   /// The timeout for starting a command, including a reconnect. It is longer than any single
-  /// timeout involved, so its expiry means that the connection is dead.
+  /// timeout involved.
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
   private static final int LONGEST_LOGGED_SCRIPT = 1000;
 
   private final String name;
   private final String user;
-  private final Dialer dialer;
+  private final SshConnections connections;
   private final BiConsumer<String, Throwable> failureLog;
-  private final ReentrantLock connecting = new ReentrantLock();
   private final Semaphore commands = new Semaphore(MAX_CONCURRENT_COMMANDS, true);
   private final Semaphore kills = new Semaphore(MAX_CONCURRENT_KILLS, true);
   private volatile Privilege privilege = new Privilege.None();
-  private volatile SshConnection connection;
   private volatile boolean closed;
 
   /// Whether the login shell is known to run commands.
   private volatile boolean runsCommands;
 
-  /// Connects and logs in.
-  @FunctionalInterface
-  interface Dialer {
-    SshConnection dial() throws RemoteException;
-  }
-
   /// Creates the node and connects immediately.
   ///
   /// @param user the login user
-  SshNode(String name, String user, Dialer dialer, BiConsumer<String, Throwable> failureLog)
+  SshNode(
+      String name,
+      String user,
+      SshConnections.Dialer dialer,
+      BiConsumer<String, Throwable> failureLog)
       throws RemoteException {
     this.name = name;
     this.user = user;
-    this.dialer = dialer;
     this.failureLog = failureLog;
-    this.connection = dialer.dial();
+    this.connections = new SshConnections(name, dialer);
   }
 
   /// Detects how to become root, and uses that method for all later commands.
   void becomeRoot(SudoProbe probe) throws RemoteException, InterruptedException {
-    privilege = probe.find((run, tried) -> run(run, OutputListener.NONE, tried, commands));
+    privilege = probe.find((run, tried) -> run(run, OutputListener.NONE, tried));
   }
 
   @Override
@@ -83,21 +80,21 @@ final class SshNode implements RemoteNode {
       throws RemoteException, InterruptedException {
     Privilege as = privilege;
     try {
-      return run(run, output, as, commands);
+      return run(run, output, as);
     } catch (CommandNotStartedException e) {
       throw e.toRemoteException(name, user, as);
     }
   }
 
-  private CommandResult run(Run run, OutputListener output, Privilege as, Semaphore slots)
+  private CommandResult run(Run run, OutputListener output, Privilege as)
       throws RemoteException, InterruptedException, CommandNotStartedException {
     String id = UUID.randomUUID().toString();
     Execution execution = execution(run, id, as, output, !runsCommands);
-    slots.acquire();
+    boolean hasSlot = commands.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     long start = System.nanoTime();
     String outcome = "no exit status";
     try {
-      execution.begin(this::openSession);
+      execution.begin(connections::openSession);
       CommandResult result = result(execution, run, id, as);
       runsCommands = true;
       outcome = "exit status " + result.status();
@@ -109,7 +106,9 @@ final class SshNode implements RemoteNode {
       }
       throw e;
     } finally {
-      slots.release();
+      if (hasSlot) {
+        commands.release();
+      }
       logCommand(run, outcome, Duration.ofNanos(System.nanoTime() - start));
     }
   }
@@ -149,7 +148,7 @@ final class SshNode implements RemoteNode {
       execution.awaitStart(START_TIMEOUT);
     } catch (TimeoutException e) {
       execution.cancelIfNotSent();
-      connection.abort();
+      execution.abandon();
       throw lost(execution, e);
     } catch (IOException e) {
       throw lost(execution, e);
@@ -166,7 +165,7 @@ final class SshNode implements RemoteNode {
       kill(execution, id, as);
       throw timedOut(run, lastLine);
     } catch (IOException e) {
-      if (connection.isAlive()) {
+      if (connections.isAlive()) {
         kill(execution, id, as);
       }
       throw lost(execution, e);
@@ -176,89 +175,42 @@ final class SshNode implements RemoteNode {
     }
   }
 
-  /// Kills a command that the caller no longer waits for. If even that fails, the connection must
-  /// be dead and is closed.
+  /// Kills a command that the caller no longer waits for. If the node is too slow even for that,
+  /// the command is abandoned.
   private void kill(Execution execution, String id, Privilege as) throws InterruptedException {
     if (execution.cancelIfNotSent()) {
       return;
     }
-    SshConnection used = connection;
     Run killCommand = RemoteKill.of(id);
     Execution killer =
         execution(killCommand, UUID.randomUUID().toString(), as, OutputListener.NONE, false);
     kills.acquire();
     try {
-      killer.begin(used::startSession);
+      killer.begin(connections::openSession);
       killer.awaitEnd(killCommand.timeout());
     } catch (RemoteException | IOException | TimeoutException | CommandNotStartedException e) {
-      used.abort();
+      DebugLog.note(name + ": could not kill a command: " + e);
     } finally {
       kills.release();
-    }
-    execution.abandon();
-  }
-
-  private Session openSession() throws RemoteException, IOException {
-    SshConnection current = liveConnection();
-    try {
-      return current.startSession();
-    } catch (OpenFailException e) {
-      throw RemoteException.of(
-          name, Kind.PROTOCOL, e, "remote.session-refused", ConnectErrors.reason(e));
-    } catch (IOException disconnected) {
-      // No command has been sent yet, so it is safe to retry.
-      current.abort();
-      return liveConnection().startSession();
-    }
-  }
-
-  private SshConnection liveConnection() throws RemoteException {
-    connecting.lock();
-    try {
-      if (!closed && !connection.isAlive()) {
-        connection.close();
-        connection = dialer.dial();
-        if (closed) {
-          connection.close();
-        }
-      }
-      return connection;
-    } finally {
-      connecting.unlock();
+      killer.abandon();
+      execution.abandon();
     }
   }
 
   @Override
   public Forward forward(String host, int port) throws IOException {
-    return new SshForward(name, () -> liveConnectionOrFail().openDirect(host, port));
+    return new SshForward(name, () -> connections.withoutQueuing().openDirect(host, port));
   }
 
   @Override
   public Forward reverseForward(String host, int port) throws RemoteException, IOException {
-    return liveConnection().reverseForward(host, port);
-  }
-
-  /// Returns a live connection without queuing: fails immediately if another thread is already
-  /// reconnecting.
-  private SshConnection liveConnectionOrFail() throws RemoteException, IOException {
-    SshConnection current = connection;
-    if (current.isAlive()) {
-      return current;
-    }
-    if (!connecting.tryLock()) {
-      throw new IOException("not connected to " + name);
-    }
-    try {
-      return liveConnection();
-    } finally {
-      connecting.unlock();
-    }
+    return connections.responsiveOrNew().reverseForward(host, port);
   }
 
   @Override
   public void close() {
     closed = true;
-    connection.close();
+    connections.close();
   }
 
   private RemoteException lost(Execution execution, Exception cause) {
