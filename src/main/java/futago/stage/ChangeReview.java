@@ -45,11 +45,10 @@ public record ChangeReview(PlanInput input) {
     }
     List<Change> impossible =
         changes.stream().filter(change -> change.impact() == Impact.IMPOSSIBLE).toList();
-    boolean newAddress = input.changes().formerValue("virtualIp.address").isPresent();
     boolean newPort = input.changes().formerValue("postgresql.port").isPresent();
     return Optional.of(
         StepBuilder.of("install.changes")
-            .probing(addressAnswers(), portIsUsed(), diskIsAttached())
+            .probing(portIsUsed(), diskIsAttached())
             .rule(context -> impossible.isEmpty() ? refuseAttachedDisk(context) : Optional.empty())
             .rule(
                 context ->
@@ -62,11 +61,6 @@ public record ChangeReview(PlanInput input) {
                     impossible.isEmpty()
                         ? Optional.empty()
                         : Optional.of(new StepState.Conflict(Change.list(impossible), "")))
-            .rule(
-                context ->
-                    newAddress && context.yes(addressAnswers())
-                        ? context.refused("change.conflict.address", address())
-                        : Optional.empty())
             .orMissing("change.value", Change.list(changes))
             .runs(Run.asRoot("crm_mon", "-1", "-r")));
   }
@@ -97,25 +91,8 @@ public record ChangeReview(PlanInput input) {
             .formatted(Shell.quote(input.spec().drbd().resource())));
   }
 
-  private String address() {
-    return input.spec().virtualIp().address();
-  }
-
   private int port() {
     return input.spec().postgresql().port();
-  }
-
-  /// Checks whether another host uses the new virtual IP. If an administrator has already
-  /// configured it in Pacemaker, the reply would come from a node, so that is not a conflict.
-  private Probe addressAnswers() {
-    return Probe.yesOrNo(
-        "address-in-use",
-        """
-        resources=$(cibadmin --query -o resources) || exit 2
-        case $resources in *'value="%1$s"'*) exit 1 ;; esac
-        ping -c 1 -w 3 %1$s >/dev/null
-        """
-            .formatted(address()));
   }
 
   private Probe portIsUsed() {

@@ -2,6 +2,7 @@ package futago.operation.action;
 
 import futago.cluster.model.ClusterStatus;
 import futago.engine.Guard;
+import futago.operation.AddressCheck;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.Proposal;
@@ -28,7 +29,10 @@ public record ActionOperation(ActionRequest request) implements Operation {
 
   @Override
   public Proposal propose(ClusterContext cluster) throws InterruptedException {
-    Proposal proposal = propose(cluster, cluster.status());
+    ClusterStatus status = cluster.status();
+    Proposal planned = propose(cluster, status);
+    Proposal proposal =
+        mightStartDatabase() ? new AddressCheck(cluster, status).refusing(planned) : planned;
     List<Guard> guards =
         proposal
             .runnable()
@@ -66,6 +70,20 @@ public record ActionOperation(ActionRequest request) implements Operation {
           new FreeSpacePlanner(status, preconditions, commands, steps).makeRoom();
       case ActionRequest.ServeOldData serve ->
           new ServeOldDataPlanner(status, preconditions, commands, steps).serve(serve.node());
+    };
+  }
+
+  private boolean mightStartDatabase() {
+    return switch (request) {
+      case ActionRequest.Switchover _, ActionRequest.Standby _ -> false;
+      case ActionRequest.Maintenance maintenance -> !maintenance.on();
+      case ActionRequest.Online _,
+          ActionRequest.Cleanup _,
+          ActionRequest.Reconnect _,
+          ActionRequest.MakeRoom _,
+          ActionRequest.Repair _,
+          ActionRequest.ServeOldData _ ->
+          true;
     };
   }
 

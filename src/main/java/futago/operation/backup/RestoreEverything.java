@@ -1,6 +1,7 @@
 package futago.operation.backup;
 
 import futago.cluster.health.BackupMessages;
+import futago.operation.AddressCheck;
 import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.TypedConfirmation;
@@ -58,12 +59,13 @@ public final class RestoreEverything implements BackupOperation {
   @Override
   public Proposal propose(BackupState state)
       throws PlanningException, RemoteException, InterruptedException {
+    var address = new AddressCheck(state.cluster(), state.status());
     if (!state.backups().made().isEmpty()) {
-      return restoreInPlace(state);
+      return address.refusing(restoreInPlace(state));
     }
     Proposal proposal =
         state.backups().readOnly()
-            ? restoreAgain(state)
+            ? address.refusing(restoreAgain(state))
             : recovery.propose(state, afterRecovery(state));
     if (!(proposal instanceof Proposal.Ready ready)) {
       return proposal;

@@ -25,5 +25,6 @@ abstract class PowerOperation implements Operation {
   }
 
   /// @param nodes the nodes that respond, all of which belong to the cluster
-  abstract Proposal plan(ClusterContext cluster, ClusterStatus status, List<NodeServices> nodes);
+  abstract Proposal plan(ClusterContext cluster, ClusterStatus status, List<NodeServices> nodes)
+      throws InterruptedException;
 }

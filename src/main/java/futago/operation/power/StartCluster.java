@@ -9,6 +9,7 @@ import futago.cluster.model.PacemakerView;
 import futago.engine.Plan;
 import futago.engine.Stage;
 import futago.engine.Step;
+import futago.operation.AddressCheck;
 import futago.operation.ClusterContext;
 import futago.operation.Proposal;
 import futago.platform.ResourceNames;
@@ -40,7 +41,8 @@ public final class StartCluster extends PowerOperation {
   }
 
   @Override
-  Proposal plan(ClusterContext cluster, ClusterStatus status, List<NodeServices> nodes) {
+  Proposal plan(ClusterContext cluster, ClusterStatus status, List<NodeServices> nodes)
+      throws InterruptedException {
     var steps = new PowerSteps(cluster);
     List<NodeSpec> present = NodeServices.where(nodes, _ -> true);
     List<NodeSpec> silent =
@@ -75,7 +77,8 @@ public final class StartCluster extends PowerOperation {
                 .followedBy(() -> Optional.of(new StartCluster(true)))
             : Proposal.ready(plan, List.of(Message.of("power.start.expect", names)))
                 .concluding(() -> conclusion(cluster.status()));
-    return ready.advising(List.of(Message.of("power.start.advice")));
+    return new AddressCheck(cluster, status)
+        .refusing(ready.harmless().advising(List.of(Message.of("power.start.advice"))));
   }
 
   private static List<Step> startSoftware(

@@ -1,6 +1,7 @@
 package futago.operation.upgrade;
 
 import futago.cluster.model.ClusterStatus;
+import futago.operation.AddressCheck;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.PlanningException;
@@ -34,7 +35,9 @@ interface UpgradeOperation extends Operation {
       return Proposal.refused("upgrade.refused.platform");
     }
     UpgradeSite site = UpgradeSite.read(cluster, status);
-    return site.state().running() ? whileRunning(site) : propose(site);
+    return site.state().running()
+        ? whileRunning(site)
+        : new AddressCheck(cluster, status).refusing(propose(site));
   }
 
   /// Waits for the job of an earlier run, and then decides again.

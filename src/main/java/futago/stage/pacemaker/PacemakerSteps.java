@@ -6,11 +6,14 @@ import futago.command.Run;
 import futago.command.Shell;
 import futago.command.WaitFor;
 import futago.engine.Step;
+import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.DrbdTools;
 import futago.platform.ResourceAgent;
 import futago.platform.ResourceNames;
+import futago.stage.AddressOwner;
 import futago.stage.AppliedSpec;
+import futago.stage.Change;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
 import futago.stage.FenceDevice;
@@ -119,7 +122,8 @@ public final class PacemakerSteps {
 
   /// Loads the configuration (slide "ファイルから設定をロードしてリソースを作成"). The slides use `replace`, which
   /// erases first, so a changed configuration is loaded with `update`. A backup of the previous CIB
-  /// is kept on the node.
+  /// is kept on the node. The virtual IP must be free even if nothing is to be loaded, because the
+  /// run might start a stopped cluster.
   private StepBuilder load() {
     String file = NodePaths.resources(input.platform());
     String loaded = NodePaths.loadedResources(input.platform());
@@ -135,9 +139,16 @@ public final class PacemakerSteps {
                     .map(each -> ResourceNames.fenceDevice(each.old().name())))
             .flatMap(ids -> ids)
             .toList();
+    var owner = new AddressOwner(input.spec(), input.spec().nodes());
     return StepBuilder.of("pacemaker.load")
         .on(Target.ACT)
-        .probing(CommonProbes.resources(), isLoaded)
+        .probing(node -> List.of(CommonProbes.resources(), isLoaded, owner.probe(node)))
+        .rule(
+            context ->
+                owner
+                    .obstacle(context.all())
+                    .flatMap(why -> Change.joined(List.of(why.what(), why.remedy())))
+                    .map(found -> new StepState.Conflict(found, "")))
         .rule(
             context ->
                 CommonProbes.idsOf(context.facts()).stream()

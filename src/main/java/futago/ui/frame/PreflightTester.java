@@ -8,7 +8,6 @@ import futago.engine.StepState;
 import futago.operation.ClusterContext;
 import futago.operation.OperationRun;
 import futago.operation.Proposal;
-import futago.operation.build.AddressCheck;
 import futago.operation.build.Apply;
 import futago.operation.build.ChangeList;
 import futago.operation.build.PostgresPassword;
@@ -37,10 +36,8 @@ record PreflightTester(ConnectTask connectTask) {
     RunOutcome outcome =
         new OperationRun(cluster, Apply.NAME, Optional.empty())
             .dryRun(Proposal.ready(plan, List.of()), _ -> {});
-    List<Message> taken = AddressCheck.otherOwner(site).stream().toList();
     List<Message> changes = ChangeList.describe(site.changes());
     return describe(outcome)
-        .and(new TestResult(taken.isEmpty(), taken))
         .and(
             new TestResult(
                 changes.isEmpty() ? TestResult.Verdict.PASSED : TestResult.Verdict.CAUTION,
