@@ -17,8 +17,12 @@ import java.util.stream.Collectors;
 /// @param shown the conflicts that the user saw; empty if there was no prompt, as in a script
 /// @param announced the tokens that were confirmed with an announcement instead of a conflict, and
 ///   so cover their object in any state
+/// @param withheld the work that needs a consent which the user could not be asked for
 public record Confirmations(
-    Set<String> tokens, Optional<Set<StepState.Conflict>> shown, Set<String> announced) {
+    Set<String> tokens,
+    Optional<Set<StepState.Conflict>> shown,
+    Set<String> announced,
+    Withheld withheld) {
   public Confirmations {
     tokens = Set.copyOf(tokens);
     shown = shown.map(Set::copyOf);
@@ -27,7 +31,7 @@ public record Confirmations(
 
   /// Returns the confirmations for tokens that were given without a prompt.
   public static Confirmations of(Set<String> tokens) {
-    return new Confirmations(tokens, Optional.empty(), Set.of());
+    return new Confirmations(tokens, Optional.empty(), Set.of(), Withheld.NOTHING);
   }
 
   /// Returns the confirmations for conflicts whose tokens the user typed at a prompt.
@@ -38,21 +42,26 @@ public record Confirmations(
 
   /// Returns a copy that covers these conflicts only for as long as they stay the same.
   public Confirmations asShown(Collection<StepState.Conflict> conflicts) {
-    return new Confirmations(tokens, Optional.of(Set.copyOf(conflicts)), announced);
+    return new Confirmations(tokens, Optional.of(Set.copyOf(conflicts)), announced, withheld);
   }
 
   /// Returns a copy that also covers these subjects, in any state.
   public Confirmations plusAnnounced(Set<String> subjects) {
     var all = new HashSet<>(tokens);
     all.addAll(subjects);
-    return new Confirmations(all, shown, subjects);
+    return new Confirmations(all, shown, subjects, withheld);
   }
 
   /// Returns a copy that may also break the nodes' stale locks.
   public Confirmations breakingLocksOf(List<NodeSpec> nodes) {
     var all = new HashSet<>(tokens);
     nodes.forEach(node -> all.add(NodeLock.confirmationToken(node.name())));
-    return new Confirmations(all, shown, announced);
+    return new Confirmations(all, shown, announced, withheld);
+  }
+
+  /// Returns a copy that refuses this work.
+  public Confirmations withholding(Withheld work) {
+    return new Confirmations(tokens, shown, announced, work);
   }
 
   /// Whether a conflict may be overwritten.

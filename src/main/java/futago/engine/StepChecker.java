@@ -3,6 +3,7 @@ package futago.engine;
 import futago.command.Facts;
 import futago.command.UnansweredProbeException;
 import futago.spec.NodeSpec;
+import futago.text.Message;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -76,7 +77,7 @@ final class StepChecker {
         .collect(Collectors.toMap(NodeSpec::name, host -> facts.get(host.name())));
   }
 
-  /// Returns the conflicts among these states that the user has not confirmed.
+  /// Returns the conflicts and the pending work among these states that the user has not confirmed.
   List<Refusal> refusals(Step step, Map<NodeSpec, List<StepState>> states) {
     var refusals = new ArrayList<Refusal>();
     boolean chosen = isOneSideDiscarded(states.values());
@@ -86,6 +87,10 @@ final class StepChecker {
             if (context.reporter().masker().state(state) instanceof StepState.Conflict conflict
                 && !(conflict.isSide() ? chosen : isConfirmed(state))) {
               refusals.add(new Refusal(step.id(), node.name(), conflict));
+            } else if (context.reporter().masker().state(state) instanceof StepState.Missing missing
+                && confirmations.withheld().covers(step.id(), missing)) {
+              Message found = Message.of("consent.step", node.name(), missing.why());
+              refusals.add(new Refusal(step.id(), node.name(), new StepState.Conflict(found, "")));
             }
           }
         });

@@ -4,6 +4,7 @@ import futago.cluster.model.Finding;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
+import futago.engine.Withheld;
 import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,8 @@ public sealed interface Proposal {
     private final List<Message> announcement;
     private List<Message> warnings = List.of();
     private boolean needsConsent = true;
+    private boolean isHarmless;
+    private Withheld withheld = Withheld.NOTHING;
     private List<TypedConfirmation> confirmations = List.of();
     private List<Object> assumptions = List.of();
     private RunOptions options = RunOptions.defaults();
@@ -53,6 +56,8 @@ public sealed interface Proposal {
       var copy = new Ready(plan, announcement);
       copy.warnings = warnings;
       copy.needsConsent = needsConsent;
+      copy.isHarmless = isHarmless;
+      copy.withheld = withheld;
       copy.confirmations = confirmations;
       copy.assumptions = assumptions;
       copy.options = options;
@@ -75,6 +80,22 @@ public sealed interface Proposal {
     /// the user has confirmed. Typed confirmations still apply.
     public Ready withoutConsent() {
       return with(copy -> copy.needsConsent = false);
+    }
+
+    /// Declares that the operation neither stops the database nor removes anything. It still asks,
+    /// but also runs if nobody can be asked.
+    public Ready harmless() {
+      return harmlessIf(true);
+    }
+
+    /// Declares whether the operation is [#harmless].
+    public Ready harmlessIf(boolean condition) {
+      return with(copy -> copy.isHarmless = condition);
+    }
+
+    /// Names the work that is not [#harmless], if only the checks can tell whether it is pending.
+    public Ready exceptFor(Withheld work) {
+      return with(copy -> copy.withheld = work);
     }
 
     /// Adds a text that the user must type. It replaces the yes/no question.
@@ -142,6 +163,16 @@ public sealed interface Proposal {
     /// Whether the user must confirm the operation in any way.
     public boolean needsConfirmation() {
       return needsConsent || !confirmations.isEmpty();
+    }
+
+    /// Whether the operation may run without consent if nobody can be asked.
+    public boolean isHarmless() {
+      return isHarmless;
+    }
+
+    /// The work that such a run must refuse.
+    public Withheld withheld() {
+      return withheld;
     }
 
     /// The texts that the user must type, in order; empty if "yes" is enough.

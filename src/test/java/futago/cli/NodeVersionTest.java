@@ -55,7 +55,7 @@ class NodeVersionTest {
         "apply --from pacemaker",
         "remove",
         "backup",
-        "restore --discard-copy",
+        "restore --discard-copy --yes",
         "upgrade --rollback",
         "upgrade --os",
         "upgrade --delete-old-data",

@@ -48,7 +48,9 @@ final class FutagoRun {
       Path log = Files.createTempFile(state, "output-", ".log");
       var builder =
           new ProcessBuilder(
-                  java.util.stream.Stream.concat(command.stream(), arguments.stream()).toList())
+                  java.util.stream.Stream.concat(
+                          command.stream(), Unattended.confirmed(arguments).stream())
+                      .toList())
               .redirectErrorStream(true)
               .redirectInput(Path.of("/dev/null").toFile())
               .redirectOutput(log.toFile());

@@ -145,7 +145,7 @@ class ImportFaultsTest {
         });
     host.importFrom(URI);
     assertThat(sourceAcceptsWrites()).isFalse();
-    assertThat(host.imports(URI, "--cancel")).contains("accepts writes again");
+    assertThat(host.imports(URI, "--cancel", "--yes")).contains("accepts writes again");
 
     assertSourceIsAsBefore();
     assertThat(host.fingerprint()).isEqualTo(before);
@@ -183,11 +183,12 @@ class ImportFaultsTest {
         "runuser -u postgres -- %s/pg_ctl -s -D /srv/old/data stop -m immediate"
             .formatted(OldPostgresql.programs("11")));
 
-    assertThat(host.refuses(URI, "--cancel")).contains("--cancel with --writers-stopped");
-    assertThat(host.imports(URI, "--cancel", "--writers-stopped")).contains("CONNECTION LIMIT 30");
+    assertThat(host.refuses(URI, "--cancel", "--yes")).contains("--cancel with --writers-stopped");
+    assertThat(host.imports(URI, "--cancel", "--yes", "--writers-stopped"))
+        .contains("CONNECTION LIMIT 30");
 
     assertThat(host.fingerprint()).isEqualTo(before);
-    assertThat(host.imports(URI, "--cancel")).doesNotContain("turns its clients away");
+    assertThat(host.imports(URI, "--cancel", "--yes")).doesNotContain("turns its clients away");
   }
 
   @Test
@@ -257,7 +258,7 @@ class ImportFaultsTest {
   void theCopyOfAnInterruptedRehearsalIsDropped() throws Exception {
     host.onCluster("postgres", "CREATE DATABASE futago_import_1");
 
-    host.imports(URI, "--cancel");
+    host.imports(URI, "--cancel", "--yes");
 
     assertThat(host.fingerprint()).doesNotContain("futago");
   }

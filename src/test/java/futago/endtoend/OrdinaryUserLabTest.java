@@ -53,7 +53,7 @@ class OrdinaryUserLabTest {
     LabCluster.await("a client writes", LONG, () -> user(probe).status() == 0);
 
     // From inside the lab's network.
-    futago("lab exec -- futago/bin/futago switchover %s --wait 5m".formatted(SPEC));
+    futago("lab exec -- futago/bin/futago switchover %s --yes --wait 5m".formatted(SPEC));
     assertThat(futago("lab ssh bob -- mountpoint /mnt/pgsql-data")).contains("is a mountpoint");
 
     futago("lab down");

@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 
 /// Each operation, with hosts on which it has something to do, and how each front end starts it.
 ///
-/// @param command the command line, without `cluster.json`
+/// @param command the command line, without `cluster.json`; it has `--yes` only if a script needs
+///   it
 /// @param clicks the IDs of the controls to click, and `ID=TEXT` for the fields to fill in
 public record EveryOperation(
     String name, Callable<ScriptedHosts> hosts, List<String> command, List<String> clicks) {
@@ -24,7 +25,7 @@ public record EveryOperation(
   private static List<EveryOperation> builds() {
     return List.of(
         of("apply", ScriptedHosts::blank, "apply", "run-all"),
-        of("remove", ScriptedHosts::blank, "remove", "remove-start"),
+        of("remove", ScriptedHosts::blank, "remove --yes", "remove-start"),
         of(
             "remove-erase",
             ScriptedHosts::blank,
@@ -49,8 +50,8 @@ public record EveryOperation(
 
   private static List<EveryOperation> actions() {
     return List.of(
-        of("switchover", in("healthy"), "switchover", "action-switchover"),
-        of("standby", in("healthy"), "standby alice", "action-standby-alice"),
+        of("switchover", in("healthy"), "switchover --yes", "action-switchover"),
+        of("standby", in("healthy"), "standby alice --yes", "action-standby-alice"),
         of("online", in("standby-bob"), "online bob", "action-standby-bob"),
         of("cleanup", in("failed-monitor"), "cleanup", "action-cleanup"),
         of("maintenance", in("healthy"), "maintenance on", "action-maintenance"),
@@ -76,11 +77,11 @@ public record EveryOperation(
             EveryOperation::differingDisks,
             "verify-disks --repair --overwrite bob",
             "verify-repair"),
-        of("update", EveryOperation::outdated, "update", "update-start"),
+        of("update", EveryOperation::outdated, "update --yes", "update-start"),
         of(
             "stop",
             () -> new PoweredHosts("healthy").hosts,
-            "stop --power-off",
+            "stop --power-off --yes",
             "cluster-power-off"),
         of("start", () -> PoweredHosts.stopped().hosts, "start", "cluster-start"),
         of("grow", EveryOperation::enlarged, "grow", "grow-start"),
@@ -116,7 +117,7 @@ public record EveryOperation(
         of(
             "discard-copy",
             () -> ScriptedHosts.backedUp("copy /var/lib/futago-backup/copy"),
-            restore + "--discard-copy",
+            restore + "--discard-copy --yes",
             "backup-discard"),
         of(
             "erase-replaced",

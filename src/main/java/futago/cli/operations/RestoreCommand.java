@@ -91,6 +91,9 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<ZonedDateTime> targetTime =
         to.flatMap(typed -> TimestampParser.read(typed, ZonedDateTime.now(cli.context().clock())));
     checkOptions(spec, targetTime);
+    if (discard && !options.dryRun() && !options.consent().yes()) {
+      Consent.requireTerminal(cli);
+    }
     Consent consent =
         options.consent().withoutQuestion().with(Subject.CORRUPT_COPY, corruptionToken);
     try (OperationRunner runner = BackupCommand.connect(cli, spec, options)) {

@@ -15,6 +15,11 @@ public interface Consent {
   /// @throws CliFailure if the operation is not confirmed
   void require(Cli cli, Proposal.Ready proposal) throws CliFailure;
 
+  /// Whether the yes/no question has been answered in advance.
+  default boolean yes() {
+    return false;
+  }
+
   /// Whether the user has given, or can still type, the confirmation that overrides a refusal.
   default boolean mightOverride(boolean canPrompt) {
     return false;
@@ -26,14 +31,19 @@ public interface Consent {
     return new ConsentOptions(true, List.of(), Map.of());
   }
 
-  /// Asks a yes/no question. If standard input is no terminal, the command line counts as consent.
-  ///
-  /// @throws CliFailure if the answer is anything but yes
-  static void requireYes(Cli cli, String question) throws CliFailure {
+  /// Refuses an operation that would need a yes/no question, if there is no terminal to ask on.
+  static void requireTerminal(Cli cli) throws CliFailure {
     if (cli.context().prompter().isEmpty()) {
-      return;
+      throw new CliFailure(ExitStatus.REFUSED, "consent.unasked");
     }
-    String answer = cli.context().prompter().get().line(question + " ").orElse("").strip();
+  }
+
+  /// Asks a yes/no question.
+  ///
+  /// @throws CliFailure if there is no terminal, or the answer is anything but yes
+  static void requireYes(Cli cli, String question) throws CliFailure {
+    requireTerminal(cli);
+    String answer = cli.context().prompter().orElseThrow().line(question + " ").orElse("").strip();
     if (!answer.equalsIgnoreCase("yes") && !answer.equalsIgnoreCase("y")) {
       throw new CliFailure(ExitStatus.CANCELLED, "cli.confirm.no");
     }

@@ -53,7 +53,14 @@ public record ConsentOptions(boolean yes, List<String> texts, Map<Subject, Strin
     for (TypedConfirmation confirmation : proposal.confirmations()) {
       require(cli, confirmation);
     }
-    if (proposal.confirmations().isEmpty() && !yes) {
+    if (yes || (proposal.isHarmless() && cli.context().prompter().isEmpty())) {
+      return;
+    }
+    // Accepting that the disks differ is no consent to the operation itself.
+    if (proposal.confirmations().stream().allMatch(each -> each.subject() == Subject.DISK_DIFFERENCES)) {
+      Consent.requireTerminal(cli);
+    }
+    if (proposal.confirmations().isEmpty()) {
       Consent.requireYes(cli, cli.text("cli.cluster.confirm"));
     }
   }

@@ -133,7 +133,7 @@ public final class OperationRunner implements AutoCloseable {
             ? DryRunResult.run(cluster, proposal).show(cli, given.tokens(), this::print)
             : given;
     consent.require(cli, proposal);
-    return shown;
+    return canPrompt() || consent.yes() ? shown : shown.withholding(proposal.withheld());
   }
 
   /// Runs a proposal that has been confirmed, and then its follow-up.

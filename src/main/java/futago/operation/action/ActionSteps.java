@@ -75,6 +75,7 @@ final class ActionSteps {
     NodeSpec active = status.groupOn().map(cluster::node).orElse(cluster.spec().act());
     var plan = new Plan(cluster.spec(), active, List.of(new Stage(STAGE, steps)), nodes);
     return Proposal.ready(plan, List.of(announcement))
+        .harmlessIf(!action.isDisruptive())
         .assuming(groupWillBeOn)
         .concluding(outcome::summary);
   }

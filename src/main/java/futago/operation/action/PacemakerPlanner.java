@@ -87,7 +87,9 @@ record PacemakerPlanner(
         moves
             ? steps.propose(
                 Message.of("cluster.expect.standby-moves", name, peer), Optional.of(peer))
-            : steps.propose(Message.of("cluster.expect.standby", name), status.groupOn());
+            : steps
+                .propose(Message.of("cluster.expect.standby", name), status.groupOn())
+                .harmless();
     return DiskDifferences.of(status).refusing(ready);
   }
 

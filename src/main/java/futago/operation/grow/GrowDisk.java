@@ -21,6 +21,7 @@ public final class GrowDisk implements Operation {
     if (status.anyNodeAnswered() && !status.isManagedWithCorosync()) {
       return Proposal.refused("storage.refused.unsupported");
     }
-    return new GrowPlanner(cluster, status, DiskSpace.read(cluster)).propose();
+    Proposal proposal = new GrowPlanner(cluster, status, DiskSpace.read(cluster)).propose();
+    return proposal instanceof Proposal.Ready ready ? ready.harmless() : proposal;
   }
 }

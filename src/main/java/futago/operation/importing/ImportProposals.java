@@ -68,7 +68,7 @@ record ImportProposals(ImportRequest request, String id, Destination destination
             .concluding(() -> conclusion(transfer.names(), Optional.of(transfer)));
     return isMove()
         ? ready.confirmedByTyping(TypedConfirmation.ofCluster(destination.spec()))
-        : ready;
+        : ready.harmless();
   }
 
   /// Follows a job that an earlier run has started, or finishes a move that is committed.

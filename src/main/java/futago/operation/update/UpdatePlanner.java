@@ -192,6 +192,7 @@ record UpdatePlanner(
       conclusion.add(Message.of("updates.done.release-notes"));
     }
     return Proposal.ready(new Plan(spec(), second, List.of(new Stage("update", all))), announcement)
+        .harmlessIf(!switchesOver(first))
         .concluding(() -> conclusion)
         .advising(
             List.of(

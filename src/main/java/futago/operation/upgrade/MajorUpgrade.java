@@ -91,6 +91,7 @@ public record MajorUpgrade(String version, Mode mode, Path file) implements Upgr
                 preparation,
                 "rehearse",
                 List.of(Message.of("upgrade.announce.rehearsal", version)))
+            .harmless()
             .concluding(
                 () -> List.of(Message.of("upgrade.done.rehearsal", site.state().version())));
     return mode == Mode.UPGRADE ? ready.followedBy(() -> Optional.of(this)) : ready;

@@ -137,7 +137,7 @@ class BackupCommandsTest {
     alice.shows(Captures.DEBIAN_12, "moving-starting").says("backups", "now 1798164619\nend");
     bob.shows(Captures.DEBIAN_12, "moving-starting");
 
-    assertThat(run("restore", "--discard-copy", "--wait", "0").status()).isZero();
+    assertThat(run("restore", "--discard-copy", "--yes", "--wait", "0").status()).isZero();
     assertThat(backupCalls()).containsExactly("discard");
   }
 

@@ -88,6 +88,7 @@ class PlannedMoveTest {
   @ValueSource(strings = {"switchover", "standby alice"})
   void theOptionOverridesTheRefusal(String command) throws IOException {
     disksDifferBy(9644);
+    assertRefused(run(command + " --accept-differences 9644"), "add --yes");
     run(command + " --yes --accept-differences 9644");
     assertThat(ran(MOVE)).isTrue();
   }

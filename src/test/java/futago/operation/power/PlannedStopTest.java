@@ -66,7 +66,7 @@ class PlannedStopTest {
         .does("events2", () -> cluster.log.add("demoted"))
         .does("dstate", () -> cluster.log.add("equal"));
 
-    assertThat(succeeds(cluster, "stop"))
+    assertThat(succeeds(cluster, "stop --yes"))
         .contains("Both disks have the same data")
         .doesNotContain("Warning");
 
@@ -88,8 +88,8 @@ class PlannedStopTest {
 
     assertThat(run(cluster, "status").out())
         .contains("The cluster is stopped on both nodes", "futago start");
-    assertThat(succeeds(cluster, "stop")).contains("Nothing to do");
-    succeeds(cluster, "stop --power-off");
+    assertThat(succeeds(cluster, "stop --yes")).contains("Nothing to do");
+    succeeds(cluster, "stop --power-off --yes");
 
     cluster.hosts.both(
         node ->
@@ -110,7 +110,7 @@ class PlannedStopTest {
     var cluster = new PoweredHosts("healthy");
     cluster.hosts.bob.on("systemctl stop pacemaker", 1, "Job canceled");
 
-    assertThat(run(cluster, "stop --power-off").status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(run(cluster, "stop --power-off --yes").status()).isEqualTo(ExitStatus.FAILED);
 
     assertThat(cluster.log).endsWith("bob start futago-alert", "alice start futago-alert");
     assertThat(cluster.hosts.alice.commands()).noneMatch(line -> line.contains("poweroff"));
@@ -122,7 +122,7 @@ class PlannedStopTest {
     cluster.stop(cluster.hosts.bob, List.of("pacemaker", "futago-alert"));
     cluster.stop(cluster.hosts.alice, List.of("futago-alert"));
 
-    assertThat(succeeds(cluster, "stop")).contains("cannot confirm").doesNotContain("same data");
+    assertThat(succeeds(cluster, "stop --yes")).contains("cannot confirm").doesNotContain("same data");
 
     assertThat(cluster.log)
         .containsExactlyInAnyOrder(
@@ -156,7 +156,7 @@ class PlannedStopTest {
     var cluster = new PoweredHosts("started-alone");
     cluster.hosts.withoutAlice();
 
-    assertThat(succeeds(cluster, "stop")).contains("alice is not responding", "stopped on bob.");
+    assertThat(succeeds(cluster, "stop --yes")).contains("alice is not responding", "stopped on bob.");
 
     assertThat(cluster.hosts.bob.commands()).noneMatch(line -> line.contains("cibadmin"));
     assertThat(cluster.log)
@@ -175,7 +175,7 @@ class PlannedStopTest {
 
   @Test
   void aResynchronizationDoesNotHoldUpTheStop() throws IOException {
-    assertThat(succeeds(new PoweredHosts("drbd-syncing"), "stop"))
+    assertThat(succeeds(new PoweredHosts("drbd-syncing"), "stop --yes"))
         .contains("cannot confirm")
         .doesNotContain("same data");
   }
@@ -208,7 +208,7 @@ class PlannedStopTest {
     PoweredHosts cluster = PoweredHosts.stopped();
     cluster.hosts.withoutAlice();
 
-    assertThat(succeeds(cluster, "stop")).contains("alice is not responding");
+    assertThat(succeeds(cluster, "stop --yes")).contains("alice is not responding");
   }
 
   @Test
