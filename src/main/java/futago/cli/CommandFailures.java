@@ -1,5 +1,6 @@
 package futago.cli;
 
+import futago.cli.ask.TimeSpan;
 import futago.cli.cluster.StatusCommand;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -57,15 +59,23 @@ record CommandFailures(Cli cli) implements IParameterExceptionHandler, IExecutio
                   .collect(Collectors.joining(", ")));
       case CommandLine.OverwrittenOptionException twice ->
           Message.of("cli.usage.twice", label(twice.getOverwritten()));
+      case ParameterException invalid
+          when invalid.getCause() instanceof TimeSpan.InvalidException ->
+          Message.of("duration.invalid", label(invalid.getArgSpec()), invalid.getValue());
       default -> Message.of("cli.usage.other", failure.getMessage());
     };
   }
 
   private static String label(ArgSpec argument) {
     return switch (argument) {
-      case CommandLine.Model.OptionSpec option -> option.longestName();
+      case CommandLine.Model.OptionSpec option -> documentedName(option);
       default -> argument.paramLabel();
     };
+  }
+
+  /// An option lists its short name, its long name, and then any older spelling.
+  private static String documentedName(CommandLine.Model.OptionSpec option) {
+    return Stream.of(option.names()).filter(name -> name.startsWith("--")).findFirst().orElseThrow();
   }
 
   @Override
