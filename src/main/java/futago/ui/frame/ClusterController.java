@@ -198,10 +198,7 @@ final class ClusterController {
   }
 
   private boolean isChangingCluster() {
-    return model.building().get()
-        || actions.isBusy()
-        || upkeep.isBusy()
-        || imports.operation().isBusy();
+    return model.building().get() || operations().stream().anyMatch(OperationModel::isBusy);
   }
 
   private static Duration pace(double speed) {
