@@ -75,7 +75,10 @@ record CommandFailures(Cli cli) implements IParameterExceptionHandler, IExecutio
 
   /// An option lists its short name, its long name, and then any older spelling.
   private static String documentedName(CommandLine.Model.OptionSpec option) {
-    return Stream.of(option.names()).filter(name -> name.startsWith("--")).findFirst().orElseThrow();
+    return Stream.of(option.names())
+        .filter(name -> name.startsWith("--"))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Override

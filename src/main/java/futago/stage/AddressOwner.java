@@ -6,6 +6,7 @@ import futago.command.Probe;
 import futago.command.Shell;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
+import futago.text.Message;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,12 +49,18 @@ public record AddressOwner(ClusterSpec spec, List<NodeSpec> asked) {
     }
     String address = spec.virtualIp().address();
     if (answers.stream().allMatch("no-link"::equals)) {
-      return Optional.of(Finding.of("address.no-link", address, names(asked)));
+      return Optional.of(
+          new Finding(
+              Message.of("address.no-link", address, names(asked)),
+              Message.of("address.no-link.cure")));
     }
     return answers.stream()
         .filter(answer -> answer.contains(":"))
         .findFirst()
-        .map(mac -> Finding.of("address.taken", address, mac));
+        .map(
+            mac ->
+                new Finding(
+                    Message.of("address.taken", address, mac), Message.of("address.taken.cure")));
   }
 
   private String answer(NodeSpec node, Facts facts) {

@@ -119,6 +119,7 @@ class AddressOwnerTest {
             PlatformName.DEBIAN_COROSYNC,
             talk ->
                 talk.replace("192.168.137.201", address)
+                    .replace(", \"clients\": \"192.168.137.0/24\"", "")
                     .replaceAll("(\"prefix\": *)24", address.contains(":") ? "$164" : "$124"))
         .spec();
   }

@@ -57,7 +57,8 @@ public record ConsentOptions(boolean yes, List<String> texts, Map<Subject, Strin
       return;
     }
     // Accepting that the disks differ is no consent to the operation itself.
-    if (proposal.confirmations().stream().allMatch(each -> each.subject() == Subject.DISK_DIFFERENCES)) {
+    if (proposal.confirmations().stream()
+        .allMatch(each -> each.subject() == Subject.DISK_DIFFERENCES)) {
       Consent.requireTerminal(cli);
     }
     if (proposal.confirmations().isEmpty()) {

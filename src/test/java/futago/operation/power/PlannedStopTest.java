@@ -122,7 +122,9 @@ class PlannedStopTest {
     cluster.stop(cluster.hosts.bob, List.of("pacemaker", "futago-alert"));
     cluster.stop(cluster.hosts.alice, List.of("futago-alert"));
 
-    assertThat(succeeds(cluster, "stop --yes")).contains("cannot confirm").doesNotContain("same data");
+    assertThat(succeeds(cluster, "stop --yes"))
+        .contains("cannot confirm")
+        .doesNotContain("same data");
 
     assertThat(cluster.log)
         .containsExactlyInAnyOrder(
@@ -156,7 +158,8 @@ class PlannedStopTest {
     var cluster = new PoweredHosts("started-alone");
     cluster.hosts.withoutAlice();
 
-    assertThat(succeeds(cluster, "stop --yes")).contains("alice is not responding", "stopped on bob.");
+    assertThat(succeeds(cluster, "stop --yes"))
+        .contains("alice is not responding", "stopped on bob.");
 
     assertThat(cluster.hosts.bob.commands()).noneMatch(line -> line.contains("cibadmin"));
     assertThat(cluster.log)
