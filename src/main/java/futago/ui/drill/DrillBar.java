@@ -48,6 +48,7 @@ final class DrillBar extends VBox {
     Widgets.styled(this, "#drill-bar").setMinHeight(USE_PREF_SIZE);
     model.state().addListener((_, _, _) -> update());
     model.plan().addListener((_, _, _) -> run.setDisable(!model.isPossible()));
+    model.possible().addListener((_, _, _) -> run.setDisable(!model.isPossible()));
     language.locale().addListener((_, _, _) -> draw());
     update();
   }

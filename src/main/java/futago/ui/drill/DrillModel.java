@@ -32,6 +32,7 @@ public final class DrillModel {
   private final DrillProgressModel progress;
   private final BooleanSupplier busyElsewhere;
   private final Executor fxExecutor;
+  private final Value<Boolean> possible = new Value<>(false);
   private final Value<Drill> chosen = new Value<>(Drill.SWITCHOVER);
   private final Value<Optional<DrillPlan>> plan = new Value<>(Optional.empty());
   private final Value<State> state = new Value<>(new State.Choosing());
@@ -129,6 +130,11 @@ public final class DrillModel {
         && plan.get().filter(DrillPlan.Ready.class::isInstance).isPresent();
   }
 
+  /// The value of [#isPossible] at the last poll or selection.
+  ReadOnlyObjectProperty<Boolean> possible() {
+    return possible;
+  }
+
   /// Updates the model with a polled status.
   public void update(ClusterStatus read) {
     status = Optional.of(read);
@@ -139,6 +145,7 @@ public final class DrillModel {
 
   private void replan() {
     plan.set(status.map(read -> runner.plan(chosen.get(), read)));
+    possible.set(isPossible());
     if (state.get() instanceof State.Confirming(DrillPlan.Ready shown)
         && plan.get().orElse(null) instanceof DrillPlan.Ready fresh
         && !shown.covers(fresh)) {

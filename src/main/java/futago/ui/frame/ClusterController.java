@@ -197,7 +197,8 @@ final class ClusterController {
     this.report = new ReportSaver(spec, nodes, time, context.files(), language, fxExecutor);
   }
 
-  private boolean isChangingCluster() {
+  /// Whether a build or an operation is under way, during which no drill is offered.
+  boolean isChangingCluster() {
     return model.building().get() || operations().stream().anyMatch(OperationModel::isBusy);
   }
 

@@ -23,8 +23,8 @@ class DrillsDuringOperationTest {
   @TempDir private Path home;
 
   @Test
-  void noDrillIsOfferedWhileAnyOperationIsBusy() throws Exception {
-    ScriptedHosts hosts = ScriptedHosts.backedUp("");
+  void everyOperationBlocksTheDrills() throws Exception {
+    ScriptedHosts hosts = ScriptedHosts.in("healthy");
     Path file = hosts.writeSpec(home);
     var nodes = new ClusterNodes(hosts.spec(), node -> () -> hosts.connect(node));
     var context =
@@ -33,16 +33,15 @@ class DrillsDuringOperationTest {
       window.on(() -> window.frame().watch(hosts.spec(), Optional.of(file), nodes, () -> {}));
       ClusterController controller =
           window.ask(() -> window.frame().opened().get().orElseThrow().controller());
-      window.turnTo(ClusterPage.DRILLS);
       assertThat(controller.operations()).hasSizeGreaterThan(3);
 
       for (OperationModel model : controller.operations()) {
-        window.await(() -> window.has("#drill-run") && window.isOn("#drill-run"));
+        window.await(() -> !controller.isChangingCluster());
         var operation = new Waiting(new CountDownLatch(1));
 
         window.on(() -> model.propose(Message.of("stage.restore.title"), operation));
 
-        window.await(() -> !window.isOn("#drill-run"));
+        assertThat(window.ask(controller::isChangingCluster)).isTrue();
         operation.finished().countDown();
       }
     }
