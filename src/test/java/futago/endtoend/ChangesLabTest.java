@@ -104,7 +104,7 @@ class ChangesLabTest {
     refused("drbd.mount: /mnt/pgsql-data → /mnt/other (not possible)");
     spec = good.deepCopy();
     spec.withObject("/virtualIp").put("address", "192.168.137.1");
-    refused("another host is already using");
+    refused("Another machine already uses");
     spec = good;
   }
 

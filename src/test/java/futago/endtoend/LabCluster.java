@@ -122,7 +122,7 @@ final class LabCluster {
   Result run(Path program, Map<String, String> environment, String... arguments)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(program.toString()));
-    command.addAll(List.of(arguments));
+    command.addAll(Unattended.confirmed(List.of(arguments)));
     Instant start = Instant.now();
     Result result = local(environment, lab.insideCommand(command));
     log(

@@ -77,10 +77,9 @@ public final class ApplyCommand implements Callable<Integer> {
   private int apply(OperationRunner runner, Site site) throws Exception {
     RunOptions selection = selection();
     var secrets = new InstallSecrets(cli, site, selection);
-    Consent given = Consent.given();
     if (options.dryRun() || options.consent().yes() || !runner.canPrompt()) {
       var apply = new Apply(selection, options.dryRun() ? secrets.existing() : secrets.all());
-      return runner.run(new Operation.Decided(Apply.NAME, apply.propose(site)), given);
+      return runner.run(new Operation.Decided(Apply.NAME, apply.propose(site)), options.consent());
     }
     // The user confirms before choosing new passwords.
     BuildSecrets existing = secrets.existing();
@@ -90,7 +89,7 @@ public final class ApplyCommand implements Callable<Integer> {
     var apply = new Apply(selection, secrets.complete(existing));
     Site current = Site.of(runner.cluster());
     OperationRunner.requireUnchanged(shown, preview.propose(current));
-    return runner.execute(Apply.NAME, apply.propose(current), confirmed, given);
+    return runner.execute(Apply.NAME, apply.propose(current), confirmed, Consent.given());
   }
 
   private RunOptions selection() {

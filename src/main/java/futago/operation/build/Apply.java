@@ -11,6 +11,7 @@ import futago.operation.Proposal;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.stage.Change;
+import futago.stage.CommonProbes;
 import futago.stage.backup.RepositoryCheck;
 import futago.stage.postgresql.Parameters;
 import futago.text.Message;
@@ -39,7 +40,12 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
 
   /// Makes the proposal for hosts that have just been inspected.
   public Proposal.Ready propose(Site site) throws RemoteException, InterruptedException {
-    Proposal.Ready ready = proposeSteps(site);
+    Proposal.Ready steps = proposeSteps(site);
+    // Until Pacemaker manages the database, a restart disrupts no client.
+    Proposal.Ready ready =
+        CommonProbes.isManaged(site.survey().facts())
+            ? steps.exceptFor(Disruptions.FOUND_BY_CHECKS)
+            : steps;
     return site.initialSyncNotice()
         .map(notice -> ready.concluding(() -> List.of(notice)))
         .orElse(ready);
@@ -85,6 +91,7 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
     Secret postgres = secrets.postgres();
     return Proposal.ready(plan, ChangeList.describe(changes))
         .assuming(changes)
+        .harmlessIf(changes.stream().noneMatch(Disruptions::includes))
         .withOptions(postgres.isEmpty() ? selection : selection.masking(Set.of(postgres)));
   }
 }
