@@ -197,11 +197,9 @@ final class ClusterController {
     this.report = new ReportSaver(spec, nodes, time, context.files(), language, fxExecutor);
   }
 
-  private boolean isChangingCluster() {
-    return model.building().get()
-        || actions.isBusy()
-        || upkeep.isBusy()
-        || imports.operation().isBusy();
+  /// Whether a build or an operation is under way, during which no drill is offered.
+  boolean isChangingCluster() {
+    return model.building().get() || operations().stream().anyMatch(OperationModel::isBusy);
   }
 
   private static Duration pace(double speed) {
