@@ -18,9 +18,18 @@ rehearse() {
 said=$(rehearse apt-get -o APT::Update::Error-Mode=any update)
 case $?:$said in
   0:*) ;;
+  100:*'list of sources could not be read'*)
+    # The spaces in a disc's label can make a .sources file unreadable.
+    grep -r '^URIs:.*cdrom:' /etc/apt/sources.list.d | sed 's/^/E: /'
+    echo "$said" | sed -n "s,$home/sources,/etc/apt/sources.list.d,; /^E: /p"; exit 1 ;;
   # Any other trouble may be over in a minute.
-  100:*'does not have a Release file'* | 100:*'is not signed'*) echo "$said" | grep '^E: '; exit 1 ;;
+  100:*'does not have a Release file'* | 100:*'Failed to fetch cdrom:'* | 100:*'Failed to fetch file:'* | 100:*'is not signed'*) echo "$said" | grep '^E: '; exit 1 ;;
   *) echo "$said" >&2; exit 2 ;;
+esac
+# A registered disc passes the update, and the installation would then wait for someone to insert it.
+case $said in *' cdrom:'*)
+  disc=$(rehearse apt-get --print-uris --yes --no-install-recommends install $wanted | grep "^'cdrom:" | head -n 1)
+  [ -z "$disc" ] || { echo "E: The installation needs ${disc%% *}"; exit 1; } ;;
 esac
 said=$(rehearse apt-get --simulate --no-install-recommends install $wanted)
 case $?:$said in

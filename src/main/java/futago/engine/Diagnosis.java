@@ -38,6 +38,8 @@ public record Diagnosis(Predicate<String> hasText) {
       |Unable to lock (?:the administration )?directory|is another process using it\
       |is held by process \\d+
       dpkg-interrupted: dpkg was interrupted
+      install-media: (?:^|; )E: [^;]*(?:cdrom:|file:/+(?:cdrom|media/|mnt/(?:cdrom|dvd|iso)|run/live/))\
+      |^Media change: |file:/+(?:media|run/media|run/install|mnt/(?:cdrom|dvd|iso))\\S*/repomd\\.xml
       name-resolution: Temporary failure (?:in name resolution|resolving)|Could(?: not\
       |n't) resolve|cannot be looked up: |Name or service not known
       proxy-login: \\b407 +Proxy Auth|(?:code|response|Error):? 407\\b
