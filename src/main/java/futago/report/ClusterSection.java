@@ -75,6 +75,7 @@ final class ClusterSection {
     String disk =
         switch (spec.diskOf(node)) {
           case DiskSpec.Device device -> device.device();
+          case DiskSpec.Volume volume -> volume.device();
           case DiskSpec.Image image -> image.image() + " · " + image.sizeMiB() + " MiB";
         };
     String login =

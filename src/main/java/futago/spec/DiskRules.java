@@ -13,6 +13,9 @@ final class DiskRules {
   /// system overhead. The upper bound is the maximum file size of ext4.
   static final IntRange IMAGE_MIB = new IntRange(256, 16 * 1024 * 1024, "spec.image.size");
 
+  /// The upper bound is the largest device of DRBD, 1 PiB.
+  static final IntRange VOLUME_GIB = new IntRange(1, 1024 * 1024, "volume.spec.size");
+
   /// DRBD's length limit for the path of a disk (drbd_genl.h).
   private static final int MAX_PATH_LENGTH = 128;
 
@@ -46,6 +49,9 @@ final class DiskRules {
       Rule.of(value -> !value.startsWith("/dev/drbd"), "spec.device.drbd")
           .and(Rule.of(value -> value.startsWith("/dev/"), "spec.device.form"))
           .and(path("(/([A-Za-z0-9._:+@,=#%~-]|\\\\x[0-9a-f]{2})+)+"));
+
+  /// A logical volume that can be created.
+  static final Rule VOLUME = DEVICE.and(Rule.of(DiskSpec.Volume::isPath, "volume.spec.path"));
 
   /// The replicated device.
   static final Rule DRBD_DEVICE = Rule.of(DiskRules::isMinor, "spec.drbd.device");

@@ -16,7 +16,7 @@ public final class FieldAssembly {
   private static final Pattern IMAGE = Pattern.compile("(.+) \\(([0-9]{1,9}) MiB\\)");
   private static final Pattern NUMBER =
       Pattern.compile(
-          "(drbd|postgresql)\\.port|virtualIp\\.prefix|backup\\.keepDays|heartbeat\\.udpport|failover\\.\\w+Seconds");
+          "disk\\.volumeGiB|(drbd|postgresql)\\.port|virtualIp\\.prefix|backup\\.keepDays|heartbeat\\.udpport|failover\\.\\w+Seconds");
   private static final String SETTINGS = SettingsMapper.PATH + ".";
 
   private FieldAssembly() {}

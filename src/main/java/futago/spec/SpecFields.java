@@ -27,7 +27,13 @@ public final class SpecFields {
         .keySet()
         .removeIf(path -> LOCAL.matcher(path).matches() || SUMMARIZED.matcher(path).matches());
     for (int node = 0; node < spec.nodes().size(); node++) {
-      fields.put(JsonPath.item("nodes", node) + ".disk", disk(spec.diskOf(spec.nodes().get(node))));
+      String path = JsonPath.item("nodes", node) + ".disk";
+      DiskSpec disk = spec.diskOf(spec.nodes().get(node));
+      fields.put(path, disk(disk));
+      // A field of its own, because another size does not make it another disk.
+      if (disk instanceof DiskSpec.Volume volume) {
+        fields.put(path + ".volumeGiB", Integer.toString(volume.sizeGiB()));
+      }
     }
     if (!spec.alerts().channels().isEmpty()) {
       fields.put(
@@ -64,6 +70,7 @@ public final class SpecFields {
   private static String disk(DiskSpec disk) {
     return switch (disk) {
       case DiskSpec.Device device -> device.device();
+      case DiskSpec.Volume volume -> volume.device();
       case DiskSpec.Image image -> "%s (%d MiB)".formatted(image.image(), image.sizeMiB());
     };
   }

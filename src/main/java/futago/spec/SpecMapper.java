@@ -144,9 +144,14 @@ final class SpecMapper {
     if (owner.isOmitted("disk")) {
       return Optional.empty();
     }
-    FieldReader fields = owner.optionalSection("disk", "device image sizeMiB");
-    Optional<String> device = fields.text("device", DiskRules.DEVICE);
+    FieldReader fields = owner.optionalSection("disk", "device volumeGiB image sizeMiB");
+    Optional<String> device =
+        fields.text("device", fields.has("volumeGiB") ? DiskRules.VOLUME : DiskRules.DEVICE);
+    Optional<Integer> volumeGiB = fields.number("volumeGiB", DiskRules.VOLUME_GIB);
     if (fields.has("image")) {
+      if (fields.has("volumeGiB")) {
+        fields.reject("volumeGiB", Message.of("volume.spec.image"));
+      }
       if (fields.has("device")) {
         owner.reject("disk", Message.of("spec.disk.both"));
       }
@@ -160,7 +165,11 @@ final class SpecMapper {
     } else if (fields.has("device") && fields.has("sizeMiB")) {
       fields.reject("sizeMiB", Message.of("spec.disk.size"));
     }
-    return Optional.of(new DiskSpec.Device(device.orElse("")));
+    String path = device.orElse("");
+    return Optional.of(
+        volumeGiB.isPresent()
+            ? new DiskSpec.Volume(path, volumeGiB.get())
+            : new DiskSpec.Device(path));
   }
 
   private static PostgresqlSpec postgresql(FieldReader spec, VirtualIp virtualIp) {

@@ -134,6 +134,8 @@ public final class SpecWriter {
   private static void write(DiskSpec disk, ObjectNode json) {
     switch (disk) {
       case DiskSpec.Device device -> json.put("device", device.device());
+      case DiskSpec.Volume volume ->
+          json.put("device", volume.device()).put("volumeGiB", volume.sizeGiB());
       case DiskSpec.Image image -> json.put("image", image.image()).put("sizeMiB", image.sizeMiB());
     }
   }

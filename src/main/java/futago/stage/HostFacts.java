@@ -119,15 +119,20 @@ public record HostFacts(
         diskBytes(spec, facts));
   }
 
-  /// Prints nothing for a disk that is missing or has failed, which a later step reports.
+  /// Prints nothing for a disk that is missing or has failed, which a later step reports. An image
+  /// or a logical volume that is yet to be created has its planned size.
   public static Probe diskSize(DiskSpec disk) {
+    String measure =
+        "(%sblockdev --getsize64 %s) 2>/dev/null"
+            .formatted(DiskProgram.locate(disk.backing()), DiskProgram.LOCATED);
     return Probe.text(
         "data-disk-bytes",
         "\\d{0,18}",
-        disk instanceof DiskSpec.Image image
-            ? "echo " + ((long) image.sizeMiB() << 20)
-            : "(%sblockdev --getsize64 %s) 2>/dev/null; exit 0"
-                .formatted(DiskProgram.locate(disk.backing()), DiskProgram.LOCATED));
+        switch (disk) {
+          case DiskSpec.Image image -> "echo " + ((long) image.sizeMiB() << 20);
+          case DiskSpec.Volume volume -> measure + " || echo " + volume.bytes();
+          case DiskSpec.Device _ -> measure + "; exit 0";
+        });
   }
 
   private static Optional<Long> diskBytes(ClusterSpec spec, Map<String, Facts> facts) {

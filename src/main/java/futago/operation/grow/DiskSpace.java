@@ -42,9 +42,10 @@ public record DiskSpace(List<NodeDisk> nodes) {
   }
 
   private static Run survey(ClusterSpec spec, DiskSpec disk) {
+    String volumeBytes = disk instanceof DiskSpec.Volume volume ? " " + volume.bytes() : "";
     return Run.script(
         DiskProgram.locate(disk.backing())
-            + "set -- \"$disk\" \"$@\"\n"
+            + "set -- \"$disk\" \"$@\"%s\n".formatted(volumeBytes)
             + Template.render("grow/survey.sh", Map.of()),
         spec.drbd().device(),
         disk instanceof DiskSpec.Image image ? image.image() : "");

@@ -16,6 +16,7 @@ import futago.operation.action.ActionGuards;
 import futago.operation.action.ActionRequest;
 import futago.platform.Platforms;
 import futago.platform.program.StorageProgram;
+import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.text.Message;
 import java.util.ArrayList;
@@ -41,8 +42,10 @@ record GrowPlanner(ClusterContext cluster, ClusterStatus status, DiskSpace space
     }
     for (NodeDisk disk : space.nodes()) {
       if (growsDrbd && disk.shortfall() > 0) {
-        return Proposal.refused(
-            "growth.refused.image-space", disk.node(), StorageMessages.size(disk.shortfall()));
+        Message lacking = StorageMessages.size(disk.shortfall());
+        return cluster.spec().diskOf(cluster.node(disk.node())) instanceof DiskSpec.Volume
+            ? Proposal.refused("growth.refused.volume-space", disk.node(), lacking)
+            : Proposal.refused("growth.refused.image-space", disk.node(), lacking);
       }
     }
     NodeSpec node = resizingNode();

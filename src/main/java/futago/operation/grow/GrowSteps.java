@@ -44,9 +44,7 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
     String resource = cluster.spec().drbd().resource();
     Message keepsMounted = Message.of("growth.brief.mounted");
     return Stream.concat(
-            space.nodes().stream()
-                .filter(_ -> growsDrbd)
-                .flatMap(disk -> extendImage(disk).stream()),
+            space.nodes().stream().filter(_ -> growsDrbd).flatMap(disk -> extend(disk).stream()),
             StepBuilder.inOrder(
                 resizing("grow.drbd", true)
                     .plannedIf(growsDrbd)
@@ -112,13 +110,40 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
         .guardedBy(cluster.refusingGuard(SETTLE, status -> againstResizing(status, node, drbd)));
   }
 
-  /// Extends a disk image. Both nodes record the new size, or `apply` would reject it as a change.
-  private Optional<Step> extendImage(NodeDisk disk) {
+  /// Extends a disk image or a logical volume to the size in `cluster.json`.
+  private Optional<Step> extend(NodeDisk disk) {
     NodeSpec owner = cluster.node(disk.node());
-    if (!(cluster.spec().diskOf(owner) instanceof DiskSpec.Image image)) {
-      return Optional.empty();
-    }
-    String field = "nodes[%d].disk".formatted(cluster.spec().nodes().indexOf(owner));
+    String bytes = Long.toString(disk.target());
+    return switch (cluster.spec().diskOf(owner)) {
+      case DiskSpec.Device _ -> Optional.empty();
+      case DiskSpec.Image image ->
+          Optional.of(
+              extending(
+                  "grow.image",
+                  owner,
+                  "disk",
+                  Run.asRoot("fallocate", "--length", bytes, image.image()).within(TIMEOUT),
+                  Run.asRoot("sync", image.image()),
+                  Run.asRoot("losetup", "--set-capacity", DiskSpec.LOOP)));
+      case DiskSpec.Volume volume ->
+          Optional.of(volume)
+              .filter(_ -> disk.target() > disk.backing())
+              .map(
+                  _ ->
+                      extending(
+                          "grow.volume",
+                          owner,
+                          "disk.volumeGiB",
+                          Run.asRoot(
+                              "lvextend", "--size", volume.sizeGiB() + "g", volume.device())));
+    };
+  }
+
+  /// Both nodes record the new size, or `apply` would take it for a change.
+  ///
+  /// @param sizeField the owner's field that has the size
+  private Step extending(String id, NodeSpec owner, String sizeField, Action... extend) {
+    String field = "nodes[%d].%s".formatted(cluster.spec().nodes().indexOf(owner), sizeField);
     Run record =
         Run.script(
                 Template.render("grow/record.sh", Map.of()),
@@ -126,18 +151,11 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
                 field,
                 SpecFields.of(cluster.spec()).get(field))
             .withBrief(Message.of("growth.brief.record"), "editor " + AppliedSpec.RECORD);
-    List<Action> extend =
-        List.of(
-            Run.asRoot("fallocate", "--length", Long.toString(disk.target()), image.image())
-                .within(TIMEOUT),
-            Run.asRoot("sync", image.image()),
-            Run.asRoot("losetup", "--set-capacity", DiskSpec.LOOP),
-            record);
-    return Optional.of(
-        StepBuilder.of("grow.image", owner)
-            .on(Target.BOTH)
-            .always()
-            .runs(each -> each.equals(owner) ? extend : List.of(record)));
+    List<Action> onOwner = Stream.concat(Stream.of(extend), Stream.of(record)).toList();
+    return StepBuilder.of(id, owner)
+        .on(Target.BOTH)
+        .always()
+        .runs(each -> each.equals(owner) ? onOwner : List.of(record));
   }
 
   private WaitFor resynchronized() {

@@ -11,9 +11,10 @@ import java.util.stream.Collectors;
 /// The sizes of the layers of the data disk on one node, in bytes.
 ///
 /// @param backing the block device under DRBD
-/// @param target the size that the block device can have: for a disk image, the size in
-///   `cluster.json` if that is larger
-/// @param shortfall how much free space is missing to extend the disk image; 0 if none
+/// @param target the size that the block device can have: for a disk image or a logical volume, the
+///   size in `cluster.json` if that is larger
+/// @param shortfall how much free space is missing to extend the disk image or logical volume; 0 if
+///   none
 /// @param drbd the DRBD device; 0 while it is down
 /// @param fileSystem the file system; known only on the Primary
 /// @param command a command that enlarges this kind of block device
@@ -39,14 +40,17 @@ public record NodeDisk(
     long backing = size.apply("backing").orElseThrow();
     long image = size.apply("image").orElse(backing);
     long target =
-        disk instanceof DiskSpec.Image wanted
-            ? Math.max(image, (long) wanted.sizeMiB() << 20)
-            : backing;
+        switch (disk) {
+          case DiskSpec.Image wanted -> Math.max(image, (long) wanted.sizeMiB() << 20);
+          case DiskSpec.Volume wanted -> Math.max(backing, wanted.bytes());
+          case DiskSpec.Device _ -> backing;
+        };
+    long free = size.apply("image-free").or(() -> size.apply("group-free")).orElse(0L);
     return new NodeDisk(
         node,
         backing,
         target,
-        Math.max(0, target - image - size.apply("image-free").orElse(0L)),
+        Math.max(0, target - image - free),
         size.apply("drbd").orElse(0L),
         size.apply("file-system"),
         Optional.ofNullable(values.get("command")));

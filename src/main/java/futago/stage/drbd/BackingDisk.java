@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /// Prepares DRBD's backing disk (slide "DRBD用のパーティションを準備"). A device is only inspected: it is a
 /// conflict if it is mounted, in use or has any signature. An image is allocated at full size and
-/// attached to a loop device, now and at every boot.
+/// attached to a loop device, now and at every boot. A missing logical volume is created.
 record BackingDisk(PlanInput input) {
   /// The minimum disk size. DRBD's metadata and an empty database need about half of it.
   private static final long SMALLEST_MIB = 128;
@@ -36,10 +36,13 @@ record BackingDisk(PlanInput input) {
     return StepBuilder.of("drbd.disk")
         .probing(
             node ->
-                Stream.concat(
+                Stream.of(
                         Stream.of(inspection(node), identity(node)),
-                        spaceCheck(node).map(ImageSpaceCheck::probe).stream())
+                        spaceCheck(node).map(ImageSpaceCheck::probe).stream(),
+                        LogicalVolume.of(input.spec(), node).map(LogicalVolume::probe).stream())
+                    .flatMap(probes -> probes)
                     .toList())
+        .rule(this::missingVolume)
         .rule(this::evaluate)
         .cleansUpWith(
             node -> List.of(input.platform().disks().wipe(input.spec().diskOf(node).backing())))
@@ -48,6 +51,10 @@ record BackingDisk(PlanInput input) {
                 switch (input.spec().diskOf(node)) {
                   case DiskSpec.Device disk ->
                       List.of(input.platform().disks().show(disk.device()));
+                  case DiskSpec.Volume volume ->
+                      List.of(
+                          LogicalVolume.of(input.spec(), node).orElseThrow().create(),
+                          input.platform().disks().show(volume.device()));
                   case DiskSpec.Image image -> onLoopDevice(image);
                 });
   }
@@ -67,6 +74,17 @@ record BackingDisk(PlanInput input) {
             List.of(zeros.within(Duration.ofHours(6)), Run.asRoot("mv", part, disk.image()))));
     actions.addAll(input.platform().disks().attach(disk.image(), DiskSpec.LOOP));
     return actions;
+  }
+
+  /// A volume that was renamed while DRBD uses it is not missing.
+  private Optional<StepState> missingVolume(CheckContext context) {
+    Probe inspection = inspection(context.node());
+    return LogicalVolume.of(input.spec(), context.node())
+        .filter(
+            _ ->
+                !(context.facts().isAnswered(inspection)
+                    && context.text(inspection).startsWith("ours")))
+        .flatMap(volume -> volume.unlessExists(context));
   }
 
   /// Evaluates the disk. If there is no conflict, an image still needs its files. A blank device
@@ -92,9 +110,9 @@ record BackingDisk(PlanInput input) {
                       device, "stage.conflict.disk-elsewhere", device, otherDisks));
     }
     if (found.startsWith("blank")) {
-      return input.spec().diskOf(context.node()) instanceof DiskSpec.Device
-          ? validateDevice(context)
-          : Optional.empty();
+      return input.spec().diskOf(context.node()) instanceof DiskSpec.Image
+          ? Optional.empty()
+          : validateDevice(context);
     }
     if (found.startsWith("no-image")) {
       return spaceCheck(context.node())
@@ -166,7 +184,11 @@ record BackingDisk(PlanInput input) {
   private Optional<StepState> validateDevice(CheckContext context) {
     NodeSpec peer = input.spec().peerOf(context.node());
     List<String> mine = identityLines(context, context.node());
-    List<String> others = identityLines(context, peer);
+    // A volume might not exist yet, and its size was chosen on purpose.
+    boolean hasVolume =
+        input.spec().nodes().stream()
+            .anyMatch(node -> input.spec().diskOf(node) instanceof DiskSpec.Volume);
+    List<String> others = hasVolume ? List.of() : identityLines(context, peer);
     String device = input.spec().diskOf(context.node()).backing();
     long size = size(mine);
     // An image might not exist yet.
@@ -185,7 +207,7 @@ record BackingDisk(PlanInput input) {
       return context.refused("stage.conflict.disk-same", peer.name(), device, mine.get(1));
     }
     // New hardware often has a larger disk. The replacement itself rejects a smaller one.
-    return size >= 0 && otherSize >= 0 && size != otherSize && !input.replacesNode()
+    return size >= 0 && otherSize >= 0 && size != otherSize && !hasVolume && !input.replacesNode()
         ? context.refusedUnlessConfirmed(
             device,
             "stage.conflict.disk-sizes",

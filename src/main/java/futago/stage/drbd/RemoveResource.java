@@ -2,6 +2,7 @@ package futago.stage.drbd;
 
 import futago.command.Action;
 import futago.command.FileScripts;
+import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.platform.DiskProgram;
@@ -25,19 +26,37 @@ public final class RemoveResource {
 
   /// Returns the removal step.
   ///
-  /// @param eraseData whether to wipe the metadata and the file system, or delete the image
+  /// @param eraseData whether to wipe the metadata and the file system, and delete an image or a
+  ///   logical volume that Futago created
   public static StepBuilder step(PlanInput input, boolean eraseData) {
-    return StepBuilder.removal(
-            eraseData ? "remove.drbd-and-data" : "remove.drbd",
-            "[ -e %s ] || [ -d %s ] || [ -d %s ]"
-                    .formatted(
-                        ResourceFile.of(input.spec()),
-                        Shell.quote(input.spec().drbd().mount()),
-                        DrbdTools.FUTAGO_HANDLERS)
-                + (eraseData
-                    ? " || [ -e %s/disk ] || [ -e %s ]".formatted(NodePaths.STATE, DiskProgram.PATH)
-                    : ""))
+    return StepBuilder.of(id(eraseData))
+        .probing(node -> List.of(exists(input, node, eraseData)))
+        .missingIf(
+            context -> context.yes(exists(input, context.node(), eraseData)),
+            "stage.missing.still-there")
+        .orDone()
         .runs(node -> undo(input, node, eraseData));
+  }
+
+  private static String id(boolean eraseData) {
+    return eraseData ? "remove.drbd-and-data" : "remove.drbd";
+  }
+
+  private static Probe exists(PlanInput input, NodeSpec node, boolean eraseData) {
+    String script =
+        "[ -e %s ] || [ -d %s ] || [ -d %s ]"
+            .formatted(
+                ResourceFile.of(input.spec()),
+                Shell.quote(input.spec().drbd().mount()),
+                DrbdTools.FUTAGO_HANDLERS);
+    if (eraseData) {
+      script +=
+          " || [ -e %s/disk ] || [ -e %s ]".formatted(NodePaths.STATE, DiskProgram.PATH)
+              + LogicalVolume.of(input.spec(), node)
+                  .map(volume -> " || {\n" + volume.existsScript() + "\n}")
+                  .orElse("");
+    }
+    return Probe.yesOrNo("there:" + id(eraseData), script);
   }
 
   /// Wipes the disk that has the recorded identity. Without that record, the marker file must name
@@ -74,8 +93,8 @@ public final class RemoveResource {
     actions.addAll(new Reconnection(input).undo());
     actions.add(CommonProbes.unmount(mount));
     actions.add(Replication.down(resource));
-    if (eraseData && input.spec().diskOf(node) instanceof DiskSpec.Device disk) {
-      actions.add(erase(disk.device()));
+    if (eraseData && !(input.spec().diskOf(node) instanceof DiskSpec.Image)) {
+      actions.add(erase(input.spec().diskOf(node).backing()));
     }
     if (input.spec().diskOf(node) instanceof DiskSpec.Image image) {
       actions.addAll(input.platform().disks().detach(image.image(), DiskSpec.LOOP));
@@ -100,6 +119,7 @@ public final class RemoveResource {
     if (eraseData) {
       actions.add(
           Run.asRoot("rm", "-f", NodePaths.STATE + "/disk", DiskProgram.RECORD, DiskProgram.PATH));
+      LogicalVolume.of(input.spec(), node).ifPresent(volume -> actions.add(volume.delete()));
     }
     // rmdir is safe here, because it only removes an empty directory.
     actions.add(Run.script("[ ! -d \"$1\" ] || rmdir \"$1\"", mount));

@@ -69,6 +69,16 @@ class GrowPlannerTest {
   }
 
   @Test
+  void aVolumeGrowsToItsSizeInTheSpecAndNeverShrinks() {
+    var volume = new DiskSpec.Volume("/dev/vg/data", 3);
+    NodeDisk small = NodeDisk.parse("bob", volume, "backing %d\ngroup-free %d".formatted(GIB, GIB));
+    NodeDisk large = NodeDisk.parse("bob", volume, "backing " + 4 * GIB);
+
+    assertThat(List.of(small.target(), small.shortfall())).containsExactly(3 * GIB, GIB);
+    assertThat(List.of(large.target(), large.shortfall())).containsExactly(4 * GIB, 0L);
+  }
+
+  @Test
   void metadataIsNotMistakenForAddedSpace() {
     long large = 4096 * GIB;
     var space =
