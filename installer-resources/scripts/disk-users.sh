@@ -9,6 +9,14 @@ while read -r name type mount; do
 done <<ROWS
 $seen
 ROWS
+# Nothing is stacked on the disks of Btrfs and ZFS, and lsblk shows the mount point of one of them at most.
+for member in /sys/fs/btrfs/*/devices/"${device##*/}"; do
+  [ ! -e "$member" ] || children="${children}Btrfs "
+done
+if command -v zpool >/dev/null && [ -e /sys/module/zfs ]; then
+  pools=$(zpool status -L -P) || exit 2
+  case $pools in *"$device "*) children="${children}ZFS " ;; esac
+fi
 if [ -n "$mounts" ]; then echo "mounted at $mounts"
 elif [ -n "$children" ]; then
   # Where nobody asked for it multipathd takes each disk that it does not know.

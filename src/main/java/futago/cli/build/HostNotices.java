@@ -2,8 +2,10 @@ package futago.cli.build;
 
 import futago.cli.context.Cli;
 import futago.local.FutagoVersion;
+import futago.operation.build.ExpiringAddresses;
 import futago.operation.build.Site;
 import futago.platform.Platform;
+import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.spec.FencingSpec;
 import futago.spec.NodeSpec;
@@ -29,9 +31,9 @@ final class HostNotices {
     }
   }
 
-  /// Prints the detected platform, and a note if the PostgreSQL version is not the distribution's
-  /// default.
-  static void describe(Cli cli, Site site) {
+  /// Prints the detected platform, a note if the PostgreSQL version is not the distribution's
+  /// default, and a warning for each address that expires.
+  static void describe(Cli cli, Site site) throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
     Platform platform = site.platform();
     cli.out(
@@ -50,5 +52,6 @@ final class HostNotices {
               platform.distributionPostgresql()));
     }
     site.initialSyncNotice().ifPresent(notice -> cli.out(cli.texts().format(notice)));
+    ExpiringAddresses.warnings(site).forEach(warning -> cli.out(cli.texts().format(warning)));
   }
 }

@@ -15,7 +15,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,9 +25,6 @@ public final class HostInspector {
   private static final Probe NAME = Probe.unchecked("host-name", "uname -n");
   private static final Probe MEMORY = Probe.unchecked("memory", "grep MemTotal: /proc/meminfo");
   private static final Probe CLOCK = Probe.unchecked("clock", "date +%s");
-  private static final Probe DISKS =
-      Probe.unchecked("disks", "lsblk -b -n -r -o NAME,TYPE,SIZE,MOUNTPOINT,FSTYPE");
-  private static final Probe ADDRESSES = Probe.unchecked("addresses", "ip -o addr show");
 
   /// Both Debian and RPM package names. A host has only one kind.
   private static final String PACKAGES =
@@ -45,10 +41,12 @@ public final class HostInspector {
               + " | grep -v ' '; fi; true");
 
   private static final List<Probe> PROBES =
-      Stream.concat(
-              Stream.of(
-                  ROOT, NAME, MEMORY, CLOCK, DISKS, ADDRESSES, INSTALLED, Virtualization.PROBE),
-              Detection.probes().stream())
+      Stream.of(
+              List.of(ROOT, NAME, MEMORY, CLOCK, INSTALLED, Virtualization.PROBE, Container.PROBE),
+              List.of(ExpiringAddresses.PROBE, VolumeGroup.PROBE),
+              BlockDevices.PROBES,
+              Detection.probes())
+          .flatMap(List::stream)
           .toList();
 
   private HostInspector() {}
@@ -76,6 +74,8 @@ public final class HostInspector {
   }
 
   private static HostReport report(Facts facts, Instant asked) {
+    Optional<String> container = Container.kind(facts);
+    String addresses = facts.text(ExpiringAddresses.PROBE);
     return new HostReport(
         facts.node(),
         facts.text(NAME),
@@ -83,11 +83,15 @@ public final class HostInspector {
         Detection.platform(facts),
         facts.yes(ROOT),
         number(facts.text(MEMORY).replaceAll("[^0-9]", "")) / 1024,
-        disks(facts.of(DISKS).output()),
-        interfaces(facts.text(ADDRESSES)),
+        // A container sees the disks of its host, without their contents.
+        container.isPresent() ? List.of() : BlockDevices.of(facts),
+        interfaces(addresses),
         ahead(facts.text(CLOCK), asked),
         facts.text(INSTALLED).lines().map(String::strip).filter(line -> !line.isEmpty()).toList(),
-        Virtualization.expectsPauses(facts));
+        Virtualization.expectsPauses(facts),
+        container,
+        VolumeGroup.parse(facts.text(VolumeGroup.PROBE)),
+        ExpiringAddresses.parse(addresses));
   }
 
   private static long number(String digits) {
@@ -104,41 +108,6 @@ public final class HostInspector {
     Duration difference = Duration.between(asked, reported);
     // A difference below one second is within the measurement error.
     return difference.abs().compareTo(Duration.ofSeconds(1)) < 0 ? Duration.ZERO : difference;
-  }
-
-  /// Parses `lsblk` rows of `NAME TYPE SIZE MOUNTPOINT FSTYPE`, where the last two columns can be
-  /// empty. Partitions follow their disk and mark it as partitioned.
-  private static List<HostReport.Disk> disks(String table) {
-    var found = new LinkedHashMap<String, HostReport.Disk>();
-    for (String row : table.lines().toList()) {
-      String[] cells = row.split(" ", -1);
-      if (cells.length >= 3 && isUsable(cells[1])) {
-        String path = (cells[1].equals("lvm") ? "/dev/mapper/" : "/dev/") + cells[0];
-        markPartitioned(found, cells[0]);
-        found.putIfAbsent(
-            path,
-            new HostReport.Disk(path, number(cells[2]), cell(cells, 4), cell(cells, 3), false));
-      }
-    }
-    return List.copyOf(found.values());
-  }
-
-  private static boolean isUsable(String type) {
-    return type.equals("disk") || type.equals("part") || type.equals("lvm");
-  }
-
-  private static Optional<String> cell(String[] cells, int index) {
-    return index < cells.length && !cells[index].isEmpty()
-        ? Optional.of(cells[index].replace("\\x20", " "))
-        : Optional.empty();
-  }
-
-  private static void markPartitioned(Map<String, HostReport.Disk> found, String part) {
-    found.replaceAll(
-        (path, disk) ->
-            ("/dev/" + part).matches(path + "p?[0-9]+")
-                ? new HostReport.Disk(path, disk.bytes(), disk.content(), disk.mount(), true)
-                : disk);
   }
 
   /// Parses rows such as `2: eth0 inet 192.168.137.101/24 brd …`. Keeps the first IPv4 and the

@@ -141,7 +141,7 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
     return Stream.of(
             Stream.of(ROOT, FENCED, WITNESSED, DRBD, AUTOMATION, BackupProbes.SET_UP),
             Stream.of(AlertProgram.SET_UP, Exporters.SET_UP, VersionRecord.PROBE),
-            Stream.of(BackupProbes.readOnly(spec), RehearsalMark.PROBE),
+            Stream.of(BackupProbes.readOnly(spec), RehearsalMark.PROBE, Container.PROBE),
             Stream.of(mounted(spec), CommonProbes.resources(), database(spec)),
             secrets(spec, node),
             HostFacts.PROBES.stream(),
@@ -312,6 +312,12 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
       throw new UnsupportedHostException(Message.of("stage.survey.not-root", node.name()));
     }
     Facts answers = facts.get(node.name());
+    Optional<String> container = Container.kind(answers);
+    // A cluster that runs nevertheless must remain manageable.
+    if (container.isPresent() && !CommonProbes.isManaged(Map.of(node.name(), answers))) {
+      throw new UnsupportedHostException(
+          Message.of("host.container", node.name(), container.get()));
+    }
     OsRelease os = Detection.os(answers);
     Platform platform =
         Detection.platform(answers)

@@ -13,6 +13,7 @@ import futago.operation.SecretResolver;
 import futago.operation.TypedConfirmation;
 import futago.operation.build.AlertSecrets;
 import futago.operation.build.BackupAccess;
+import futago.operation.build.ExpiringAddresses;
 import futago.operation.build.FencingSecrets;
 import futago.operation.build.HostSurvey;
 import futago.operation.build.IncompatibleSpecException;
@@ -107,10 +108,10 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
             ? new BackupAccess(site, environment, home).resolve(NO_PROMPT)
             : BackupInput.unchecked(input.spec());
     Plan plan = new ReplacementPlan(cluster, input, backups, survivor).build();
-    return ready(plan, input, survivor);
+    return ready(plan, input, survivor, ExpiringAddresses.warnings(site));
   }
 
-  private Proposal ready(Plan plan, PlanInput input, Survivor survivor) {
+  private Proposal ready(Plan plan, PlanInput input, Survivor survivor, List<Message> warnings) {
     Replacement replacement = input.hosts().replacement().orElseThrow();
     String old = replacement.old().name();
     String newcomer = replacement.newcomer().name();
@@ -134,6 +135,7 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
               old));
       survivor.divergenceFrom(replacement).map(Finding::what).ifPresent(announcement::add);
     }
+    announcement.addAll(warnings);
     return Proposal.ready(plan, announcement)
         .confirmedByTyping(
             new TypedConfirmation(
@@ -161,7 +163,12 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
                 + "[ ! -b \"$disk\" ] || blockdev --getsize64 \"$disk\"");
     return Optional.of(cluster.probe(node, List.of(size)).text(size))
         .filter(bytes -> !bytes.isEmpty())
-        .map(Long::valueOf);
+        .map(Long::valueOf)
+        .or(
+            () ->
+                disk instanceof DiskSpec.Volume volume
+                    ? Optional.of(volume.bytes())
+                    : Optional.empty());
   }
 
   private static Optional<Finding> loginFailure(ClusterContext cluster, Replacement replacement)

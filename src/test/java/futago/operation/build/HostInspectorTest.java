@@ -59,7 +59,13 @@ class HostInspectorTest {
             disk("/dev/sda", 4_294_967_296L, null, null, true),
             disk("/dev/sda1", 4_293_918_720L, "ext4", "/", false),
             disk("/dev/sdb", 8_589_934_592L, null, null, false),
-            disk("/dev/sdc", 8_589_934_592L, "LVM2_member", null, false),
+            new HostReport.Disk(
+                "/dev/sdc",
+                8_589_934_592L,
+                Optional.of("LVM2_member"),
+                Optional.empty(),
+                false,
+                Optional.of("LVM2_member")),
             disk("/dev/mapper/vg-data", 1_073_741_824L, "xfs", "/srv/my data", false),
             disk("/dev/nvme0n1", 1000, null, null, true),
             disk("/dev/nvme0n1p1", 900, "swap", null, false));

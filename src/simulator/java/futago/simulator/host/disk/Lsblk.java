@@ -88,6 +88,9 @@ final class Lsblk {
   private String cell(String column, BlockDevice device, String branch) {
     return switch (column) {
       case "NAME" -> (request.has('r') ? "" : branch) + device.path().replaceFirst(".*/", "");
+      case "KNAME" -> device.path().replaceFirst(".*/", "");
+      case "PKNAME" -> below(device).replaceFirst(".*/", "");
+      case "UUID" -> "";
       case "SIZE" -> request.has('b') ? Long.toString(device.bytes()) : size(device.bytes());
       case "TYPE" -> type(device);
       case "FSTYPE" ->
