@@ -2,6 +2,7 @@ package futago.ui.settings;
 
 import futago.operation.build.HostReport;
 import futago.platform.Platform;
+import futago.text.AsciiNormalizer;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
@@ -46,9 +47,20 @@ final class CheckView extends VBox {
             "ui.connect.found", report.system(), language.kib(report.memoryMib() * 1024)),
         report.supported() ? "check-good" : "check-warn");
     warn(!report.root(), "ui.connect.not-root");
+    String address = AsciiNormalizer.text(model.text(FormField.hostAddress(node)).get());
+    boolean expires = report.expiring().contains(address);
     if (node == ConnectModel.WITNESS) {
+      warn(expires, "host.expiring.witness", address);
       return;
     }
+    if (report.container().isPresent()) {
+      line(
+          Icon.FAILED,
+          language.format("host.container", report.hostName(), report.container().get()),
+          "check-bad");
+      return;
+    }
+    warn(expires, "host.expiring", report.hostName(), address);
     warn(!report.supported(), "ui.connect.unsupported");
     report
         .platform()

@@ -4,6 +4,7 @@ import futago.operation.build.HostReport;
 import futago.platform.Platform;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
+import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.spec.Problem;
 import futago.spec.SshSpec;
@@ -343,6 +344,11 @@ public final class ConnectModel {
             .filter(field -> !hidden.contains(field))
             .collect(
                 Collectors.toMap(field -> field, field -> alerts.unmask(field, text(field).get())));
+    for (int node = 0; node < 2; node++) {
+      if (!DiskSpec.Volume.isPath(values.getOrDefault(FormField.nodeDisk(node), "").strip())) {
+        values.remove(FormField.volumeSize(node));
+      }
+    }
     safeguards.applyTo(values);
     boolean isProtected = safeguards.protection.get() != Safeguards.Protection.NONE;
     Draft kept = safeguards.alerts.get() == Safeguards.Alerts.NONE ? base.withoutAlerts() : base;

@@ -1,10 +1,10 @@
 package futago.ui.settings;
 
 import futago.operation.build.HostReport;
+import futago.operation.build.VolumeGroup;
 import futago.ui.theme.Language;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,18 +61,20 @@ record DetectedChoices(int node, Form form) {
   }
 
   Stream<Choice> disks(HostReport report) {
-    return report.disks().stream().map(this::choice);
+    return Stream.concat(
+        DiskProposal.groups(report).map(this::choice), report.disks().stream().map(this::choice));
   }
 
   /// Describes the disk in the host's field, or says why none was proposed. Empty before the
   /// inspection.
   String describeChosenDisk() {
-    Optional<String> typed = form.model().value(FormField.nodeDisk(node));
-    if (typed.isPresent()) {
-      return of(this::disks).stream()
-          .filter(each -> each.value().equals(typed.get()))
+    if (form.model().value(FormField.nodeDisk(node)).isPresent()) {
+      var chosen = new DiskProposal(form.model(), node);
+      return chosen
+          .existingDisk()
+          .map(this::choice)
+          .or(() -> chosen.groupOfNewVolume().map(this::choice))
           .map(Choice::detail)
-          .findFirst()
           .orElse("");
     }
     return form.model()
@@ -84,6 +86,21 @@ record DetectedChoices(int node, Form form) {
                     : "wizard.disk.none")
         .map(form.language()::format)
         .orElse("");
+  }
+
+  private Choice choice(VolumeGroup group) {
+    Language language = form.language();
+    return new Choice(
+        group.unusedPath(),
+        language.format("volume.wizard.new", group.name(), language.kib(group.freeBytes() / 1024)),
+        true,
+        () -> {
+          set(FormField.nodeDisk(node), group.unusedPath());
+          // A saved cluster gets no proposals.
+          if (form.model().value(FormField.volumeSize(node)).isEmpty()) {
+            set(FormField.volumeSize(node), new DiskProposal(form.model(), node).sizeGiB());
+          }
+        });
   }
 
   private Choice choice(HostReport.Disk disk) {
@@ -103,6 +120,9 @@ record DetectedChoices(int node, Form form) {
     }
     if (disk.partitioned()) {
       return language.format("ui.connect.disk-divided");
+    }
+    if (disk.usedBy().isPresent()) {
+      return language.format("host.disk-in-use", disk.usedBy().get());
     }
     return disk.content()
         .map(content -> language.format("ui.connect.disk-holds", content))

@@ -1,11 +1,13 @@
 package futago.ui.settings;
 
+import futago.spec.DiskSpec;
 import futago.ui.settings.ConnectModel.DiskKind;
 import futago.ui.theme.EqualColumns;
 import futago.ui.theme.Language;
 import futago.ui.theme.Segments;
 import futago.ui.theme.Widgets;
 import java.util.List;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
@@ -47,7 +49,15 @@ final class DiskPage extends VBox {
         Widgets.wrappingLabel(
             language.bindText(detected::describeChosenDisk, model.text(field), model.check(node)),
             "#disk-" + node);
-    return new VBox(3, input, Widgets.showWhen(found, found.textProperty().isNotEmpty()));
+    StringProperty path = model.text(field);
+    VBox size =
+        new VBox(3, form.field(FormField.volumeSize(node)), form.note("volume.wizard.size.text"));
+    return new VBox(
+        8,
+        new VBox(3, input, Widgets.showWhen(found, found.textProperty().isNotEmpty())),
+        Widgets.showWhen(
+            size,
+            Bindings.createBooleanBinding(() -> DiskSpec.Volume.isPath(path.get().strip()), path)));
   }
 
   private VBox address() {

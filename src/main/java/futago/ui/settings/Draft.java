@@ -118,14 +118,14 @@ final class Draft {
 
   /// Copies a shared disk setting to each node that has no disk of its own.
   Draft withPerNodeDisks() {
-    JsonNode common = root.path("drbd").path("disk").path("device");
-    if (common.isMissingNode()) {
+    JsonNode common = root.path("drbd").path("disk");
+    if (!common.has("device")) {
       return this;
     }
     ObjectNode copy = root.deepCopy();
     for (JsonNode node : copy.path("nodes")) {
       if (node instanceof ObjectNode object && object.path("disk").isMissingNode()) {
-        object.putObject("disk").put("device", common.asString());
+        object.set("disk", common.deepCopy());
       }
     }
     return new Draft(copy);

@@ -25,6 +25,13 @@ public final class FieldLocator {
               "stage.conflict.disk-sizes",
               "stage.conflict.file-system" ->
               image ? FormField.IMAGE : FormField.nodeDisk(node);
+          case "volume.conflict.no-group",
+              "volume.conflict.no-groups",
+              "volume.conflict.unusable",
+              "volume.conflict.inactive",
+              "volume.conflict.foreign" ->
+              FormField.nodeDisk(node);
+          case "volume.conflict.room" -> FormField.volumeSize(node);
           case "stage.conflict.image-room" -> FormField.IMAGE_SIZE;
           case "stage.conflict.mount-point" -> FormField.DRBD_MOUNT;
           case "stage.conflict.port-blocked" -> FormField.DRBD_PORT;

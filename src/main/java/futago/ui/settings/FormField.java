@@ -122,7 +122,8 @@ record FormField(String path, Kind kind, String preset, String name, String prom
   }
 
   private static Stream<FormField> place(int node) {
-    return Stream.of(nodeAddress(node), nodeName(node), nodeInterface(node), nodeDisk(node));
+    return Stream.of(
+        nodeAddress(node), nodeName(node), nodeInterface(node), nodeDisk(node), volumeSize(node));
   }
 
   static FormField nodeName(int node) {
@@ -140,6 +141,10 @@ record FormField(String path, Kind kind, String preset, String name, String prom
 
   static FormField nodeDisk(int node) {
     return text(of(node, "disk.device"), "ui.connect.disk").withPrompt("ui.connect.disk.prompt");
+  }
+
+  static FormField volumeSize(int node) {
+    return number(of(node, "disk.volumeGiB"), "", "volume.wizard.size");
   }
 
   static FormField linkInterface(int node) {

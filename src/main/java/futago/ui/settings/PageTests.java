@@ -44,7 +44,7 @@ record PageTests(ConnectModel model, Assistants assistants) {
                         .filter(
                             report ->
                                 report.root()
-                                    && (report.supported() || host == ConnectModel.WITNESS))
+                                    && (report.canBeNode() || host == ConnectModel.WITNESS))
                         .isPresent()
                     ? PASSED
                     : TestResult.failed(Message.of("wizard.test.host", address)));

@@ -6,7 +6,6 @@ import futago.spec.VirtualIp;
 import futago.text.AsciiNormalizer;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +47,8 @@ final class Proposals {
       proposePrefix();
     } else if (field.equals(AlertFields.MAIL)) {
       proposeMailServer(value);
+    } else if (field.equals(FormField.nodeDisk(0)) || field.equals(FormField.nodeDisk(1))) {
+      proposeVolumeSizes();
     }
     for (int host = 0; host <= ConnectModel.WITNESS; host++) {
       followLogin(field, FormField.login(host), value);
@@ -76,7 +77,6 @@ final class Proposals {
   /// Follows the inspection of a node.
   void inspected(int node, HostReport report) {
     String address = AsciiNormalizer.text(model.text(FormField.nodeAddress(node)).get());
-    List<HostReport.Disk> spare = report.disks().stream().filter(HostReport.Disk::isSpare).toList();
     propose(
         FormField.nodeName(node),
         report.hostName().replaceFirst("\\..*", "").toLowerCase(Locale.ROOT));
@@ -87,7 +87,8 @@ final class Proposals {
             .map(HostReport.Interface::name)
             .findFirst()
             .orElse(""));
-    propose(FormField.nodeDisk(node), spare.size() == 1 ? spare.getFirst().path() : "");
+    propose(FormField.nodeDisk(node), new DiskProposal(model, node).path());
+    proposeVolumeSizes();
     report
         .platform()
         .ifPresent(platform -> propose(FormField.VERSION, platform.distributionPostgresql()));
@@ -96,6 +97,12 @@ final class Proposals {
         && !report.hasPacemaker()
         && report.platform().filter(each -> each.name().hasCorosync()).isPresent()) {
       propose(FormField.PAUSE, Integer.toString(FailureTimeouts.VIRTUAL_MACHINES.pauseSeconds()));
+    }
+  }
+
+  private void proposeVolumeSizes() {
+    for (int node = 0; node < 2; node++) {
+      propose(FormField.volumeSize(node), new DiskProposal(model, node).sizeGiB());
     }
   }
 

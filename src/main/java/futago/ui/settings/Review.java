@@ -38,6 +38,9 @@ record Review(ClusterSpec spec, ConnectModel model) {
     }
     String path = model.text(FormField.nodeDisk(node)).get().strip();
     Optional<HostReport.Disk> disk = disk(node);
+    if (spec.diskOf(host) instanceof DiskSpec.Volume volume && disk.isEmpty()) {
+      return created(node, volume);
+    }
     if (mightBeBuilt(node)) {
       return new Line(false, Message.of("wizard.review.erased-if-new", host.name(), path));
     }
@@ -56,11 +59,35 @@ record Review(ClusterSpec spec, ConnectModel model) {
   }
 
   private Optional<HostReport.Disk> disk(int node) {
-    return model.report(node).stream()
-        .flatMap(report -> report.disks().stream())
-        .filter(
-            disk -> spec.diskOf(spec.nodes().get(node)).equals(new DiskSpec.Device(disk.path())))
-        .findFirst();
+    return new DiskProposal(model, node).existingDisk();
+  }
+
+  private Line created(int node, DiskSpec.Volume volume) {
+    String host = spec.nodes().get(node).name();
+    Message text =
+        new DiskProposal(model, node)
+            .groupOfNewVolume()
+            .map(
+                group ->
+                    Message.of(
+                        "volume.review",
+                        host,
+                        volume.device(),
+                        volume.sizeGiB(),
+                        Math.max(0, group.freeBytes() - volume.bytes()) >> 30))
+            .orElse(
+                Message.of("volume.review.uninspected", host, volume.device(), volume.sizeGiB()));
+    return new Line(true, text);
+  }
+
+  /// Returns the size of a node's disk, if it is known.
+  private Optional<Long> bytes(int node) {
+    Optional<Long> found = disk(node).map(HostReport.Disk::bytes);
+    return switch (spec.diskOf(spec.nodes().get(node))) {
+      case DiskSpec.Image image -> Optional.of((long) image.sizeMiB() << 20);
+      case DiskSpec.Volume volume -> Optional.of(found.orElse(volume.bytes()));
+      case DiskSpec.Device _ -> found;
+    };
   }
 
   List<Line> failures() {
@@ -81,6 +108,12 @@ record Review(ClusterSpec spec, ConnectModel model) {
         .ifPresent(
             seconds -> lines.add(new Line(true, Message.of("wizard.review.pause", seconds))));
     Advice.aboutClients(spec).ifPresent(warning -> lines.add(new Line(false, warning)));
+    for (int host = 0; host < spec.hosts().size(); host++) {
+      NodeSpec machine = spec.hosts().get(host);
+      model.report(host).stream()
+          .flatMap(report -> report.expiring().warnings(machine).stream())
+          .forEach(warning -> lines.add(new Line(false, warning)));
+    }
     return lines;
   }
 
@@ -98,10 +131,7 @@ record Review(ClusterSpec spec, ConnectModel model) {
     if (mightBeBuilt(0)) {
       return Message.of("wizard.review.time.changes");
     }
-    Optional<Long> bytes =
-        spec.diskOf(spec.act()) instanceof DiskSpec.Image(_, int mib)
-            ? Optional.of((long) mib << 20)
-            : disk(0).map(HostReport.Disk::bytes);
+    Optional<Long> bytes = Stream.of(0, 1).flatMap(node -> bytes(node).stream()).min(Long::compare);
     if (bytes.isEmpty()) {
       return Message.of("wizard.review.time.unknown", roughly(STEPS));
     }

@@ -72,6 +72,9 @@ class ConnectScreenshots {
     }
     view("unreachable", WizardPage.HOSTS, filled.andThen(ConnectScreenshots::loseAHost));
     view("untested", WizardPage.HOSTS, filled.andThen(ConnectScreenshots::findUbuntu));
+    for (WizardPage page : List.of(WizardPage.HOSTS, WizardPage.DISK, WizardPage.REVIEW)) {
+      view("volume-" + page.id(), page, filled.andThen(ConnectScreenshots::findVolumeGroups));
+    }
     view("fencing", WizardPage.PROTECTION, filled.andThen(ConnectScreenshots::chooseFencing));
     ClusterSpec shared = BackupExample.spec("{\"to\": \"/mnt/backup\"}");
     view("share", WizardPage.BACKUPS, model -> model.load(shared));
@@ -93,6 +96,13 @@ class ConnectScreenshots {
     }
     model.text(FormField.ADDRESS).set("192.168.1.50");
     model.text(AlertFields.MAIL).set("it@example.com");
+  }
+
+  private static void findVolumeGroups(ConnectModel model) {
+    HostReport alice = Reports.of("alice", "192.168.1.11", 13);
+    HostReport bob = Reports.of("bob", "192.168.1.12", 13);
+    model.checked(0, new NodeCheck.Found(Reports.withLvmAndDhcp(alice, "ubuntu-vg", 384)));
+    model.checked(1, new NodeCheck.Found(Reports.withLvmAndDhcp(bob, "bob-vg", 250)));
   }
 
   private static void findUbuntu(ConnectModel model) {

@@ -1,12 +1,16 @@
 package futago.ui.settings;
 
+import futago.operation.build.ExpiringAddresses;
 import futago.operation.build.HostReport;
+import futago.operation.build.VolumeGroup;
 import futago.platform.OsRelease;
 import futago.platform.Platform;
 import futago.platform.Platforms;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Inspected hosts for the wizard's tests.
@@ -23,6 +27,25 @@ final class Reports {
 
   static HostReport.Disk empty(String path) {
     return new HostReport.Disk(path, 200L << 30, Optional.empty(), Optional.empty(), false);
+  }
+
+  /// The host as Ubuntu's installer leaves it.
+  static HostReport withLvmAndDhcp(HostReport host, String group, long freeGiB) {
+    return new HostReport(
+        host.node(),
+        host.hostName(),
+        host.system(),
+        host.platform(),
+        host.root(),
+        host.memoryMib(),
+        host.disks(),
+        host.interfaces(),
+        host.clockAhead(),
+        host.installed(),
+        host.virtual(),
+        Optional.empty(),
+        List.of(new VolumeGroup(group, freeGiB << 30, Set.of("root"))),
+        new ExpiringAddresses(Set.of(InetAddress.ofLiteral(host.node()))));
   }
 
   /// A fresh virtual machine with a system disk and the given ones.
