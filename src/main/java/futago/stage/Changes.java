@@ -101,6 +101,7 @@ public record Changes(AppliedSpec applied, ClusterSpec spec) {
       case "postgresql.owner" -> Optional.of("change.note.owner").filter(_ -> hadOne);
       case "postgresql.locale", "postgresql.encoding" -> Optional.of("change.note.locale");
       case "nodes.disk" -> Optional.of("change.note.disk");
+      case "nodes.disk.volumeGiB" -> Optional.of("volume.note.size").filter(_ -> hadOne);
       default -> Optional.empty();
     };
   }
