@@ -102,6 +102,7 @@ public record Changes(AppliedSpec applied, ClusterSpec spec) {
       case "postgresql.sortLanguage", "postgresql.locale", "postgresql.encoding" ->
           Optional.of("change.note.locale");
       case "nodes.disk" -> Optional.of("change.note.disk");
+      case "nodes.disk.volumeGiB" -> Optional.of("volume.note.size").filter(_ -> hadOne);
       default -> Optional.empty();
     };
   }
