@@ -1,5 +1,7 @@
 package futago.cli.ask;
 
+import futago.remote.ssh.ChangedHostKey;
+import java.util.List;
 import futago.cli.context.Cli;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.NodeAccess;
@@ -25,14 +27,28 @@ import java.util.function.Function;
 public final class LoginPrompts implements Credentials, HostKeyPolicy {
   private final Cli cli;
   private final boolean acceptHostKeys;
+  private final Optional<List<String>> confirmedKeys;
   private final Map<String, Answer> answers = new HashMap<>();
   private final Set<String> unanswered = new HashSet<>();
 
   private record Answer(String node, Secret secret) {}
 
+  /// Creates prompts that reject every changed host key.
   public LoginPrompts(Cli cli, boolean acceptHostKeys) {
+    this(cli, acceptHostKeys, Optional.empty());
+  }
+
+  private LoginPrompts(Cli cli, boolean acceptHostKeys, Optional<List<String>> confirmedKeys) {
     this.cli = cli;
     this.acceptHostKeys = acceptHostKeys;
+    this.confirmedKeys = confirmedKeys;
+  }
+
+  /// Returns prompts that also let the user replace a changed host key.
+  ///
+  /// @param confirmed the values of `--confirm`, each of which can be a whole fingerprint
+  public LoginPrompts replacingKeys(List<String> confirmed) {
+    return new LoginPrompts(cli, acceptHostKeys, Optional.of(confirmed));
   }
 
   /// Returns connections to the hosts that log in with the environment's credentials or these
@@ -96,6 +112,26 @@ public final class LoginPrompts implements Credentials, HostKeyPolicy {
     String answer =
         cli.context().prompter().get().line(cli.text("cli.host-key.question") + " ").orElse("");
     return answer.strip().equalsIgnoreCase("yes") || answer.strip().equals(key.fingerprint());
+  }
+
+  @Override
+  public synchronized boolean replaces(ChangedHostKey key) {
+    if (confirmedKeys.isEmpty()) {
+      return false;
+    }
+    if (confirmedKeys.get().contains(key.fingerprint())) {
+      return true;
+    }
+    if (cli.context().prompter().isEmpty()) {
+      return false;
+    }
+    cli.err(cli.texts().format(key.warning()));
+    return cli.context()
+        .prompter()
+        .get()
+        .line(cli.texts().format(key.question()) + " ")
+        .filter(key::isConfirmedBy)
+        .isPresent();
   }
 
   @Override

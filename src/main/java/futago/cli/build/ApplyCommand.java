@@ -56,7 +56,7 @@ public final class ApplyCommand implements Callable<Integer> {
     if (!options.json()) {
       HostNotices.printWarnings(cli, spec);
     }
-    ClusterContext cluster = CliConnections.connectAll(cli, spec, options.acceptHostKeys());
+    ClusterContext cluster = CliConnections.connectReplacingKeys(cli, spec, options);
     try (var runner = new OperationRunner(cli, cluster, options)) {
       Site site = Site.of(cluster);
       if (!options.json()) {

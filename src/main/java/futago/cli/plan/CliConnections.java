@@ -34,7 +34,16 @@ public final class CliConnections {
       boolean acceptHostKeys,
       Predicate<List<String>> canBeAbsent)
       throws CliFailure, InterruptedException {
-    var prompts = new LoginPrompts(cli, acceptHostKeys);
+    return connect(cli, spec, hosts, new LoginPrompts(cli, acceptHostKeys), canBeAbsent);
+  }
+
+  private static ClusterContext connect(
+      Cli cli,
+      ClusterSpec spec,
+      List<NodeSpec> hosts,
+      LoginPrompts prompts,
+      Predicate<List<String>> canBeAbsent)
+      throws CliFailure, InterruptedException {
     ClusterNodes nodes = prompts.connectOnDemand(spec);
     List<RemoteException> failures = nodes.connect(hosts);
     boolean onlyUnreachable =
@@ -56,6 +65,14 @@ public final class CliConnections {
   public static ClusterContext connectAll(Cli cli, ClusterSpec spec, boolean acceptHostKeys)
       throws CliFailure, InterruptedException {
     return connect(cli, spec, spec.hosts(), acceptHostKeys, _ -> false);
+  }
+
+  /// Connects to every host of the spec, and lets the user confirm the new key of a reinstalled one.
+  public static ClusterContext connectReplacingKeys(Cli cli, ClusterSpec spec, PlanOptions options)
+      throws CliFailure, InterruptedException {
+    LoginPrompts prompts =
+        new LoginPrompts(cli, options.acceptHostKeys()).replacingKeys(options.consent().texts());
+    return connect(cli, spec, spec.hosts(), prompts, _ -> false);
   }
 
   private static ClusterContext contextOf(Cli cli, ClusterSpec spec, ClusterNodes nodes) {

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
-/// Handles a host key that is not trusted yet: prompts for an unknown key, and always rejects a
-/// changed key.
+/// Handles a host key that is not trusted yet: asks the policy about an unknown or changed key, and
+/// always rejects a revoked one.
 final class HostKeyGate {
   /// Serializes prompts, because the second node might use the jump host that the user is being
   /// asked about.
@@ -57,14 +57,15 @@ final class HostKeyGate {
   /// Acts on a verdict. A normal return means that the key is now trusted and the caller should
   /// reconnect.
   ///
-  /// @throws RemoteException if the key is unknown and was declined, has changed, or is revoked
+  /// @throws RemoteException if the key was declined or is revoked
   void handleVerdict(String node, SshTarget target, HostKeyVerdict verdict, HostKeyPolicy policy)
       throws RemoteException {
     switch (verdict) {
       case HostKeyVerdict.Known _ -> {}
       case HostKeyVerdict.Unknown unknown ->
           confirmUnknownKey(node, target, unknown.offered(), policy);
-      case HostKeyVerdict.Changed changed -> throw changed(node, target, changed);
+      case HostKeyVerdict.Changed changed ->
+          confirmChangedKey(node, target, changed.offered(), policy);
       case HostKeyVerdict.Revoked revoked -> throw revoked(node, target, revoked);
     }
   }
@@ -95,20 +96,67 @@ final class HostKeyGate {
     }
   }
 
+  private void confirmChangedKey(
+      String node, SshTarget target, SshPublicKey offered, HostKeyPolicy policy)
+      throws RemoteException {
+    promptLock.lock();
+    try {
+      List<KnownHosts.Entry> recorded = recorded(node, target, policy);
+      if (HostKeyVerdict.of(recorded, offered) instanceof HostKeyVerdict.Changed changed) {
+        String name = target.hostKeyLookup().name();
+        // Line 0 is a key that exists only in memory.
+        if (changed.recorded().line() == 0
+            || !policy.replaces(
+                new ChangedHostKey(node, name, offered.type(), offered.fingerprint()))) {
+          throw changed(node, target, changed);
+        }
+        forget(node, target, recorded, policy);
+        remember(node, target, offered);
+      }
+    } finally {
+      promptLock.unlock();
+    }
+  }
+
+  private void forget(
+      String node, SshTarget target, List<KnownHosts.Entry> recorded, HostKeyPolicy policy)
+      throws RemoteException {
+    SshTarget.HostKeyLookup known = target.hostKeyLookup();
+    accepted.remove(known.name());
+    List<Path> files =
+        recorded.stream()
+            .filter(KnownHosts.Entry::isOwnKey)
+            .map(KnownHosts.Entry::file)
+            .distinct()
+            .toList();
+    for (Path file : files) {
+      try {
+        Path copy = KnownHosts.remove(file, known.host(), known.port());
+        warnings.report(
+            policy, Message.of("hostkey.removed", known.name(), file.toString(), copy.toString()));
+      } catch (IOException e) {
+        throw notSaved(node, file, e);
+      }
+    }
+  }
+
   private void remember(String node, SshTarget target, SshPublicKey offered)
       throws RemoteException {
     SshTarget.HostKeyLookup known = target.hostKeyLookup();
     try {
       new KnownHosts(known.files()).add(known.host(), known.port(), offered);
     } catch (IOException e) {
-      String file = known.files().getFirst().toString();
-      throw new RemoteException(
-          node,
-          Kind.HOST_KEY_UNKNOWN,
-          Message.of("remote.host-key-not-saved", node, file, ConnectErrors.reason(e)),
-          Message.of("remote.host-key-not-saved.cure", file),
-          e);
+      throw notSaved(node, known.files().getFirst(), e);
     }
+  }
+
+  private static RemoteException notSaved(String node, Path file, IOException cause) {
+    return new RemoteException(
+        node,
+        Kind.HOST_KEY_UNKNOWN,
+        Message.of("remote.host-key-not-saved", node, file.toString(), ConnectErrors.reason(cause)),
+        Message.of("remote.host-key-not-saved.cure", file.toString()),
+        cause);
   }
 
   private static RemoteException refused(UnknownHostKey key) {
@@ -143,7 +191,7 @@ final class HostKeyGate {
             file,
             String.valueOf(recorded.line()),
             changed.offered().describe()),
-        Message.of("remote.host-key-changed.cure", node, removal),
+        Message.of("remote.host-key-changed.cure", node, removal, changed.offered().fingerprint()),
         null);
   }
 

@@ -2,19 +2,24 @@ package futago.remote.ssh;
 
 import futago.text.Message;
 
-/// Decides whether to trust a host key that is not in any `known_hosts` file. A changed key is
-/// always rejected without consulting the policy.
+/// Decides whether to trust a host key that the `known_hosts` files do not confirm.
 @FunctionalInterface
 public interface HostKeyPolicy {
   /// Whether to trust this key from now on; an accepted key is added to `known_hosts`. Called on
   /// the connecting thread, one call at a time per {@link SshConnector}.
   boolean accepts(UnknownHostKey key);
 
+  /// Whether this key replaces the host's recorded keys. That needs the user's confirmation of this
+  /// very fingerprint. Called like [#accepts].
+  default boolean replaces(ChangedHostKey key) {
+    return false;
+  }
+
   /// Receives a nonfatal warning about the SSH configuration or connection. Each warning is
   /// reported once.
   default void onWarning(Message warning) {}
 
-  /// A policy that rejects every unknown key.
+  /// A policy that rejects every unknown or changed key.
   static HostKeyPolicy refuse() {
     return _ -> false;
   }

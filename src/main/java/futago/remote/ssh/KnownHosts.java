@@ -51,6 +51,11 @@ record KnownHosts(List<Path> files, Consumer<Path> onUnsupportedEncoding) {
     private boolean isHostKey() {
       return marker == Marker.HOST;
     }
+
+    /// Whether this is a host key that was recorded for this very port.
+    boolean isOwnKey() {
+      return isHostKey() && !matchedWithoutPort;
+    }
   }
 
   /// Formats a host and port as in `known_hosts`.
@@ -86,7 +91,7 @@ record KnownHosts(List<Path> files, Consumer<Path> onUnsupportedEncoding) {
       }
     }
     // Host keys for this exact port override those recorded without a port.
-    if (found.stream().anyMatch(record -> record.isHostKey() && !record.matchedWithoutPort())) {
+    if (found.stream().anyMatch(Entry::isOwnKey)) {
       found.removeIf(record -> record.isHostKey() && record.matchedWithoutPort());
     }
     return found;
@@ -116,6 +121,29 @@ record KnownHosts(List<Path> files, Consumer<Path> onUnsupportedEncoding) {
     } catch (GeneralSecurityException | RuntimeException notARecord) {
       return false;
     }
+  }
+
+  /// Removes a host's keys from a file, after copying it. A line that also serves other hosts stays,
+  /// and gets a negated pattern for this one.
+  ///
+  /// @return the copy
+  static Path remove(Path file, String host, int port) throws IOException {
+    Path real = file.toRealPath();
+    Path copy = Files.createTempFile(real.getParent(), real.getFileName() + ".", ".old");
+    Files.write(copy, SshTextFile.bytes(real, MAX_BYTES));
+    var lines = new ArrayList<>(SshTextFile.read(real, MAX_BYTES).lines());
+    String name = nameOf(host.toLowerCase(Locale.ROOT), port);
+    for (Entry entry : new KnownHosts(List.of(real)).of(host, port).reversed()) {
+      if (entry.isOwnKey()) {
+        String[] words = lines.remove(entry.line() - 1).strip().split("[ \t]+", 2);
+        if (!words[0].startsWith(HASHED) && !words[0].equalsIgnoreCase(name)) {
+          lines.add(entry.line() - 1, words[0] + ",!" + name + " " + words[1]);
+        }
+      }
+    }
+    String text = String.join("\n", lines).stripTrailing();
+    Files.writeString(real, text.isEmpty() ? "" : text + "\n");
+    return copy;
   }
 
   /// Appends a key to the first file. A missing file is created with owner-only permissions.

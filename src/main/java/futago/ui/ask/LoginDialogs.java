@@ -1,5 +1,6 @@
 package futago.ui.ask;
 
+import futago.remote.ssh.ChangedHostKey;
 import futago.command.Secret;
 import futago.remote.ssh.Credentials;
 import futago.remote.ssh.HostKeyPolicy;
@@ -87,6 +88,18 @@ public final class LoginDialogs implements Credentials, HostKeyPolicy {
                     key.fingerprint()),
                 "ui.login.host-key.trust",
                 false,
+                answer));
+  }
+
+  @Override
+  public boolean replaces(ChangedHostKey key) {
+    return wait(
+        answer ->
+            dialogs.askTyped(
+                "hostkey.title",
+                Widgets.wrappingLabel(language.format(key.warning()), "#changed-key", "dialog-text"),
+                language.format(key.question()),
+                key::isConfirmedBy,
                 answer));
   }
 

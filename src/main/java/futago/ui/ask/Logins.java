@@ -47,7 +47,7 @@ public final class Logins {
     this.dialogs = dialogs;
   }
 
-  /// Connects, prompting for passwords and unknown host keys.
+  /// Connects, prompting for passwords and for unknown or changed host keys.
   public RemoteNode connect(NodeSpec node) throws RemoteException {
     return connect(node, 0);
   }

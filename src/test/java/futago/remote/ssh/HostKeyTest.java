@@ -101,7 +101,7 @@ class HostKeyTest {
   }
 
   @Test
-  void refusesAChangedKeyWhateverThePolicy() throws Exception {
+  void acceptingUnknownKeysDoesNotAcceptAChangedOne() throws Exception {
     try (TestServer server = server(ED25519)) {
       client.knowing(server, OTHER).policy(_ -> true);
       String before = Files.readString(client.knownHosts());
@@ -119,6 +119,29 @@ class HostKeyTest {
           .isEqualTo(
               "ssh-keygen -f %s -R '[127.0.0.1]:%d'".formatted(client.knownHosts(), server.port()));
       assertThat(Files.readString(client.knownHosts())).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void replacesAChangedKeyThatTheUserConfirms() throws Exception {
+    try (TestServer server = server(ED25519)) {
+      client.knowing(server, OTHER);
+      client.policy(
+          new HostKeyPolicy() {
+            @Override
+            public boolean accepts(UnknownHostKey key) {
+              return false;
+            }
+
+            @Override
+            public boolean replaces(ChangedHostKey key) {
+              return key.isConfirmedBy(TestKeys.published(ED25519).fingerprint());
+            }
+          });
+      client.connect(server).close();
+      client.policy(HostKeyPolicy.refuse()).connect(server).close();
+      assertThat(Files.readString(client.knownHosts()))
+          .doesNotContain(TestKeys.published(OTHER).base64());
     }
   }
 
