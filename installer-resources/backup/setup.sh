@@ -27,6 +27,25 @@ root_meet() {
   echo "$keys" >>"$settings/known_hosts" && chmod 0644 "$settings/known_hosts"
 }
 
+# The markers lead to backups that are gone. Without Pacemaker, a node has none.
+root_lost() {
+  local backups name
+  backups=$("$self" pgbackrest repo-ls "backup/$stanza" 2>&1) || fail "$(gist "$backups")"
+  [[ $backups != *[0-9]F* ]] || return 0
+  for name in marker row damaged delegated; do tell "$name" none 2>/dev/null; done
+  rm -f "$DELEGATED"
+  HOME=$own setpriv --reuid postgres --regid postgres --init-groups "$self" lost
+}
+
+# Clears what this node knows about the backups of a repository that is now empty.
+do_lost() {
+  local count
+  rm -f "$proof" || exit
+  is_here && [ -s "$notes/list" ] || return 0
+  count=$(grep -c '^backup ' "$notes/list") && result lost "$count"
+  rm -f "$notes"/{made,holes,gap-*,list}
+}
+
 root_notes() { need_database && install -d -o postgres -g postgres -m 0700 "$notes"; }
 
 # pgBackRest itself refuses a repository that has another database's backups. A node that lacks this program, such as

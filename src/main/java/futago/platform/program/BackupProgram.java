@@ -34,6 +34,7 @@ public final class BackupProgram {
       Set.of(
           "made",
           "holes",
+          "lost",
           "proven",
           "drill-delegated",
           "behavior-changed",

@@ -1,5 +1,6 @@
 package futago.stage.backup;
 
+import java.util.Optional;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.Map;
 /// @param recoverTo the recovery target for a database that is in the repository but not on the
 ///   nodes
 /// @param awaitsAccount whether the nodes' login could not be tested, because the plan has yet to
-///   create it on the witness
+///   create it on the witness, or to give the nodes its host keys
 public record BackupInput(
     BackupSecrets secrets,
     Map<String, BackupSecrets> storedSecrets,
@@ -42,6 +43,13 @@ public record BackupInput(
   /// Returns a copy with a different recovery target.
   public BackupInput withTarget(RestorePoint point) {
     return new BackupInput(secrets, storedSecrets, repositoryCheck, point, awaitsAccount);
+  }
+
+  /// Warns if the nodes have the key of earlier backups, but the witness has come back empty.
+  public Optional<Message> lossWarning() {
+    return Optional.of(Message.of("backups.lost"))
+        .filter(_ -> awaitsAccount && repositoryCheck instanceof RepositoryCheck.Empty)
+        .filter(_ -> storedSecrets.values().stream().anyMatch(stored -> !stored.key().isEmpty()));
   }
 
   /// Whether the repository is empty and nobody has chosen its encryption key yet.

@@ -1,5 +1,6 @@
 package futago.stage.backup;
 
+import futago.spec.WitnessRepository;
 import futago.command.Action;
 import futago.command.Probe;
 import futago.command.Run;
@@ -198,16 +199,17 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
                 .withInput(backupInput.secrets().input()));
   }
 
+  /// Trusts the first answer of a server that Futago does not log in to.
   StepBuilder hostKey() {
     BackupRepository place = backup().repository();
-    String name = place.port() == 22 ? place.host() : "[" + place.host() + "]:" + place.port();
+    String name = WitnessHostKeys.nameOf(place);
     Probe known =
         Probe.yesOrNo(
             "backup-host",
             "[ -e %1$s/known_hosts ] || exit 1; ssh-keygen -F %2$s -f %1$s/known_hosts >/dev/null"
                 .formatted(BackupProgram.SETTINGS, Shell.quote(name)));
     return BackupOutput.step("backup.host-key")
-        .plannedIf(place.kind().usesSsh())
+        .plannedIf(place.kind().usesSsh() && !WitnessRepository.isUsedBy(input.spec()))
         .probing(known)
         .missingIf(context -> !context.yes(known), "backups.missing.not-yet")
         .runs(BackupProgram.call("meet", place.host(), Integer.toString(place.port())));

@@ -1,5 +1,6 @@
 package futago.stage.backup;
 
+import java.util.stream.Stream;
 import futago.command.Action;
 import futago.command.FileScripts;
 import futago.command.OnlyIf;
@@ -33,8 +34,11 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
 
   public List<Step> inOrder() {
     var tools = new BackupSetupSteps(input, backupInput);
+    var hostKeys = new WitnessHostKeys(input.spec());
     return StepBuilder.inOrder(
         new WitnessAccount(input.spec(), backupInput.secrets()).step(input.platform()),
+        hostKeys.export(),
+        hostKeys.record(),
         tools.repository(),
         tools.pgbackrest(),
         tools.program(),
@@ -42,6 +46,7 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
         tools.secrets(),
         tools.hostKey(),
         recover(),
+        clearLost(),
         archive(),
         restart(),
         first(),
@@ -73,6 +78,20 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
         .rule(_ -> Optional.of(new StepState.Conflict(found, recoveryToken(input.spec()))));
   }
 
+  /// Clears the nodes' records before the repository is initialized, so that a run that is
+  /// interrupted later still takes and verifies a new backup.
+  private StepBuilder clearLost() {
+    return BackupOutput.step("backup.lost")
+        .plannedIf(input.backedUp() && backupInput.repositoryCheck() instanceof RepositoryCheck.Empty)
+        .probing(BackupProbes.STATE)
+        .missingIf(
+            context ->
+                Stream.of("backup", "proven", "unproven")
+                    .anyMatch(kind -> BackupProbes.hasStateLine(context, kind)),
+            "backups.missing.lost")
+        .runs(BackupProgram.call("lost"));
+  }
+
   private StepBuilder archive() {
     return withDatabase("backup.archive", BackupProgram.call("notes"), BackupProgram.call("begin"))
         .doneWhen(this::staysReadOnly)
@@ -96,11 +115,16 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
             "backups.restart");
   }
 
+  /// Also catches up when the nodes get their access to the witness back. A backup first archives
+  /// the waiting WAL.
   private StepBuilder first() {
     return withDatabase("backup.first", BackupProgram.call("backup"))
         .doneWhen(this::staysReadOnly)
         .missingIf(
-            context -> !BackupProbes.hasStateLine(context, "made"), "backups.missing.not-yet");
+            context -> !BackupProbes.hasStateLine(context, "made"), "backups.missing.not-yet")
+        .missingIf(
+            context -> backupInput.awaitsAccount() && BackupProbes.hasStateLine(context, "trouble"),
+            "backups.missing.not-yet");
   }
 
   /// Gives the first test restore on a new standby its recovery target. Only the node that took the

@@ -1,5 +1,8 @@
 package futago.stage.backup;
 
+import java.util.HashMap;
+import futago.spec.NodeSpec;
+import futago.command.UnansweredProbeException;
 import futago.command.Action;
 import futago.command.Facts;
 import futago.command.Probe;
@@ -60,15 +63,24 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
                 Shell.quote(authorizedKey())));
   }
 
-  /// Whether the witness has said that the account is still to be set up.
+  /// Whether the hosts have said that the nodes cannot log in yet, because the account is missing
+  /// or they lack the current host keys.
   public boolean isPending(Map<String, RemoteNode> hosts) throws InterruptedException {
     if (!WitnessRepository.isUsedBy(spec) || !hosts.containsKey(WitnessSpec.NAME)) {
       return false;
     }
     try {
       Facts facts = ProbeRunner.runOrFail(List.of(isReady()), hosts.get(WitnessSpec.NAME));
-      return facts.isAnswered(isReady()) && !facts.yes(isReady());
-    } catch (RemoteException unreachable) {
+      if (!facts.yes(isReady())) {
+        return true;
+      }
+      var keys = new WitnessHostKeys(spec);
+      var all = new HashMap<String, Facts>();
+      for (NodeSpec host : spec.hosts()) {
+        all.put(host.name(), ProbeRunner.runOrFail(List.of(keys.keysOn(host)), hosts.get(host.name())));
+      }
+      return !keys.areRecorded(all);
+    } catch (RemoteException | UnansweredProbeException unknown) {
       // The nodes might still reach it, and their test says why if they do not.
       return false;
     }

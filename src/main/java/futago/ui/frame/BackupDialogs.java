@@ -91,7 +91,9 @@ final class BackupDialogs implements BackupAccess.UserPrompt {
   /// Shows a warning of the build plan: backups are postponed, or they require a restart.
   void warn(BackupInput input, Message warning) {
     boolean postponed = input.repositoryCheck() instanceof RepositoryCheck.Failed;
-    dialogs.warn(postponed ? "ui.backup.postponed.title" : "ui.backup.restart.title", warning);
+    String title = postponed ? "ui.backup.postponed.title" : "ui.backup.restart.title";
+    boolean lost = input.lossWarning().equals(Optional.of(warning));
+    dialogs.warn(lost ? "backups.lost.title" : title, warning);
   }
 
   @Override
