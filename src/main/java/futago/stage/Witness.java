@@ -30,6 +30,13 @@ public final class Witness {
   /// The server's certificate database, at the location that its own tool uses.
   public static final String CERTIFICATES = "/etc/corosync/qnetd/nssdb";
 
+  /// The CA certificate, with which a node verifies the witness.
+  public static final String AUTHORITY = CERTIFICATES + "/qnetd-cacert.crt";
+
+  /// Whether the witness runs systemd, which a container or a NAS often does not.
+  public static final Probe HAS_SYSTEMD =
+      Probe.yesOrNo("witness-systemd", "command -v systemctl >/dev/null && [ \"$(systemctl is-system-running)\" != offline ] || exit 1");
+
   private Witness() {}
 
   /// Returns the packages that the nodes need to use the witness.
@@ -39,7 +46,8 @@ public final class Witness {
 
   /// Returns a probe for whether the server is running and enabled. It runs on the witness.
   public static Probe runs() {
-    return Probe.yesOrNo("witness-runs", isRunningAndEnabled(SERVER));
+    return Probe.yesOrNo(
+        "witness-runs", HAS_SYSTEMD.script() + "\n" + isRunningAndEnabled(SERVER));
   }
 
   /// Returns a shell fragment that succeeds if a service is running and enabled. It can call
@@ -72,13 +80,18 @@ public final class Witness {
   /// Returns a script that tests the connection from a node to the witness. It prints an error if
   /// the port is blocked, and nothing otherwise.
   public static String connectionTest(String address) {
+    return connectionTest(address, "");
+  }
+
+  /// @param exchange Bash code that begins with a separator, and has the connection as descriptor 3
+  static String connectionTest(String address, String exchange) {
     return """
     for patience in 5 20; do
-      timeout $patience bash -c 'exec 3<>"/dev/tcp/$0/$1"' %1$s %2$d 2>/dev/null && exit 0
+      timeout $patience bash -c 'exec 3<>"/dev/tcp/$0/$1"%3$s' %1$s %2$d 2>/dev/null && exit 0
     done
     echo "the port is blocked on the way: %2$d/tcp of %1$s"
     exit 1\
     """
-        .formatted(Shell.quote(address), PORT);
+        .formatted(Shell.quote(address), PORT, exchange);
   }
 }

@@ -56,7 +56,9 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
     List<Change> changes = site.changes();
     RepositoryCheck repository = secrets.backups().repositoryCheck();
     if (!(repository instanceof RepositoryCheck.Failed failed)) {
-      Proposal.Ready ready = ready(plan, changes);
+      Proposal.Ready plain = ready(plan, changes);
+      Proposal.Ready ready =
+          secrets.backups().lossWarning().filter(_ -> setsUpBackups).map(plain::warning).orElse(plain);
       return setsUpBackups && changes.stream().anyMatch(Parameters::enablesArchiving)
           ? ready.warning(Message.of("backups.restart"))
           : ready;

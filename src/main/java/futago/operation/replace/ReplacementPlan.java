@@ -35,6 +35,7 @@ final class ReplacementPlan {
   /// The new node can take over as soon as it joins, and must be able to archive WAL by then.
   private static final List<String> BACKUP_INSTALLATION =
       List.of(
+          "backup.witness-key",
           "backup.place",
           "backup.pgbackrest",
           "backup.program",

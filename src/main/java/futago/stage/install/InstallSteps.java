@@ -69,7 +69,7 @@ public final class InstallSteps {
         drbdModule(),
         packages.install("install.system", input.platform().systemPackages()),
         fenceAgents(),
-        witness(),
+        new WitnessServer(input).step(),
         new DebianClusters(postgresql.port()).step().plannedIf(isDebian),
         stopWhatPackagesStarted());
   }
@@ -178,37 +178,6 @@ public final class InstallSteps {
     return Probe.yesOrNo(
         "fence-agent",
         "command -v %s >/dev/null || exit 1".formatted(Shell.quote(peerAgent(node))));
-  }
-
-  /// Installs corosync-qnetd on the witness, without Corosync or Pacemaker. Does nothing if it is
-  /// already running, even for another cluster.
-  private StepBuilder witness() {
-    String program = input.platform().packages().program();
-    // The witness must have the same package manager, because the nodes' commands are used on it.
-    Probe isRelated =
-        Probe.yesOrNo("witness-packages", "command -v %s >/dev/null || exit 1".formatted(program));
-    var actions =
-        new ArrayList<>(input.platform().repositories().map(ElSources::enable).orElseGet(List::of));
-    actions.addAll(input.platform().packages().refresh());
-    actions.addAll(input.platform().packages().install(List.of(Witness.SERVER)));
-    // Debian's package creates the certificate authority; without one, the server exits
-    // immediately.
-    actions.add(
-        Run.script(
-            "[ -e %s/cert9.db ] || corosync-qnetd-certutil -i".formatted(Witness.CERTIFICATES)));
-    actions.add(Run.asRoot("systemctl", "enable", "--now", Witness.SERVER));
-    return StepBuilder.of("install.witness")
-        .plannedIf(input.setsUpWitness())
-        .on(Target.WITNESS)
-        .probing(
-            host ->
-                input.spec().nodes().contains(host)
-                    ? List.of()
-                    : List.of(Witness.runs(), isRelated))
-        .doneWhen(context -> context.yes(Witness.runs()))
-        .missingIf(context -> context.yes(isRelated), "stage.missing.packages", Witness.SERVER)
-        .orRefused("stage.conflict.witness-system", Witness.SERVER, program)
-        .runs(actions);
   }
 
   /// Stops the services that the packages started or enabled. Corosync has a single-host

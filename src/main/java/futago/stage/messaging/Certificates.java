@@ -32,15 +32,12 @@ final class Certificates {
 
   private static final String REQUEST = OF_NODE + "/qdevice-net-node.crq";
 
-  /// The witness's CA certificate, with which a node verifies the witness.
-  private static final String AUTHORITY = Witness.CERTIFICATES + "/qnetd-cacert.crt";
-
   private static final Probe AUTHORITY_NOW =
       Probe.yesOrNo(
           "witness-authority",
           SharedKey.DIGEST,
           "",
-          "[ -e %1$s ] || exit 1; sha256sum < %1$s || exit 2".formatted(AUTHORITY));
+          "[ -e %1$s ] || exit 1; sha256sum < %1$s || exit 2".formatted(Witness.AUTHORITY));
 
   private final PlanInput input;
   private final String cluster;
@@ -51,9 +48,7 @@ final class Certificates {
   Certificates(PlanInput input) {
     this.input = input;
     this.cluster = input.spec().name();
-    // The node's copy of the CA certificate, which exists only once the node's certificate is
-    // installed.
-    this.accepted = Witness.stateDirectory(input.spec()) + "/authority.crt";
+    this.accepted = acceptedAuthority(input);
     this.signed = Witness.CERTIFICATES + "/cluster-" + cluster + ".crt";
     this.accepts =
         Probe.yesOrNo(
@@ -62,6 +57,12 @@ final class Certificates {
             "",
             "[ -e %1$s/cert9.db ] && [ -e %2$s ] || exit 1; sha256sum < %2$s || exit 2"
                 .formatted(OF_NODE, Shell.quote(accepted)));
+  }
+
+  /// Returns the path of a node's copy of the CA certificate, which exists only once the node's
+  /// certificate is installed.
+  static String acceptedAuthority(PlanInput input) {
+    return Witness.stateDirectory(input.spec()) + "/authority.crt";
   }
 
   /// Returns the probe for a CA digest: the current CA on the witness, or the accepted CA on a
@@ -109,7 +110,7 @@ final class Certificates {
     return onNodes("messaging.witness-request")
         .runs(
             Run.script(script, OF_NODE, accepted, cluster, REQUEST)
-                .withInput(new Content.HostFile(WitnessSpec.NAME, AUTHORITY))
+                .withInput(new Content.HostFile(WitnessSpec.NAME, Witness.AUTHORITY))
                 .withBrief(
                     Message.of("stage.brief.request"),
                     "corosync-qdevice-net-certutil -i -c qnetd-cacert.crt",
@@ -214,6 +215,7 @@ final class Certificates {
         .runs(
             node ->
                 List.of(
+                    WitnessVote.requireRestart(input),
                     Run.script(script, OF_NODE, accepted)
                         .withInput(new Content.HostFile(WitnessSpec.NAME, signed(node)))
                         .withBrief(

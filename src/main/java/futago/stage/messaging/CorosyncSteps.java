@@ -50,9 +50,13 @@ public final class CorosyncSteps {
   public List<Step> inOrder() {
     var certificates = new Certificates(input);
     var watchdog = new WatchdogSteps(input);
+    var trial = new WitnessTrial(input);
     boolean withWitness = input.spec().witness().isPresent();
     boolean losesWitness = input.witnessed() && !withWitness;
-    return StepBuilder.inOrder(
+    // Without a witness, SBD would reset the survivor of a failure, so it waits for the trial.
+    List<Step> sbd = StepBuilder.inOrder(watchdog.install());
+    List<Step> configuration = StepBuilder.inOrder(
+        trial.begin(),
         certificates.request(),
         certificates.sign(),
         certificates.install(),
@@ -67,10 +71,15 @@ public final class CorosyncSteps {
             "messaging.key",
             "corosync-key",
             WriteFile.secret(
-                KEY, input.secrets().membershipKey(), new FileMode("root:root", "0400"))),
-        watchdog.install(),
-        start(),
-        WitnessVote.join(input).plannedIf(withWitness));
+                KEY, input.secrets().membershipKey(), new FileMode("root:root", "0400"))));
+    List<Step> startup =
+        StepBuilder.inOrder(
+            start(), WitnessVote.join(input).plannedIf(withWitness), trial.accept(), trial.undo());
+    return (trial.addsWitness()
+            ? Stream.of(configuration, startup, sbd)
+            : Stream.of(configuration, sbd, startup))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /// Writes the same corosync.conf to both nodes (corosync.conf(5), slides "Heartbeatの設定").
@@ -123,8 +132,7 @@ public final class CorosyncSteps {
   }
 
   /// Returns the template values for the witness, which votes for the active node during a network
-  /// partition. TLS is off for a witness that Futago does not set up, because it has no
-  /// certificates for the nodes.
+  /// partition.
   ///
   /// The heuristic is repeated, or a node that has taken over would lose the vote to its waking
   /// peer. It also passes while both nodes are members, because every failure is logged. A second
@@ -135,10 +143,16 @@ public final class CorosyncSteps {
             witness ->
                 Map.of(
                     "host", witness.address(),
-                    "tls", witness.host().isPresent() ? "required" : "off",
+                    "tls", tls(input),
                     "device", input.spec().drbd().device(),
                     "mount", input.spec().drbd().mount()))
         .toList();
+  }
+
+  /// TLS is off for a witness that Futago does not set up, because it has no certificates for the
+  /// nodes.
+  static String tls(PlanInput input) {
+    return input.setsUpWitness() ? "required" : "off";
   }
 
   /// Starts and enables Corosync and Pacemaker on both nodes, and waits until each node sees both

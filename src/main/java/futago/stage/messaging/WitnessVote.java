@@ -1,5 +1,7 @@
 package futago.stage.messaging;
 
+import futago.command.Shell;
+import futago.command.Action;
 import futago.command.EditFile;
 import futago.command.FileScripts;
 import futago.command.Probe;
@@ -27,13 +29,52 @@ final class WitnessVote {
   /// tests with Corosync 3.1.7, the nodes stayed quorate throughout.
   static final Probe KNOWN = CommonProbes.ofCorosync("known-witness", "quorum.device.net.", "host");
 
+  /// The line of corosync-quorumtool(8) for a witness that votes.
+  private static final String VOTE = "'^ *0  *1  *Qdevice'";
+
+  private static final Probe VOTES =
+      Probe.yesOrNo(
+          "witness-votes",
+          Services.RUNS
+              + """
+              runs corosync || exit 1
+              seen=$(corosync-quorumtool -s 2>&1)
+              case $seen in *Quorate:*) ;; *'Cannot initialize'*) exit 1 ;; *) echo "$seen" >&2; exit 2 ;; esac
+              echo "$seen" | grep -q %s
+              """
+                  .formatted(VOTE));
+
+  /// A single node has its quorum only through the witness, and would stop the database while
+  /// corosync-qdevice restarts.
+  static final WaitFor BOTH_ARE_MEMBERS =
+      WaitFor.until(
+          Message.of("witness.wait.members"),
+          Run.script(
+              "seen=$(corosync-quorumtool -s 2>&1); echo \"$seen\" | grep '^Nodes:' || echo \"$seen\";"
+                  + " echo \"$seen\" | grep -q '^Nodes: *2$'"),
+          Duration.ofMinutes(1));
+
+  /// Only the service's log says why the witness does not vote.
+  private static final WaitFor HAS_VOTE =
+      WaitFor.until(
+          Message.of("stage.wait.witness-vote"),
+          Run.script(
+              """
+              corosync-quorumtool -s | grep %s && exit 0
+              echo $(journalctl -q -u %s -p warning -n 3 -o cat --since -3min)
+              corosync-quorumtool -s
+              exit 1
+              """
+                  .formatted(VOTE, Witness.CLIENT)),
+          Duration.ofMinutes(2));
+
   private static final String SERVICE = Witness.CLIENT + ".service";
 
   private static final int DEFAULT_HEARTBEAT_MILLIS = 8000;
 
   private WitnessVote() {}
 
-  private static String optionsFile(PlanInput input) {
+  static String optionsFile(PlanInput input) {
     return input.platform().services().settingsOf(Witness.CLIENT);
   }
 
@@ -41,16 +82,24 @@ final class WitnessVote {
     return new ServiceConfigDigest(Witness.CLIENT, List.of(CorosyncSteps.FILE, optionsFile(input)));
   }
 
+  /// The service reads its certificates only at startup.
+  static Action requireRestart(PlanInput input) {
+    return started(input).clear();
+  }
+
   /// After a node has failed, the witness votes only once it has missed that node's heartbeat for
   /// 1.5 intervals. `quorum.device.timeout` would shorten the interval too, but a reloaded Corosync
   /// would then expire the vote faster than the running service renews it.
-  private static EditFile heartbeat(PlanInput input) {
+  static String options(PlanInput input) {
     int millis = input.spec().failover().effectiveWitnessHeartbeat() * 1000;
     String limit = millis > DEFAULT_HEARTBEAT_MILLIS ? "min" : "max";
-    String options = "\"-S net_heartbeat_interval_%s=%d\"".formatted(limit, millis);
+    return "\"-S net_heartbeat_interval_%s=%d\"".formatted(limit, millis);
+  }
+
+  private static EditFile heartbeat(PlanInput input) {
     return new EditFile(
         optionsFile(input),
-        List.of(new EditFile.Setting("COROSYNC_QDEVICE_OPTIONS", "=", options)),
+        List.of(new EditFile.Setting("COROSYNC_QDEVICE_OPTIONS", "=", options(input))),
         true);
   }
 
@@ -71,26 +120,19 @@ final class WitnessVote {
     ServiceConfigDigest started = started(input);
     Probe runs = Probe.yesOrNo("qdevice-runs", Witness.isRunningAndEnabled(Witness.CLIENT));
     return StepBuilder.of("messaging.witness-vote")
-        .probing(started.probe(), runs)
+        .probing(started.probe(), runs, VOTES)
         .missingIf(
             context -> !context.yes(runs) || !started.isCurrent(context.facts()),
             "stage.missing.service-off",
             Witness.CLIENT)
+        .missingIf(context -> !context.yes(VOTES), "witness.missing.vote")
         .runs(
+            BOTH_ARE_MEMBERS,
             heartbeat(input),
             services.enable(SERVICE),
             services.restart(SERVICE),
             started.recordDigest())
-        .waitsFor(
-            _ ->
-                List.of(
-                    WaitFor.until(
-                        Message.of("stage.wait.witness-vote"),
-                        Run.script(
-                            "seen=$(corosync-quorumtool -s 2>&1); echo \"$seen\"; echo \"$seen\" |"
-                                + " grep -q '^ *0  *1  *Qdevice'"),
-                        Duration.ofMinutes(2)),
-                    input.platform().shell().waitUntilIdle()));
+        .waitsFor(_ -> List.of(HAS_VOTE, input.platform().shell().waitUntilIdle()));
   }
 
   /// Gives the active node its head start in a fence race before the witness goes away.
@@ -122,9 +164,10 @@ final class WitnessVote {
   static StepBuilder leave(PlanInput input, String stage) {
     return StepBuilder.removal(
             stage + ".witness-leave",
-            "[ -d %s ] && exit 0\n%s"
+            "[ -d %s ] || [ -d %s ] && exit 0\n%s"
                 .formatted(
                     Certificates.OF_NODE,
+                    Shell.quote(Witness.stateDirectory(input.spec())),
                     input.platform().services().isActiveOrEnabled(Witness.CLIENT)))
         .runs(
             input.platform().services().disableNow(SERVICE),

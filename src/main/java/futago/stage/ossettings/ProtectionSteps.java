@@ -1,5 +1,6 @@
 package futago.stage.ossettings;
 
+import futago.stage.WitnessGreeting;
 import futago.command.Action;
 import futago.command.Content;
 import futago.command.Facts;
@@ -186,12 +187,12 @@ record ProtectionSteps(PlanInput input) {
     return input.platform().firewall().isOpen(Witness.opening(input.spec()));
   }
 
-  /// Checks that both nodes can reach the witness. A witness that this run sets up is not expected
+  /// Checks that both nodes can reach and use the witness. A witness that this run sets up is not expected
   /// to respond beforehand.
   StepBuilder witness() {
     String address = input.spec().witness().map(WitnessSpec::address).orElse("");
     String script = Witness.connectionTest(address);
-    Probe isReached = Probe.yesOrNo("witness-reached", "", "the port is blocked .*", script);
+    Probe isReached = WitnessGreeting.probe(address);
     return StepBuilder.of("ossettings.witness")
         .plannedIf(input.spec().witness().isPresent())
         .probingWitness(input.setsUpWitness())
@@ -200,7 +201,11 @@ record ProtectionSteps(PlanInput input) {
                 host.name().equals(WitnessSpec.NAME)
                     ? List.of(Witness.runs(), isOpenOnWitness())
                     : List.of(isReached))
-        .doneWhen(context -> context.yes(isReached))
+        .rule(
+            context ->
+                context.yes(isReached)
+                    ? judge(WitnessGreeting.of(context.text(isReached)), address, context)
+                    : Optional.empty())
         .missingIf(
             context -> input.setsUpWitness() && !shouldAnswer(context), "stage.missing.witness")
         .orRefused("stage.conflict.witness-silent", address, Witness.PORT)
@@ -212,6 +217,22 @@ record ProtectionSteps(PlanInput input) {
                         Message.of("stage.brief.witness-port"),
                         "bash -c '</dev/tcp/%s/%d'".formatted(address, Witness.PORT)),
                 Duration.ofMinutes(1)));
+  }
+
+  /// The nodes use TLS only with a witness that Futago sets up. A silent witness that is already in
+  /// use might be full with this cluster's own connections, so its vote decides later.
+  private Optional<StepState> judge(
+      WitnessGreeting greeting, String address, CheckContext context) {
+    Optional<StepState> usable = Optional.of(StepState.satisfied());
+    return switch (greeting) {
+      case TLS_OPTIONAL -> usable;
+      case TLS_OFF -> input.setsUpWitness() ? context.refused("witness.tls-off", address) : usable;
+      case TLS_REQUIRED ->
+          input.setsUpWitness() ? usable : context.refused("witness.tls-required", address);
+      case SILENT ->
+          input.witnessed() ? usable : context.refused("witness.silent", address, Witness.PORT);
+      case FOREIGN -> context.refused("witness.foreign", address, Witness.PORT);
+    };
   }
 
   private boolean shouldAnswer(CheckContext context) {

@@ -230,7 +230,7 @@ public final class RunModel {
     pane(begun.node()).ifPresent(pane -> pane.setActivity(Kind.CHECKING, begun.at()));
     if (phase.get() != Phase.LOOKING) {
       set(begun.step(), StepStatus.CHECKING);
-      currentStep = Optional.of(begun.step());
+      currentStep = Optional.of(begun.step()).filter(latest::containsKey).or(() -> currentStep);
     } else if (checkedSteps.add(begun.step())) {
       set(begun.step(), StepStatus.CHECKING);
     }

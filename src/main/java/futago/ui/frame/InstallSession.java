@@ -1,5 +1,8 @@
 package futago.ui.frame;
 
+import futago.engine.Plan;
+import futago.engine.Stage;
+import java.util.List;
 import futago.engine.RunOutcome;
 import futago.text.Message;
 import futago.ui.build.FormOpener;
@@ -32,10 +35,11 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
       Optional<FormOpener> form,
       Runnable saveBundle,
       Consumer<RunModel> onComplete) {
-    var run = new RunModel(opened.plan());
+    Plan shown = withoutCleanup(opened.plan());
+    var run = new RunModel(shown);
     var control =
         new RunControl(run, runs, shared.fxExecutor(), language.texts()::has, opened.secrets());
-    var work = new WorkModel(opened.plan(), language, run, control);
+    var work = new WorkModel(shown, language, run, control);
     Frame frame = shared.frame();
     var slides =
         new WorkView(
@@ -59,6 +63,15 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
         .addListener(
             (_, _, phase) -> time.watched(phase == RunModel.Phase.IDLE && run.next().isEmpty()));
     return new InstallSession(opened, work, slides);
+  }
+
+  /// A step that runs only after a failure is no part of the progress, and cannot be selected.
+  private static Plan withoutCleanup(Plan plan) {
+    List<Stage> stages =
+        plan.stages().stream()
+            .map(stage -> new Stage(stage.name(), stage.steps().stream().filter(step -> !step.runsAfterFailure()).toList()))
+            .toList();
+    return new Plan(plan.spec(), plan.act(), stages, plan.nodes());
   }
 
   /// Whether steps are running. A dry run does not count.

@@ -44,16 +44,17 @@ final class Certificates {
     return tool.program();
   }
 
-  /// Whether a node trusts the witness's CA and has a certificate that the CA signed for this
-  /// cluster name.
-  static boolean fit(Machine node, Machine witness, String cluster) {
-    Optional<String> authority = witness.files().text(AUTHORITY);
-    return authority.isPresent()
-        && node.files().text(KNOWN).equals(authority)
-        && node.files()
-            .text(OWN)
-            .filter(own -> own.equals(certificate(authority.get(), request(cluster))))
-            .isPresent();
+  /// The CA that a node trusts, and its own certificate.
+  record Loaded(String authority, String own) {
+    /// Whether the CA is the witness's, and has signed the certificate for this cluster name.
+    boolean fit(Machine witness, String cluster) {
+      return witness.files().text(AUTHORITY).equals(Optional.of(authority))
+          && own.equals(certificate(authority, request(cluster)));
+    }
+  }
+
+  static Loaded load(Machine node) {
+    return new Loaded(node.files().text(KNOWN).orElse(""), node.files().text(OWN).orElse(""));
   }
 
   private static String request(String cluster) {
@@ -69,7 +70,7 @@ final class Certificates {
   }
 
   private static int sign(Call call) throws IOException {
-    Options options = Options.of(call, "isc:n:");
+    Options options = Options.of(call, "iGsc:n:");
     if (options.has('i')) {
       found(call.machine());
       return 0;

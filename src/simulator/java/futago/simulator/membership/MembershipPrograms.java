@@ -72,6 +72,10 @@ public final class MembershipPrograms {
     var qdevice = new Qdevice(machine, corosync);
     corosync.countOn(qdevice);
     Certificates.installOnNode(machine);
+    // The service's log is not modeled, so it is always empty.
+    machine.install(
+        "journalctl",
+        call -> call.arguments().contains("corosync-qdevice") ? 0 : Machine.notModelled(call));
     machine.part(MachineServices.class).define("corosync-qdevice", qdevice, false);
   }
 }

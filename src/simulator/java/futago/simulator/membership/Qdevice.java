@@ -14,6 +14,9 @@ final class Qdevice implements Service {
   private final Corosync corosync;
   private volatile boolean running;
 
+  /// The service reads its certificates only at startup.
+  private volatile Certificates.Loaded certificates = new Certificates.Loaded("", "");
+
   Qdevice(Machine machine, Corosync corosync) {
     this.machine = machine;
     this.corosync = corosync;
@@ -24,6 +27,9 @@ final class Qdevice implements Service {
     if (!corosync.isRunning() || corosync.configuration().witness().isEmpty()) {
       call.err().println("Can't read quorum.device.model cmap key.");
       return 1;
+    }
+    if (!running) {
+      certificates = Certificates.load(machine);
     }
     running = true;
     return 0;
@@ -63,7 +69,7 @@ final class Qdevice implements Service {
         .filter(
             witness ->
                 !configuration.witnessIsEncrypted()
-                    || Certificates.fit(machine, witness, configuration.name()))
+                    || certificates.fit(witness, configuration.name()))
         .isPresent();
   }
 }

@@ -57,8 +57,7 @@ final class Redirections {
         throw new NoSuchFileException(path);
       }
       if (environment.dialect == Dialect.BASH && path.startsWith(Connecting.PLACE)) {
-        new Connecting(environment.machine).to(path);
-        return OpenFiles.nothing();
+        return new Connecting(environment.machine).to(path);
       }
       return new FileOpener(
               environment.machine, environment.user, environment.umask, environment.descriptors)

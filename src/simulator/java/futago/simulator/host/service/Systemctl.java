@@ -23,6 +23,9 @@ record Systemctl(ServiceTable table, Request request) {
     String verb = request.word(0);
     List<String> names =
         request.words().stream().skip(1).map(name -> name.replaceFirst("\\.service$", "")).toList();
+    if (verb.equals("is-system-running")) {
+      return request.say("running");
+    }
     if (names.isEmpty()) {
       return verb.equals("daemon-reload") ? 0 : request.refuse();
     }

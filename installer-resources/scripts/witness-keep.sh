@@ -1,0 +1,15 @@
+# shellcheck shell=sh
+# Copies a node's quorum settings, for witness-undo.sh.
+# Arguments: the directory of the copy, corosync.conf, the options of corosync-qdevice, its certificate database,
+# and the CA certificate that it has accepted.
+set -eu
+umask 077
+
+rm -rf "$1.new"
+mkdir -p "$1.new"
+sed -n '/^quorum {/,/^}/p' "$2" >"$1.new/quorum"
+for file in "$3" "$4" "$5"; do
+  [ ! -e "$file" ] || cp -pR "$file" "$1.new/${file##*/}"
+done
+sync
+mv "$1.new" "$1"
