@@ -81,9 +81,12 @@ class WizardLabTest {
     assertThat(machines.outputOf("witness", "id futago-backup")).contains("no such user");
 
     Instant start = Instant.now();
-    window.build(LabCluster.PASSWORD);
+    LAB.cluster().runOnBothOrFail("systemd-run --unit lab-busy sh -c 'while :; do :; done'");
+    String closingPage = window.build(LabCluster.PASSWORD);
+    LAB.cluster().runOnBothOrFail("systemctl is-active lab-busy && systemctl stop lab-busy");
     LabCluster.log("built after " + LabCluster.since(start));
 
+    assertThat(closingPage).contains("The cluster was built and verified");
     assertThat(window.typedValues()).isEqualTo(6);
     assertThat(mailbox()).contains("To: owner@office.test", "alice", "bob");
     assertThat(machines.run("alice", "corosync-quorumtool -s")).containsPattern("Total votes: +3");
@@ -136,6 +139,21 @@ class WizardLabTest {
 
   @Test
   @Order(4)
+  void reinstalledThirdMachine() throws Exception {
+    window.awaitAllIsWell();
+
+    new ReinstalledWitness(LAB.lab(), machines, client, NODES)
+        .run(
+            fingerprint -> {
+              machines.runScript("witness", "mail-server.sh");
+              return window.applyAgain(fingerprint);
+            });
+
+    window.awaitAllIsWell();
+  }
+
+  @Test
+  @Order(5)
   void importFromTheOldServer() throws Exception {
     String oldServer = LAB.lab().addOldServer();
     window.awaitAllIsWell();
@@ -153,7 +171,7 @@ class WizardLabTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void update() throws Exception {
     LabMachines.inParallel(
         NODES, node -> machines.runScript(node, "offer-updates.sh", "1", "true", "corosync"));
@@ -171,7 +189,7 @@ class WizardLabTest {
   /// The cluster's own address and disks look like conflicts. With its key gone from the third
   /// machine, the repository looks as it does to new hosts after a disaster.
   @Test
-  @Order(6)
+  @Order(7)
   void theSamePagesAcceptTheRunningCluster() throws Exception {
     window.awaitAllIsWell();
     String spec = Files.readString(window.file());

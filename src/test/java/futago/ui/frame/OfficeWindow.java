@@ -24,6 +24,10 @@ import javafx.scene.control.PasswordField;
 public final class OfficeWindow implements AutoCloseable {
   private static final Duration SOON = Duration.ofMinutes(5);
   private static final Duration LONG = Duration.ofMinutes(30);
+  private static final Duration BUILD = Duration.ofMinutes(60);
+
+  /// Long enough for a page to poll the nodes several times.
+  private static final Duration TIME_ON_A_PAGE = Duration.ofSeconds(15);
 
   private final TestWindow window;
   private final Journey journey;
@@ -72,7 +76,9 @@ public final class OfficeWindow implements AutoCloseable {
   }
 
   /// Leaves the review, chooses the application's login, types the encryption key back, and builds.
-  public void build(String password) throws Exception {
+  ///
+  /// @return the closing page
+  public String build(String password) throws Exception {
     window.fire("#wizard-next");
     journey.await(() -> window.has("#dialog-secret"));
     window.on(
@@ -88,7 +94,57 @@ public final class OfficeWindow implements AutoCloseable {
     type("#dialog-typed", window.text("#backup-key"));
     window.fire("#dialog-yes");
     journey.await(window::isReady);
-    journey.build();
+    return runToTheEnd();
+  }
+
+  /// Runs all steps, and looks at the Cluster and Operations pages meanwhile.
+  private String runToTheEnd() throws Exception {
+    window.turnTo(ClusterPage.BUILD);
+    journey.await(() -> window.has("#run-all") && window.isOn("#run-all"));
+    window.fire("#run-all");
+    awaitSlowly(SOON, () -> window.frame().isBusy());
+    Instant deadline = Instant.now().plus(BUILD);
+    List<ClusterPage> pages = List.of(ClusterPage.CLUSTER, ClusterPage.CARE, ClusterPage.BUILD);
+    for (int turn = 0; window.ask(() -> window.frame().isBusy()); turn++) {
+      assertThat(Instant.now()).as(this::screen).isBefore(deadline);
+      window.turnTo(pages.get(turn % pages.size()));
+      window.draw();
+      Thread.sleep(TIME_ON_A_PAGE);
+    }
+    window.turnTo(ClusterPage.BUILD);
+    journey.picture("build");
+    assertThat(window.ask(() -> window.work().run().next())).as(this::screen).isEmpty();
+    window.turnTo(ClusterPage.CLUSTER);
+    journey.await(() -> window.has("#notice-good"));
+    journey.picture("built");
+    return screen();
+  }
+
+  /// Applies the settings again, and confirms the changed host key of a machine.
+  ///
+  /// @return the texts of the dialogs
+  public String applyAgain(String fingerprint) throws Exception {
+    openRow("settings", "#care-apply");
+    window.fire("#care-apply");
+    awaitSlowly(SOON, () -> window.has("#changed-key"));
+    journey.picture("changed-key");
+    assertThat(window.text("#changed-key")).contains(fingerprint);
+    assertThat(window.isOn("#dialog-yes")).isFalse();
+    type("#dialog-typed", fingerprint);
+    window.fire("#dialog-yes");
+    var said = new StringBuilder();
+    awaitSlowly(
+        SOON,
+        () -> {
+          if (window.has("#dialog .primary")) {
+            said.append(window.words("#dialog"));
+            window.fire("#dialog .primary");
+            return false;
+          }
+          return window.has("#run-all") && window.isReady();
+        });
+    runToTheEnd();
+    return said.toString();
   }
 
   /// Opens the cluster from Home unless it is open, and waits until it needs no attention.
