@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Gives corosync-qnetd a certificate authority that it can read, and stops it if it has another one open.
 # Arguments: the certificate database, the exported CA certificate.
-set -eu
+set -e
 umask 022
 
 if [ ! -e "$1/cert9.db" ] || uses_other_database; then

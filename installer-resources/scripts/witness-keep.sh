@@ -2,7 +2,7 @@
 # Copies a node's quorum settings, for witness-undo.sh.
 # Arguments: the directory of the copy, corosync.conf, the options of corosync-qdevice, its certificate database,
 # and the CA certificate that it has accepted.
-set -eu
+set -e
 umask 077
 
 rm -rf "$1.new"

@@ -2,7 +2,7 @@
 # Returns a node to the quorum settings that witness-keep.sh has copied. Other changes to corosync.conf stay.
 # Arguments: the directory of the copy, corosync.conf, the options of corosync-qdevice, its certificate database,
 # and the CA certificate that it has accepted.
-set -eu
+set -e
 umask 022
 
 systemctl disable --now corosync-qdevice

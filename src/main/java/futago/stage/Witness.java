@@ -35,7 +35,9 @@ public final class Witness {
 
   /// Whether the witness runs systemd, which a container or a NAS often does not.
   public static final Probe HAS_SYSTEMD =
-      Probe.yesOrNo("witness-systemd", "command -v systemctl >/dev/null && [ \"$(systemctl is-system-running)\" != offline ] || exit 1");
+      Probe.yesOrNo(
+          "witness-systemd",
+          "command -v systemctl >/dev/null && [ \"$(systemctl is-system-running)\" != offline ] || exit 1");
 
   private Witness() {}
 
@@ -46,8 +48,7 @@ public final class Witness {
 
   /// Returns a probe for whether the server is running and enabled. It runs on the witness.
   public static Probe runs() {
-    return Probe.yesOrNo(
-        "witness-runs", HAS_SYSTEMD.script() + "\n" + isRunningAndEnabled(SERVER));
+    return Probe.yesOrNo("witness-runs", HAS_SYSTEMD.script() + "\n" + isRunningAndEnabled(SERVER));
   }
 
   /// Returns a shell fragment that succeeds if a service is running and enabled. It can call

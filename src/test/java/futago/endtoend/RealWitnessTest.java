@@ -47,6 +47,7 @@ class RealWitnessTest {
   @Test
   void aReinstalledWitnessVotesAfterOneRun() throws Exception {
     assertThat(hosts.apply(NONE)).isEqualTo("done");
+    hosts.alice.sh("setsid stdbuf -oL corosync-quorumtool -m >/var/log/quorum 2>&1 &");
     // The package is installed and stopped, and its certificate database was deleted.
     assertAppliedWithVotes();
     String before = hosts.alice.sh(PROCESSES);
@@ -60,9 +61,9 @@ class RealWitnessTest {
     hosts.witness.sh("rm -r %s; corosync-qnetd-certutil -i".formatted(DATABASE));
     assertAppliedWithVotes();
 
-    assertThat(hosts.alice.sh("cat /var/log/corosync"))
-        .contains("will provide service")
-        .doesNotContain("NOT provide any services");
+    assertThat(hosts.alice.sh("cat /var/log/quorum"))
+        .containsPattern("Quorate: +Yes")
+        .doesNotContainPattern("Quorate: +No");
     loseBob();
   }
 
@@ -76,7 +77,9 @@ class RealWitnessTest {
     hosts.bob.sh("ip route add unreachable 10.77.0.11; systemctl stop corosync-qdevice");
     hosts.witness.sh("ip link set bob up");
 
-    assertThat(hosts.apply(MANAGED)).startsWith("failed").contains("both nodes are cluster members");
+    assertThat(hosts.apply(MANAGED))
+        .startsWith("failed")
+        .contains("both nodes are cluster members");
 
     assertThat(hosts.alice.sh(PROCESSES)).isEqualTo(before);
     assertThat(quorum(hosts.alice)).containsPattern("Quorate: +Yes");

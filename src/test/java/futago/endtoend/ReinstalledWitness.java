@@ -72,8 +72,7 @@ record ReinstalledWitness(
     List<String> made = backupsKnownTo(active);
     assertThat(made).isNotEmpty().doesNotContainAnyElementsOf(lost);
     assertThat(filesOnWitness("backup")).contains(made.getFirst());
-    assertThat(machines.run(active, STATE))
-        .doesNotContain("trouble ");
+    assertThat(machines.run(active, STATE)).doesNotContain("trouble ");
     assertThat(machines.run(standby, STATE)).containsPattern("(?m)^proven \\d+ " + made.getFirst());
     String next = switchWal(active);
     LabCluster.await(

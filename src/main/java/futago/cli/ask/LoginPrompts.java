@@ -1,11 +1,10 @@
 package futago.cli.ask;
 
-import futago.remote.ssh.ChangedHostKey;
-import java.util.List;
 import futago.cli.context.Cli;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.NodeAccess;
 import futago.command.Secret;
+import futago.remote.ssh.ChangedHostKey;
 import futago.remote.ssh.Credentials;
 import futago.remote.ssh.EnvironmentCredentials;
 import futago.remote.ssh.HostKeyPolicy;
@@ -17,6 +16,7 @@ import futago.spec.NodeSpec;
 import futago.text.Message;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

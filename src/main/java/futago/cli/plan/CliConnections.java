@@ -67,7 +67,8 @@ public final class CliConnections {
     return connect(cli, spec, spec.hosts(), acceptHostKeys, _ -> false);
   }
 
-  /// Connects to every host of the spec, and lets the user confirm the new key of a reinstalled one.
+  /// Connects to every host of the spec, and lets the user confirm the new key of a reinstalled
+  /// one.
   public static ClusterContext connectReplacingKeys(Cli cli, ClusterSpec spec, PlanOptions options)
       throws CliFailure, InterruptedException {
     LoginPrompts prompts =

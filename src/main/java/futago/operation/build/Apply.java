@@ -58,7 +58,12 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
     if (!(repository instanceof RepositoryCheck.Failed failed)) {
       Proposal.Ready plain = ready(plan, changes);
       Proposal.Ready ready =
-          secrets.backups().lossWarning().filter(_ -> setsUpBackups).map(plain::warning).orElse(plain);
+          secrets
+              .backups()
+              .lossWarning()
+              .filter(_ -> setsUpBackups)
+              .map(plain::warning)
+              .orElse(plain);
       return setsUpBackups && changes.stream().anyMatch(Parameters::enablesArchiving)
           ? ready.warning(Message.of("backups.restart"))
           : ready;

@@ -123,8 +123,8 @@ record KnownHosts(List<Path> files, Consumer<Path> onUnsupportedEncoding) {
     }
   }
 
-  /// Removes a host's keys from a file, after copying it. A line that also serves other hosts stays,
-  /// and gets a negated pattern for this one.
+  /// Removes a host's keys from a file, after copying it. A line that also serves other hosts
+  /// stays, and gets a negated pattern for this one.
   ///
   /// @return the copy
   static Path remove(Path file, String host, int port) throws IOException {

@@ -1,9 +1,9 @@
 package futago.stage.backup;
 
-import java.util.Optional;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.util.Map;
+import java.util.Optional;
 
 /// The input for the backup steps, in addition to the spec.
 ///

@@ -1,6 +1,5 @@
 package futago.stage.backup;
 
-import futago.spec.WitnessRepository;
 import futago.command.Action;
 import futago.command.Probe;
 import futago.command.Run;
@@ -10,6 +9,7 @@ import futago.platform.Services;
 import futago.platform.program.BackupProgram;
 import futago.spec.BackupRepository;
 import futago.spec.BackupSpec;
+import futago.spec.WitnessRepository;
 import futago.stage.CheckContext;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;

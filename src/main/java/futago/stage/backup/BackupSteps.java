@@ -1,6 +1,5 @@
 package futago.stage.backup;
 
-import java.util.stream.Stream;
 import futago.command.Action;
 import futago.command.FileScripts;
 import futago.command.OnlyIf;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The installation stage that sets up backups. Pacemaker already manages the database at this
 /// point, so each step checks which node is active.
@@ -82,7 +82,8 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
   /// interrupted later still takes and verifies a new backup.
   private StepBuilder clearLost() {
     return BackupOutput.step("backup.lost")
-        .plannedIf(input.backedUp() && backupInput.repositoryCheck() instanceof RepositoryCheck.Empty)
+        .plannedIf(
+            input.backedUp() && backupInput.repositoryCheck() instanceof RepositoryCheck.Empty)
         .probing(BackupProbes.STATE)
         .missingIf(
             context ->

@@ -1,14 +1,12 @@
 package futago.stage.backup;
 
-import java.util.HashMap;
-import futago.spec.NodeSpec;
-import futago.command.UnansweredProbeException;
 import futago.command.Action;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.Template;
+import futago.command.UnansweredProbeException;
 import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.PackageManager;
@@ -20,12 +18,14 @@ import futago.remote.RemoteNode;
 import futago.remote.ssh.SshKeys;
 import futago.spec.BackupRepository;
 import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
 import futago.spec.WitnessRepository;
 import futago.spec.WitnessSpec;
 import futago.stage.CheckContext;
 import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +77,8 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
       var keys = new WitnessHostKeys(spec);
       var all = new HashMap<String, Facts>();
       for (NodeSpec host : spec.hosts()) {
-        all.put(host.name(), ProbeRunner.runOrFail(List.of(keys.keysOn(host)), hosts.get(host.name())));
+        all.put(
+            host.name(), ProbeRunner.runOrFail(List.of(keys.keysOn(host)), hosts.get(host.name())));
       }
       return !keys.areRecorded(all);
     } catch (RemoteException | UnansweredProbeException unknown) {

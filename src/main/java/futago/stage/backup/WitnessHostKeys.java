@@ -83,7 +83,9 @@ record WitnessHostKeys(ClusterSpec spec) {
   StepBuilder export() {
     return step("backup.witness-key")
         .on(Target.WITNESS)
-        .runs(Run.script("mkdir -p \"${1%/*}\" && exec >\"$1\" || exit\n" + OFFERED.script(), exported()));
+        .runs(
+            Run.script(
+                "mkdir -p \"${1%/*}\" && exec >\"$1\" || exit\n" + OFFERED.script(), exported()));
   }
 
   StepBuilder record() {

@@ -49,7 +49,7 @@ record WitnessServer(PlanInput input) {
                 USES_OTHER_DATABASE + CommonProbes.shell("witness-authority", Map.of()),
                 Witness.CERTIFICATES,
                 Witness.AUTHORITY)
-            .withBrief(Message.of("witness.brief.authority"), "corosync-qnetd-certutil -i -G"));
+            .withBrief(Message.of("qnetd.brief.authority"), "corosync-qnetd-certutil -i -G"));
     actions.add(Run.asRoot("systemctl", "enable", "--now", Witness.SERVER));
     return StepBuilder.of("install.witness")
         .plannedIf(input.setsUpWitness())
@@ -63,16 +63,16 @@ record WitnessServer(PlanInput input) {
             context ->
                 context.yes(Witness.HAS_SYSTEMD)
                     ? Optional.empty()
-                    : context.refused("witness.no-systemd"))
+                    : context.refused("qnetd.no-systemd"))
         .doneWhen(context -> context.yes(Witness.runs()) && context.yes(HAS_AUTHORITY))
         .missingIf(
             context -> context.yes(isRelated) && context.yes(Witness.runs()),
-            "witness.missing.authority")
+            "qnetd.missing.authority")
         .missingIf(context -> context.yes(isRelated), "stage.missing.packages", Witness.SERVER)
         .rule(
             context ->
                 context.yes(Witness.runs())
-                    ? context.refused("witness.no-authority", Witness.CERTIFICATES)
+                    ? context.refused("qnetd.no-authority", Witness.CERTIFICATES)
                     : Optional.empty())
         .orRefused("stage.conflict.witness-system", Witness.SERVER, program)
         .runs(actions);

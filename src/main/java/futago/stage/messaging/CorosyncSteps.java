@@ -55,23 +55,24 @@ public final class CorosyncSteps {
     boolean losesWitness = input.witnessed() && !withWitness;
     // Without a witness, SBD would reset the survivor of a failure, so it waits for the trial.
     List<Step> sbd = StepBuilder.inOrder(watchdog.install());
-    List<Step> configuration = StepBuilder.inOrder(
-        trial.begin(),
-        certificates.request(),
-        certificates.sign(),
-        certificates.install(),
-        watchdog.removeLevel(),
-        watchdog.stop(),
-        WitnessVote.restoreFencingDelay(input)
-            .plannedIf(losesWitness && input.spec().hasFenceDevices()),
-        WitnessVote.leave(input, "messaging").plannedIf(losesWitness),
-        configure(),
-        // A separate step, because a new key requires a Corosync restart.
-        SharedKey.step(
-            "messaging.key",
-            "corosync-key",
-            WriteFile.secret(
-                KEY, input.secrets().membershipKey(), new FileMode("root:root", "0400"))));
+    List<Step> configuration =
+        StepBuilder.inOrder(
+            trial.begin(),
+            certificates.request(),
+            certificates.sign(),
+            certificates.install(),
+            watchdog.removeLevel(),
+            watchdog.stop(),
+            WitnessVote.restoreFencingDelay(input)
+                .plannedIf(losesWitness && input.spec().hasFenceDevices()),
+            WitnessVote.leave(input, "messaging").plannedIf(losesWitness),
+            configure(),
+            // A separate step, because a new key requires a Corosync restart.
+            SharedKey.step(
+                "messaging.key",
+                "corosync-key",
+                WriteFile.secret(
+                    KEY, input.secrets().membershipKey(), new FileMode("root:root", "0400"))));
     List<Step> startup =
         StepBuilder.inOrder(
             start(), WitnessVote.join(input).plannedIf(withWitness), trial.accept(), trial.undo());

@@ -68,7 +68,7 @@ record WitnessTrial(PlanInput input) {
     return StepBuilder.of("messaging.witness-keep")
         .plannedIf(applies())
         .probing(changes)
-        .missingIf(context -> context.yes(changes), "witness.missing.kept")
+        .missingIf(context -> context.yes(changes), "qnetd.missing.kept")
         .orDone()
         .runs(script("witness-keep"));
   }

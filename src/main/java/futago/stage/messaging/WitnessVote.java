@@ -1,11 +1,11 @@
 package futago.stage.messaging;
 
-import futago.command.Shell;
 import futago.command.Action;
 import futago.command.EditFile;
 import futago.command.FileScripts;
 import futago.command.Probe;
 import futago.command.Run;
+import futago.command.Shell;
 import futago.command.WaitFor;
 import futago.engine.StepState;
 import futago.engine.Target;
@@ -48,7 +48,7 @@ final class WitnessVote {
   /// corosync-qdevice restarts.
   static final WaitFor BOTH_ARE_MEMBERS =
       WaitFor.until(
-          Message.of("witness.wait.members"),
+          Message.of("qnetd.wait.members"),
           Run.script(
               "seen=$(corosync-quorumtool -s 2>&1); echo \"$seen\" | grep '^Nodes:' || echo \"$seen\";"
                   + " echo \"$seen\" | grep -q '^Nodes: *2$'"),
@@ -125,7 +125,7 @@ final class WitnessVote {
             context -> !context.yes(runs) || !started.isCurrent(context.facts()),
             "stage.missing.service-off",
             Witness.CLIENT)
-        .missingIf(context -> !context.yes(VOTES), "witness.missing.vote")
+        .missingIf(context -> !context.yes(VOTES), "qnetd.missing.vote")
         .runs(
             BOTH_ARE_MEMBERS,
             heartbeat(input),

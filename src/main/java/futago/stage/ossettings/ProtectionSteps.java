@@ -1,6 +1,5 @@
 package futago.stage.ossettings;
 
-import futago.stage.WitnessGreeting;
 import futago.command.Action;
 import futago.command.Content;
 import futago.command.Facts;
@@ -23,6 +22,7 @@ import futago.stage.PlanInput;
 import futago.stage.RenamedOptions;
 import futago.stage.StepBuilder;
 import futago.stage.Witness;
+import futago.stage.WitnessGreeting;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -187,8 +187,8 @@ record ProtectionSteps(PlanInput input) {
     return input.platform().firewall().isOpen(Witness.opening(input.spec()));
   }
 
-  /// Checks that both nodes can reach and use the witness. A witness that this run sets up is not expected
-  /// to respond beforehand.
+  /// Checks that both nodes can reach and use the witness. A witness that this run sets up is not
+  /// expected to respond beforehand.
   StepBuilder witness() {
     String address = input.spec().witness().map(WitnessSpec::address).orElse("");
     String script = Witness.connectionTest(address);
@@ -226,12 +226,12 @@ record ProtectionSteps(PlanInput input) {
     Optional<StepState> usable = Optional.of(StepState.satisfied());
     return switch (greeting) {
       case TLS_OPTIONAL -> usable;
-      case TLS_OFF -> input.setsUpWitness() ? context.refused("witness.tls-off", address) : usable;
+      case TLS_OFF -> input.setsUpWitness() ? context.refused("qnetd.tls-off", address) : usable;
       case TLS_REQUIRED ->
-          input.setsUpWitness() ? usable : context.refused("witness.tls-required", address);
+          input.setsUpWitness() ? usable : context.refused("qnetd.tls-required", address);
       case SILENT ->
-          input.witnessed() ? usable : context.refused("witness.silent", address, Witness.PORT);
-      case FOREIGN -> context.refused("witness.foreign", address, Witness.PORT);
+          input.witnessed() ? usable : context.refused("qnetd.silent", address, Witness.PORT);
+      case FOREIGN -> context.refused("qnetd.foreign", address, Witness.PORT);
     };
   }
 

@@ -1,7 +1,7 @@
 package futago.ui.ask;
 
-import futago.remote.ssh.ChangedHostKey;
 import futago.command.Secret;
+import futago.remote.ssh.ChangedHostKey;
 import futago.remote.ssh.Credentials;
 import futago.remote.ssh.HostKeyPolicy;
 import futago.remote.ssh.SecretRequest;
@@ -97,7 +97,8 @@ public final class LoginDialogs implements Credentials, HostKeyPolicy {
         answer ->
             dialogs.askTyped(
                 "hostkey.title",
-                Widgets.wrappingLabel(language.format(key.warning()), "#changed-key", "dialog-text"),
+                Widgets.wrappingLabel(
+                    language.format(key.warning()), "#changed-key", "dialog-text"),
                 language.format(key.question()),
                 key::isConfirmedBy,
                 answer));

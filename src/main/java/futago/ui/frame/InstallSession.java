@@ -1,9 +1,8 @@
 package futago.ui.frame;
 
 import futago.engine.Plan;
-import futago.engine.Stage;
-import java.util.List;
 import futago.engine.RunOutcome;
+import futago.engine.Stage;
 import futago.text.Message;
 import futago.ui.build.FormOpener;
 import futago.ui.build.RunControl;
@@ -13,6 +12,7 @@ import futago.ui.build.WorkModel;
 import futago.ui.build.WorkView;
 import futago.ui.home.ClusterSummary;
 import futago.ui.theme.Language;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
@@ -69,7 +69,11 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
   private static Plan withoutCleanup(Plan plan) {
     List<Stage> stages =
         plan.stages().stream()
-            .map(stage -> new Stage(stage.name(), stage.steps().stream().filter(step -> !step.runsAfterFailure()).toList()))
+            .map(
+                stage ->
+                    new Stage(
+                        stage.name(),
+                        stage.steps().stream().filter(step -> !step.runsAfterFailure()).toList()))
             .toList();
     return new Plan(plan.spec(), plan.act(), stages, plan.nodes());
   }

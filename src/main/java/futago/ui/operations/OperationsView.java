@@ -310,14 +310,19 @@ public final class OperationsView extends StackPane {
         .ifPresent(
             _ ->
                 row.with(
-                    Widgets.row(8,
-                    Widgets.button(
-                        Icon.EDIT.of(16),
-                        language.bind("ui.form"),
-                        () -> cluster.form().accept(List.of()),
-                        "#care-form",
-                        "small"),
-                    Widgets.button(language.bind("witness.apply-again"), cluster.reopen(), "#care-apply", "small"))));
+                    Widgets.row(
+                        8,
+                        Widgets.button(
+                            Icon.EDIT.of(16),
+                            language.bind("ui.form"),
+                            () -> cluster.form().accept(List.of()),
+                            "#care-form",
+                            "small"),
+                        Widgets.button(
+                            language.bind("qnetd.apply-again"),
+                            cluster.reopen(),
+                            "#care-apply",
+                            "small"))));
   }
 
   /// Creates the buttons for a subject that is in the settings but not on the nodes.

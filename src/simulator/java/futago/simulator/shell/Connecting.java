@@ -1,13 +1,13 @@
 package futago.simulator.shell;
 
-import futago.simulator.machine.OpenFile;
-import java.io.ByteArrayInputStream;
-import java.util.HexFormat;
 import futago.simulator.machine.Listeners;
 import futago.simulator.machine.Machine;
 import futago.simulator.machine.Network;
+import futago.simulator.machine.OpenFile;
 import futago.simulator.machine.PacketFilter;
+import java.io.ByteArrayInputStream;
 import java.nio.file.FileSystemException;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
@@ -45,7 +45,8 @@ final class Connecting {
     if (!other.orElseThrow().part(Listeners.class).listens("tcp", port)) {
       throw new FileSystemException(path, null, "Connection refused");
     }
-    var reply = new ByteArrayInputStream(HexFormat.of().parseHex(port == QNETD_PORT ? QNETD_REPLY : ""));
+    var reply =
+        new ByteArrayInputStream(HexFormat.of().parseHex(port == QNETD_PORT ? QNETD_REPLY : ""));
     return new OpenFile() {
       @Override
       public int read(byte[] bytes, int offset, int length) {
