@@ -44,7 +44,7 @@ install_common_packages() {
 # Installs Corosync, Pacemaker and PostgreSQL for tests that run them on this machine's kernel.
 install_cluster_packages() {
   install_packages corosync pacemaker crmsh resource-agents psmisc iputils-ping postgresql-15 kmod nftables \
-    locales libxml2-utils
+    locales libxml2-utils corosync-qdevice corosync-qnetd
 }
 
 # Installs the fence agents, and the two tools that validate their options.

@@ -9,6 +9,7 @@ import futago.stage.CommonProbes;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import futago.stage.Witness;
+import futago.text.Message;
 import java.util.Map;
 
 /// Lets a running cluster try a new witness, or new settings for it. A witness counts as soon as
@@ -70,7 +71,11 @@ record WitnessTrial(PlanInput input) {
         .probing(changes)
         .missingIf(context -> context.yes(changes), "qnetd.missing.kept")
         .orDone()
-        .runs(script("witness-keep"));
+        .runs(
+            script("witness-keep")
+                .withBrief(
+                    Message.of("qnetd.brief.keep", kept()),
+                    "sed -n '/^quorum {/,/^}/p' " + CorosyncSteps.FILE));
   }
 
   StepBuilder accept() {
@@ -83,6 +88,12 @@ record WitnessTrial(PlanInput input) {
     return StepBuilder.removal("messaging.witness-undo", isKept())
         .plannedIf(applies())
         .onlyAfterFailure()
-        .runs(WitnessVote.BOTH_ARE_MEMBERS, script("witness-undo"));
+        .runs(
+            WitnessVote.BOTH_ARE_MEMBERS,
+            script("witness-undo")
+                .withBrief(
+                    Message.of("qnetd.brief.undo", kept()),
+                    "systemctl disable --now " + Witness.CLIENT,
+                    "corosync-cfgtool -R"));
   }
 }

@@ -15,7 +15,9 @@ final class SumTools {
   private SumTools() {}
 
   static int base64(Call call) throws IOException {
-    byte[] content = new Disk(call).read(String.join(" ", Options.of(call, "").words(1)));
+    Options options = Options.of(call, "");
+    String file = options.words().isEmpty() ? "-" : String.join(" ", options.words(1));
+    byte[] content = new Disk(call).read(file);
     call.out().println(Base64.getMimeEncoder(76, new byte[] {'\n'}).encodeToString(content));
     return 0;
   }
