@@ -59,7 +59,7 @@ public final class ApplyCommand implements Callable<Integer> {
       AlertMessages.retirements(spec.alerts().channels())
           .forEach(caution -> cli.err(cli.texts().format(caution)));
     }
-    ClusterContext cluster = CliConnections.connectAll(cli, spec, options.acceptHostKeys());
+    ClusterContext cluster = CliConnections.connectReplacingKeys(cli, spec, options);
     try (var runner = new OperationRunner(cli, cluster, options)) {
       Site site = Site.of(cluster);
       if (!options.json()) {

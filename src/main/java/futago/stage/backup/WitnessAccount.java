@@ -6,6 +6,7 @@ import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.command.Template;
+import futago.command.UnansweredProbeException;
 import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.PackageManager;
@@ -17,12 +18,14 @@ import futago.remote.RemoteNode;
 import futago.remote.ssh.SshKeys;
 import futago.spec.BackupRepository;
 import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
 import futago.spec.WitnessRepository;
 import futago.spec.WitnessSpec;
 import futago.stage.CheckContext;
 import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,15 +63,25 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
                 Shell.quote(authorizedKey())));
   }
 
-  /// Whether the witness has said that the account is still to be set up.
+  /// Whether the hosts have said that the nodes cannot log in yet, because the account is missing
+  /// or they lack the current host keys.
   public boolean isPending(Map<String, RemoteNode> hosts) throws InterruptedException {
     if (!WitnessRepository.isUsedBy(spec) || !hosts.containsKey(WitnessSpec.NAME)) {
       return false;
     }
     try {
       Facts facts = ProbeRunner.runOrFail(List.of(isReady()), hosts.get(WitnessSpec.NAME));
-      return facts.isAnswered(isReady()) && !facts.yes(isReady());
-    } catch (RemoteException unreachable) {
+      if (!facts.yes(isReady())) {
+        return true;
+      }
+      var keys = new WitnessHostKeys(spec);
+      var all = new HashMap<String, Facts>();
+      for (NodeSpec host : spec.hosts()) {
+        all.put(
+            host.name(), ProbeRunner.runOrFail(List.of(keys.keysOn(host)), hosts.get(host.name())));
+      }
+      return !keys.areRecorded(all);
+    } catch (RemoteException | UnansweredProbeException unknown) {
       // The nodes might still reach it, and their test says why if they do not.
       return false;
     }
