@@ -55,6 +55,10 @@ for generator in /lib/systemd/system-generators/systemd-*; do
         ln -sf /dev/null "/etc/systemd/system-generators/${generator##*/}"
 done
 
+# Under User Mode Linux, a program does the work of the kernel's WireGuard, and must not wait behind other programs.
+mkdir -p /etc/systemd/system/wg-quick@.service.d
+printf '[Service]\nNice=-20\nOOMScoreAdjust=-1000\n' >/etc/systemd/system/wg-quick@.service.d/lab.conf
+
 mkdir -p /var/lib/futago-lab
 # A power cut must not leave this mark next to empty keys.
 sync
