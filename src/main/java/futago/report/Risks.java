@@ -48,10 +48,11 @@ final class Risks {
             local ? "report.risk.superuser.local" : "report.risk.superuser.cure",
             clients));
     int drbd = spec.drbd().port();
-    risks.add(
-        platform.hasCorosync()
-            ? Risk.warning("report.risk.clear-copies", "report.risk.clear-copies.cure", drbd)
-            : Risk.warning("report.risk.clear-text", "report.risk.clear-text.cure", drbd));
+    if (!platform.hasCorosync()) {
+      risks.add(Risk.warning("report.risk.clear-text", "report.risk.clear-text.cure", drbd));
+    } else if (!spec.usesTunnel()) {
+      risks.add(Risk.warning("report.risk.clear-copies", "report.risk.clear-copies.cure", drbd));
+    }
     for (NodeSpec node : spec.nodes()) {
       if (spec.diskOf(node) instanceof DiskSpec.Image image) {
         risks.add(

@@ -32,6 +32,10 @@ public record ClusterSpec(
     Optional<BackupSpec> backup,
     AlertsSpec alerts,
     FailoverSpec failover) {
+  /// The nodes' addresses inside the tunnel. They are link-local, from a block that RFC 3927 keeps
+  /// out of automatic assignment, so they cannot hide another machine.
+  public static final List<String> TUNNEL_ADDRESSES = List.of("169.254.255.1", "169.254.255.2");
+
   public ClusterSpec {
     nodes = List.copyOf(nodes);
   }
@@ -178,6 +182,22 @@ public record ClusterSpec(
   /// Whether DRBD uses a dedicated replication network.
   public boolean hasReplicationNetwork() {
     return nodes.stream().allMatch(node -> node.replication().isPresent());
+  }
+
+  /// Whether DRBD's traffic goes through a WireGuard tunnel.
+  public boolean usesTunnel() {
+    return switch (drbd.tunnel()) {
+      case AUTO -> !hasReplicationNetwork();
+      case ALWAYS -> true;
+      case NEVER -> false;
+    };
+  }
+
+  /// Returns the address that DRBD uses on a node.
+  public String drbdAddress(NodeSpec node) {
+    return usesTunnel()
+        ? TUNNEL_ADDRESSES.get(node.name().equals(act().name()) ? 0 : 1)
+        : node.replicationAddress();
   }
 
   /// Whether a node can lose the client network and still communicate with its peer.

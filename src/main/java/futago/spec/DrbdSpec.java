@@ -10,13 +10,15 @@ import java.util.Optional;
 /// @param mount the mount point of the replicated file system
 /// @param disk the backing disk of every node that does not specify its own
 /// @param resyncRate DRBD's `resync-rate`, such as `40M`; if empty, 40M as on the slides
+/// @param tunnel when replication is encrypted
 public record DrbdSpec(
     String resource,
     String device,
     int port,
     String mount,
     DiskSpec disk,
-    Optional<String> resyncRate) {
+    Optional<String> resyncRate,
+    TunnelUse tunnel) {
   /// Returns the resynchronization rate in bytes per second.
   public long resyncBytesPerSecond() {
     return DiskRules.rateInKib(resyncRate.orElse("40M")).orElseThrow() * 1024;

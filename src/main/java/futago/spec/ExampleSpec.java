@@ -27,7 +27,8 @@ public final class ExampleSpec {
             7788,
             "/mnt/pgsql-data",
             platform.equals(Optional.of(PlatformName.EL6_HEARTBEAT)) ? SLIDES_DISK : SOME_DISK,
-            Optional.of("40M")),
+            Optional.of("40M"),
+            TunnelUse.NEVER),
         new PostgresqlSpec(
             platform.map(ExampleSpec::postgresqlVersion).orElse("9.3"),
             5432,

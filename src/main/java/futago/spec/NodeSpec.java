@@ -26,7 +26,7 @@ public record NodeSpec(
     this(name, address, interfaceName, ssh, disk, Optional.empty(), Optional.empty());
   }
 
-  /// Returns the address that DRBD replicates over.
+  /// Returns the address whose network carries replication, directly or in a tunnel.
   public String replicationAddress() {
     return replication.map(ReplicationSpec::address).orElse(address);
   }

@@ -51,6 +51,7 @@ public final class PlatformRules {
       requireIpv4("virtualIp.address", spec.virtualIp().address(), platform, problems);
       rejectUnsupported(
           SettingsMapper.PATH, !spec.postgresql().settings().isEmpty(), platform, problems);
+      rejectUnsupported("drbd.tunnel", spec.usesTunnel(), platform, problems);
       rejectUnsupported("backup", spec.backup().isPresent(), platform, problems);
       rejectUnsupported("alerts", !spec.alerts().channels().isEmpty(), platform, problems);
       rejectUnsupported(

@@ -1,11 +1,12 @@
 package futago.spec;
 
 import futago.text.Message;
+import java.util.List;
 
-/// Checks that no TCP port is used twice on a node. Corosync uses UDP, so its ports cannot
-/// conflict.
+/// Checks that no port is used twice on a node. Only Corosync and the tunnel use UDP.
 final class PortRules {
   private static final int SSH = 22;
+  private static final List<Integer> COROSYNC = List.of(5405, 5406);
 
   private PortRules() {}
 
@@ -14,6 +15,9 @@ final class PortRules {
     int postgresql = spec.postgresql().port();
     checkAgainstSsh("drbd.port", drbd, spec, problems);
     checkAgainstSsh("postgresql.port", postgresql, spec, problems);
+    if (spec.usesTunnel() && COROSYNC.contains(drbd)) {
+      problems.add("drbd.port", Message.of("spec.port.corosync", drbd));
+    }
     if (drbd == postgresql && drbd != 0) {
       problems.add("postgresql.port", Message.of("spec.port.drbd", postgresql));
     }

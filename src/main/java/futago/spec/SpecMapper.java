@@ -116,14 +116,16 @@ final class SpecMapper {
   }
 
   private static DrbdSpec drbd(FieldReader spec, List<NodeSpec> nodes) {
-    FieldReader fields = spec.optionalSection("drbd", "resource device port mount disk resyncRate");
+    FieldReader fields =
+        spec.optionalSection("drbd", "resource device port mount disk resyncRate tunnel");
     return new DrbdSpec(
         fields.text("resource", NameRules.RESOURCE, "pgsql"),
         fields.text("device", DiskRules.DRBD_DEVICE, "/dev/drbd0"),
         fields.number("port", IntRange.PORT, 7788),
         fields.text("mount", DiskRules.MOUNT, "/mnt/pgsql-data"),
         commonDisk(fields, nodes),
-        fields.text("resyncRate", DiskRules::resyncRate));
+        fields.text("resyncRate", DiskRules::resyncRate),
+        fields.text("tunnel", TunnelUse.RULE).map(TunnelUse::of).orElse(TunnelUse.NEVER));
   }
 
   /// Returns the disk for nodes that do not specify their own. If it is omitted and both nodes have

@@ -129,6 +129,9 @@ public final class SpecWriter {
     json.put("mount", drbd.mount());
     write(drbd.disk(), json.putObject("disk"));
     drbd.resyncRate().ifPresent(rate -> json.put("resyncRate", rate));
+    if (drbd.tunnel() != TunnelUse.NEVER) {
+      json.put("tunnel", drbd.tunnel().word());
+    }
   }
 
   private static void write(DiskSpec disk, ObjectNode json) {

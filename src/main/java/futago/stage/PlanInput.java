@@ -7,6 +7,7 @@ import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import futago.spec.WatchdogUse;
 import futago.spec.WitnessSpec;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
@@ -55,12 +56,14 @@ public record PlanInput(
   /// @param postgres the password of the PostgreSQL superuser
   /// @param membershipKey the authentication key of Corosync or Heartbeat, 256 random bytes
   /// @param replicationKey DRBD's shared secret, letters and digits
+  /// @param tunnelKeys the WireGuard private keys of both nodes, one per line
   /// @param verify the password of the temporary role that exists only during verification
   /// @param fenceDevices the new fence device passwords, by node name
   public record Secrets(
       Secret postgres,
       Secret membershipKey,
       Secret replicationKey,
+      Secret tunnelKeys,
       Secret verify,
       Map<String, Secret> fenceDevices) {
     public Secrets {
@@ -72,12 +75,22 @@ public record PlanInput(
       // Only letters and digits, because they go into an SQL literal, a password file and the DRBD
       // configuration.
       return new Secrets(
-          postgres, Secret.random(256), Secret.password(), Secret.password(), Map.of());
+          postgres,
+          Secret.random(256),
+          Secret.password(),
+          Secret.of(tunnelKey() + tunnelKey()),
+          Secret.password(),
+          Map.of());
+    }
+
+    /// Any 32 bytes are a valid key.
+    private static String tunnelKey() {
+      return Base64.getEncoder().encodeToString(Secret.random(32).reveal()) + "\n";
     }
 
     /// Returns a copy with these fence device passwords.
     public Secrets withFenceDevices(Map<String, Secret> others) {
-      return new Secrets(postgres, membershipKey, replicationKey, verify, others);
+      return new Secrets(postgres, membershipKey, replicationKey, tunnelKeys, verify, others);
     }
 
     /// Returns the new password for a node's fence device, if any.

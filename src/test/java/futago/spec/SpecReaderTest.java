@@ -58,7 +58,8 @@ class SpecReaderTest {
                 7788,
                 "/mnt/pgsql-data",
                 new DiskSpec.Device("/dev/vdb"),
-                Optional.empty()));
+                Optional.empty(),
+                TunnelUse.NEVER));
     assertThat(spec.postgresql()).isEqualTo(new PostgresqlSpec("15", 5432, List.of("10.0.4.0/24")));
     assertThat(spec.pacemaker().fencing()).isEqualTo(PacemakerSpec.Fencing.NONE);
     assertThat(spec.platform()).isEmpty();

@@ -41,7 +41,7 @@ record SaveProgram(ClusterSpec spec, String programs, NodeSpec discarded) {
   }
 
   private Run call(String verb) {
-    String address = discarded.replicationAddress();
+    String address = spec.drbdAddress(discarded);
     String parts =
         Superuser.functions()
             + NodeLibrary.text("space", "job", "private-server")

@@ -14,6 +14,7 @@ import futago.stage.backup.BackupSteps;
 import futago.stage.drbd.DrbdSteps;
 import futago.stage.drbd.RemoveResource;
 import futago.stage.drbd.RollbackSteps;
+import futago.stage.drbd.TunnelSteps;
 import futago.stage.install.InstallSteps;
 import futago.stage.install.PackagingRemoval;
 import futago.stage.install.TalkPackages;
@@ -117,6 +118,7 @@ public final class Plans {
             corosync ? MembershipRemoval.corosync(input) : MembershipRemoval.heartbeat(input),
             new RollbackSteps(input).removal(),
             RemoveResource.step(input, eraseData),
+            new TunnelSteps(input).removal(),
             corosync ? settings.undo() : settings.undoOfTalk(),
             corosync ? PackagingRemoval.step() : PackagingRemoval.stepOfTalk());
     return new Plan(input.spec(), input.act(), List.of(new Stage("remove", steps)));

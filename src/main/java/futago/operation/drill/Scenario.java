@@ -271,7 +271,7 @@ record Scenario(
         };
     if (drill != Drill.CLUSTER_LINK) {
       return new LinkCut(
-          filter, from.replicationAddress(), "tcp", Integer.toString(spec.drbd().port()));
+          filter, spec.drbdAddress(from), "tcp", Integer.toString(spec.drbd().port()));
     }
     int port = membership.port(spec);
     return spec.hasReplicationNetwork()

@@ -64,7 +64,13 @@ public final class VagrantRecipe {
         List.of(node("alice", "192.168.56.11", directory), node("bob", "192.168.56.12", directory)),
         new VirtualIp("192.168.56.20", 24),
         new DrbdSpec(
-            drbd.resource(), drbd.device(), drbd.port(), drbd.mount(), disk, drbd.resyncRate()),
+            drbd.resource(),
+            drbd.device(),
+            drbd.port(),
+            drbd.mount(),
+            disk,
+            drbd.resyncRate(),
+            drbd.tunnel()),
         new PostgresqlSpec(
             "17", example.postgresql().port(), List.of(NETWORK), example.postgresql().access()),
         example.pacemaker(),

@@ -45,6 +45,7 @@ public final class DrbdSteps {
   public List<Step> inOrder() {
     var replication = new Replication(input);
     var rollback = new RollbackSteps(input);
+    var tunnel = new TunnelSteps(input);
     return StepBuilder.inOrder(
         new BackingDisk(input).step(),
         handlers(),
@@ -52,10 +53,15 @@ public final class DrbdSteps {
         rollback.service(),
         GlobalCommonConf.disableUsageCount(input),
         GlobalCommonConf.replicateDuringResync(input),
+        tunnel.program(),
+        tunnel.keys(),
+        tunnel.service(),
+        tunnel.check(),
         ResourceFile.key(input),
         ResourceFile.step(input),
         replication.start(),
         adjust(),
+        tunnel.disable(),
         replication.initialSync(),
         primary(),
         fileSystem(),

@@ -49,8 +49,8 @@ final class Reconnection {
                     Map.of(
                         "resource", input.spec().drbd().resource(),
                         "one", one.name(),
-                        "oneAddress", one.replicationAddress(),
-                        "twoAddress", two.replicationAddress()))),
+                        "oneAddress", input.spec().drbdAddress(one),
+                        "twoAddress", input.spec().drbdAddress(two)))),
             WriteFile.text(
                 UNIT,
                 input.sharedConfiguration("futago-reconnect.service", Map.of("script", SCRIPT))),

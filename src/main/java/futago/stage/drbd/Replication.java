@@ -124,7 +124,7 @@ final class Replication {
 
   /// Whether DRBD might have to reconnect, which cuts a diskless node off from the only copy.
   private boolean changesConnection() {
-    String fields = "drbd\\.port|nodes\\[\\d](\\.replication)?\\.address";
+    String fields = "drbd\\.(port|tunnel)|nodes\\[\\d](\\.replication)?\\.address";
     return input.changes().all().stream().anyMatch(change -> change.field().matches(fields));
   }
 

@@ -182,7 +182,7 @@ final class ResourceFile {
         "name", node.name(),
         "device", input.spec().drbd().device(),
         "disk", quoteIfNeeded(input.spec().diskOf(node).backing()),
-        "address", address(node.replicationAddress()),
+        "address", address(input.spec().drbdAddress(node)),
         "port", input.spec().drbd().port());
   }
 

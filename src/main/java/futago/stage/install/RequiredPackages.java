@@ -25,7 +25,8 @@ record RequiredPackages(PlanInput input) {
   }
 
   List<String> drbd() {
-    return input.platform().drbd().packages();
+    List<String> tunnel = input.spec().usesTunnel() ? List.of("wireguard-tools") : List.of();
+    return Stream.of(input.platform().drbd().packages(), tunnel).flatMap(List::stream).toList();
   }
 
   /// Returns the fence agent packages, if the nodes have fence devices.

@@ -160,7 +160,8 @@ public record SettingsSteps(PlanInput input) {
             spec.connectionSources(),
             spec.postgresql().port(),
             spec.nodes().stream().flatMap(NodeSpec::addresses),
-            spec.drbd().port());
+            spec.drbd().port(),
+            spec.usesTunnel());
     return new RuleSet(
         RuleSet.CLUSTER,
         ports,
@@ -183,11 +184,17 @@ public record SettingsSteps(PlanInput input) {
         Stream.concat(spec.connectionSources(), clients),
         applied.value("postgresql.port").map(Integer::valueOf).orElse(spec.postgresql().port()),
         Stream.concat(spec.nodes().stream().flatMap(NodeSpec::addresses), addresses),
-        applied.value("drbd.port").map(Integer::valueOf).orElse(spec.drbd().port()));
+        applied.value("drbd.port").map(Integer::valueOf).orElse(spec.drbd().port()),
+        applied.value("drbd.tunnel").isPresent());
   }
 
   private static List<Port> ports(
-      PlanInput input, Stream<String> clients, int database, Stream<String> nodes, int drbd) {
+      PlanInput input,
+      Stream<String> clients,
+      int database,
+      Stream<String> nodes,
+      int drbd,
+      boolean tunnel) {
     var ports = new ArrayList<Port>();
     clients.forEach(from -> ports.add(new Port(database, "tcp", from)));
     for (String from : nodes.toList()) {
@@ -195,6 +202,12 @@ public record SettingsSteps(PlanInput input) {
         ports.add(new Port(port, "udp", from));
       }
       ports.add(new Port(drbd, "tcp", from));
+      if (tunnel) {
+        ports.add(new Port(drbd, "udp", from));
+      }
+    }
+    if (tunnel) {
+      ClusterSpec.TUNNEL_ADDRESSES.forEach(from -> ports.add(new Port(drbd, "tcp", from)));
     }
     return ports;
   }

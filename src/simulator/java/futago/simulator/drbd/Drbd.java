@@ -3,6 +3,7 @@ package futago.simulator.drbd;
 import futago.simulator.machine.BlockDevice;
 import futago.simulator.machine.BlockDevices;
 import futago.simulator.machine.Machine;
+import futago.simulator.machine.Network;
 import futago.simulator.machine.Timeline;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,10 @@ public final class Drbd {
             powerLost();
           }
         });
+  }
+
+  Network network() {
+    return wire.network();
   }
 
   DrbdFlavour flavour() {

@@ -19,6 +19,8 @@ public final class DrbdPrograms {
   public static void prepare(
       Machine machine, Timeline timeline, DrbdWire wire, DrbdFlavour flavour) {
     machine.give(Drbd.class, new Drbd(machine, timeline, wire, flavour));
+    machine.part(Kernel.class).provide("wireguard", () -> {});
+    machine.lacks("wireguard-go");
   }
 
   /// Makes the kernel module loadable, as installing its package or the kernel package does.
@@ -46,6 +48,7 @@ public final class DrbdPrograms {
     machine.install("drbdadm", new Drbdadm(drbd).program());
     machine.install("drbdmeta", ((Tool) call -> Drbdmeta.run(drbd, call)).program());
     machine.install(FutagoDisk.PATH, FutagoDisk::run);
+    machine.install(FutagoTunnel.PATH, call -> FutagoTunnel.run(call, drbd.network()));
     machine.install("drbdsetup", setup.program());
     if (!drbd.flavour().unfencePeer()) {
       machine.install("drbd-overview", ((Tool) setup::overview).program());

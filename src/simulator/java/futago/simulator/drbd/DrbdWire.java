@@ -27,6 +27,10 @@ public final class DrbdWire {
     this.timeline = timeline;
   }
 
+  Network network() {
+    return network;
+  }
+
   void join(Drbd drbd) {
     synchronized (timeline) {
       nodes.add(drbd);
@@ -55,7 +59,8 @@ public final class DrbdWire {
   }
 
   private boolean reaches(Replica one, Replica other) {
-    return network.connects(one.machine, other.machine, other.host.address())
+    return network.connects(
+            one.machine, other.machine, FutagoTunnel.carrier(one.machine, other.host.address()))
         && !network.blocks(other.host.port())
         && letsIn(other, one)
         && letsIn(one, other);
@@ -78,7 +83,8 @@ public final class DrbdWire {
   /// Finds the peer by address and port, because the protocol does not transmit the resource name.
   private Optional<Replica> peerOf(Replica replica) {
     ResourceConfig.Host wanted = replica.remote;
-    Optional<Machine> machine = network.whoHas(wanted.address(), replica.machine);
+    Optional<Machine> machine =
+        network.whoHas(FutagoTunnel.carrier(replica.machine, wanted.address()), replica.machine);
     return nodes.stream()
         .filter(node -> machine.isPresent() && machine.get() == node.machine)
         .filter(node -> node.machine != replica.machine)
