@@ -19,7 +19,7 @@ enum ClusterKind {
   FAULTS,
   /// See [RecommendedCluster].
   RECOMMENDED,
-  /// The recommended cluster, and fence devices.
+  /// The recommended cluster, with fence devices and a replication network.
   RECOMMENDED_FENCED;
 
   /// The kind from which this one is built.
@@ -35,7 +35,8 @@ enum ClusterKind {
       case BLANK, UNPROTECTED, BACKUPS -> List.of();
       case FAULTS -> List.of(NETWORK);
       case FENCED -> List.of(NETWORK, FENCING);
-      case WITNESSED, RECOMMENDED -> List.of(NETWORK, WITNESS);
+      case WITNESSED -> List.of(NETWORK, WITNESS);
+      case RECOMMENDED -> List.of(WITNESS);
       case RECOMMENDED_FENCED -> List.of(NETWORK, FENCING, WITNESS);
     };
   }

@@ -103,6 +103,18 @@ class LifecycleLabTest {
 
   @Test
   @Order(2)
+  void eavesdropping() throws Exception {
+    new TunnelTrial(CLUSTER).assertRowsCannotBeRead();
+  }
+
+  @Test
+  @Order(3)
+  void tunnelFailure() throws Exception {
+    new TunnelTrial(CLUSTER).assertAFailureIsALinkFailure();
+  }
+
+  @Test
+  @Order(4)
   void powerLoss() throws Exception {
     int earlierAlerts = CLUSTER.alerts().size();
 
@@ -147,7 +159,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(3)
+  @Order(5)
   void partition() throws Exception {
     new NetworkPartition(CLUSTER, CLUSTER.cluster().protection()).run();
 
@@ -156,7 +168,7 @@ class LifecycleLabTest {
 
   /// The standby returns from a snapshot, and must then serve an update that the snapshot lacks.
   @Test
-  @Order(4)
+  @Order(6)
   void rollback() throws Exception {
     var trial = new RollbackTrial(CLUSTER.lab(), machines, client);
     String boot = machines.bootId(standby).orElseThrow();
@@ -193,7 +205,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(5)
+  @Order(7)
   void tableRestore() throws Exception {
     String beforeTheMistake = client.query("app", "SELECT now()");
     CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
@@ -212,7 +224,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(6)
+  @Order(8)
   void rejectedSetting() throws Exception {
     String sharedBuffers = client.query("app", "SHOW shared_buffers");
     CLUSTER.spec().withObject("/postgresql/settings").put("shared_buffers", "900GB");
@@ -230,7 +242,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(7)
+  @Order(9)
   void update() throws Exception {
     String round = Long.toString(start.getEpochSecond());
     String postgresql = "postgresql-" + CLUSTER.spec().at("/postgresql/version").asString();
@@ -253,7 +265,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(8)
+  @Order(10)
   void grow() throws Exception {
     long before = fileSystemMiB();
     for (String node : CLUSTER.nodes()) {
@@ -275,7 +287,7 @@ class LifecycleLabTest {
 
   /// The standby dies together with its fence device. The new node must then serve all data.
   @Test
-  @Order(9)
+  @Order(11)
   void replaceNode() throws Exception {
     // Adding a machine starts every fence device, so it must come first.
     SpareMachines.Addresses addresses = machines.addSpare("carol");
@@ -295,7 +307,7 @@ class LifecycleLabTest {
 
   /// The data must stay usable by a single PostgreSQL server.
   @Test
-  @Order(10)
+  @Order(12)
   void remove() throws Exception {
     CLUSTER.succeeds("remove", "--yes");
 

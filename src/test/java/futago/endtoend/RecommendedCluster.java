@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.command.Shell;
 import futago.practice.lab.Lab;
 import futago.practice.lab.SpareMachines;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The cluster that the README recommends, in the lab: a witness, a replication network, backups
+/// The cluster that `futago init` prints, on the lab's machines: a witness that holds the backups,
 /// and alerts. It holds the [FilmDatabase] and a second database with extensions, and an
 /// application writes to it. If an older release has built it, `apply` upgrades it first.
 final class RecommendedCluster extends LabFixture {
@@ -34,7 +35,7 @@ final class RecommendedCluster extends LabFixture {
   private ObjectNode spec;
   private Optional<RunningApplication> application = Optional.empty();
 
-  /// `-Dfutago.lab.fencing=true` adds fence devices.
+  /// `-Dfutago.lab.fencing=true` adds fence devices and a replication network.
   RecommendedCluster() {
     this(Boolean.getBoolean("futago.lab.fencing"));
   }
@@ -160,12 +161,39 @@ final class RecommendedCluster extends LabFixture {
   }
 
   private static ObjectNode specOf(LabCluster cluster) throws Exception {
-    ObjectNode spec = read(cluster.spec());
+    ObjectNode spec = template(cluster);
+    ObjectNode hosts = read(cluster.spec());
     ObjectNode services = read(cluster.lab().files().servicesJson());
-    spec.set("backup", services.get("backup"));
-    spec.set("alerts", services.get("alerts"));
+    for (String field : List.of("nodes", "virtualIp", "witness", "pacemaker")) {
+      if (hosts.has(field)) {
+        spec.set(field, hosts.get(field));
+      } else {
+        spec.remove(field);
+      }
+    }
     spec.withObject("/drbd/disk").put("device", "/dev/mapper/data");
+    spec.set("alerts", services.get("alerts"));
+    // The lab's Debian release decides the version of PostgreSQL, and whether it can use SFTP.
+    spec.withObject("/postgresql").set("version", hosts.at("/postgresql/version"));
+    String scheme = URI.create(services.at("/backup/to").asString()).getScheme();
+    String repository = spec.at("/backup/to").asString().replaceFirst("^\\w+", scheme);
+    spec.withObject("/backup").put("to", repository);
+    if (cluster.protection().contains(LabProtection.NETWORK)) {
+      // These tests also take the witness away, so the backups have an account of their own.
+      spec.set("backup", services.get("backup"));
+    }
     return spec;
+  }
+
+  /// Returns what `futago init` prints in the release that builds the cluster.
+  private static ObjectNode template(LabCluster cluster) throws Exception {
+    Path program = LabCluster.OLDER_RELEASE.orElse(LabCluster.COMMAND);
+    String witness = cluster.lab().settings().network().witness();
+    Process init =
+        new ProcessBuilder(program.toString(), "init", "--witness", witness)
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    return (ObjectNode) JsonMapper.shared().readTree(init.getInputStream());
   }
 
   private static ObjectNode read(Path file) throws Exception {
@@ -241,7 +269,9 @@ final class RecommendedCluster extends LabFixture {
     var node = (ObjectNode) spec.withArray("nodes").get(nodes().indexOf(old));
     node.put("name", name).put("address", addresses.cluster());
     node.withObject("/ssh").put("host", addresses.cluster());
-    node.withObject("/replication").put("address", addresses.replication());
+    if (node.has("replication")) {
+      node.withObject("/replication").put("address", addresses.replication());
+    }
     if (hasFenceDevices()) {
       node.withObject("/fencing/options").put("ip", addresses.fenceDevice());
     }
