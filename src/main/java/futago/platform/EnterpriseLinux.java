@@ -135,7 +135,7 @@ record EnterpriseLinux(Distribution distribution, int major) {
         "el" + major,
         "18",
         clusterPackages(),
-        List.of("rsyslog", "logrotate", "iputils", "openssl"),
+        List.of("rsyslog", "logrotate", "iputils", "openssl", "e2fsprogs"),
         SERVICES,
         new Dnf(),
         new Systemd("/etc/sysconfig/"),
