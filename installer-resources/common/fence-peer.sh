@@ -1,12 +1,7 @@
 #!/bin/sh
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # DRBD has lost the other node. Until this says what became of it, nothing is written here.
-# The stock handler takes the host name for the node's name. If they differ, it gets a host name of its own.
-{ read -r node </usr/local/lib/futago/node-name; } 2>/dev/null || node=$(uname -n)
-[ "$(uname -n)" = "$node" ] || exec unshare --uts sh -c 'echo "$1" >/proc/sys/kernel/hostname && exec "$0"' "$0" "$node"
-{{#nine}}
-[ -z "$DRBD_MY_NODE_ID" ] || export "DRBD_NODE_ID_$DRBD_MY_NODE_ID=$node"
-{{/nine}}
+{{takeNodeName}}
 if [ "$node" = {{one}} ]; then other={{two}} address={{twoAddress}}; else other={{one}} address={{oneAddress}}; fi
 vote=/usr/local/lib/futago-guard/vote.sh
 answer_seconds=5
@@ -16,13 +11,14 @@ export TMPDIR=/run
 {{#nine}}
 is_disconnected() { drbdsetup status "$DRBD_RESOURCE" | grep connection: | grep -qv connection:Connected; }
 serves_alone() { drbdsetup status "$DRBD_RESOURCE" | head -n 1 | grep -q role:Primary && is_disconnected; }
-# DRBD 9 calls a standby's disk Consistent once the active node is lost.
-looks_current() { drbdsetup status "$DRBD_RESOURCE" | grep -Eq ' disk:(UpToDate|Consistent)'; }
+looks_current() { drbdsetup status "$DRBD_RESOURCE" | grep -q ' disk:UpToDate'; }
 {{/nine}}
 {{^nine}}
-is_disconnected() { grep -q 'ro:[A-Za-z]*/Unknown' /proc/drbd; }
-serves_alone() { grep -q ro:Primary/Unknown /proc/drbd; }
-looks_current() { grep -q ds:UpToDate/ /proc/drbd; }
+# The file also lists the owner's other devices. Argument: a pattern.
+device_is() { grep -q "^ *{{minor}}: cs:.* $1" /proc/drbd; }
+is_disconnected() { device_is 'ro:[A-Za-z]*/Unknown'; }
+serves_alone() { device_is ro:Primary/Unknown; }
+looks_current() { device_is ds:UpToDate/; }
 {{/nine}}
 # The time of day is often stepped just after a virtual machine resumes.
 uptime_seconds() { cut -d . -f 1 /proc/uptime; }
@@ -122,7 +118,8 @@ decide_with_witness() {
   done
   await_permission || refuse
   if [ "$verdict" = granted ]; then
-    raise_admin_epoch
+    # The stock handler also returns 5 without placing it, for a disk that is no longer up to date.
+    ! constraint_names "$node" || raise_admin_epoch
   elif constraint_names "$other"; then
     refuse
   fi

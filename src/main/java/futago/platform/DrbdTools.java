@@ -31,6 +31,9 @@ public record DrbdTools(
   /// The handler that DRBD calls before {@link #fencePeer} on Corosync clusters.
   public static final String FUTAGO_FENCE_PEER = FUTAGO_HANDLERS + "/fence-peer";
 
+  /// The handler that DRBD calls before {@link #unfencePeer} on Corosync clusters.
+  public static final String FUTAGO_UNFENCE_PEER = FUTAGO_HANDLERS + "/unfence-peer";
+
   /// The file with the node's name in the cluster, which stays the same if the host is renamed.
   public static final String NODE_NAME_FILE = FUTAGO_HANDLERS + "/node-name";
 

@@ -75,6 +75,7 @@ public record Platform(
     if (membership == MembershipLayer.COROSYNC) {
       scripts.add(DrbdTools.NODE_NAME_FILE);
       scripts.add(DrbdTools.FUTAGO_FENCE_PEER);
+      scripts.add(DrbdTools.FUTAGO_UNFENCE_PEER);
     }
     return scripts;
   }

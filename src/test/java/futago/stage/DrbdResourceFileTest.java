@@ -64,7 +64,7 @@ class DrbdResourceFileTest {
         .contains("resource-and-stonith;")
         .contains("discard-zero-changes;")
         .contains(DrbdTools.FUTAGO_FENCE_PEER)
-        .contains(series.handler("/usr/lib/drbd/crm-unfence-peer"));
+        .contains(DrbdTools.FUTAGO_UNFENCE_PEER);
     assertThat(said.status()).isZero();
   }
 
