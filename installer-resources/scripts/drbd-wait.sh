@@ -7,7 +7,7 @@ case $version in
     device=$seen
     ;;
   *)
-    seen=$(sed -n "/^ *$1: cs:/,\$p" /proc/drbd | grep -E "cs:|sync'ed:|finish:")
+    seen=$(sed -n "/^ *$1: cs:/,/: cs:/p" /proc/drbd | grep -E "^ *$1: cs:|sync'ed:|finish:")
     device=$(echo "$seen" | head -n 1)
     ;;
 esac

@@ -1,5 +1,7 @@
 package futago.platform;
 
+import futago.command.Shell;
+import futago.spec.DrbdSpec;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +33,19 @@ public enum DrbdSeries {
   /// Returns the display name.
   public String title() {
     return title;
+  }
+
+  /// Returns the command that shows the state and the resync progress of this resource. The
+  /// progress of another device must not count as its own.
+  public String progress(DrbdSpec drbd) {
+    return this == NINE
+        ? "drbdsetup status " + Shell.quote(drbd.resource())
+        : "sed -n '/^ *%d: cs:/,/: cs:/p' /proc/drbd".formatted(drbd.minor());
+  }
+
+  /// Like [#progress], for a node whose series is not known.
+  public static String progressOnEither(DrbdSpec drbd) {
+    return EIGHT.progress(drbd) + "; " + NINE.progress(drbd);
   }
 
   /// Returns this series' file name for a drbd-utils handler, such as `crm-fence-peer`.

@@ -33,6 +33,8 @@ public final class Waits {
         Message.of("stage.wait.up-to-date"),
         Run.script(
             "%s; drbdadm dstate %s | grep -q '^UpToDate/UpToDate'"
-                .formatted(input.platform().drbd().status(), input.spec().drbd().resource())));
+                .formatted(
+                    input.platform().drbd().series().progress(input.spec().drbd()),
+                    input.spec().drbd().resource())));
   }
 }

@@ -12,6 +12,7 @@ import futago.operation.Proposal;
 import futago.operation.action.DiskDifferences;
 import futago.operation.action.SwitchoverStep;
 import futago.platform.ClusterShell;
+import futago.platform.DrbdSeries;
 import futago.spec.NodeSpec;
 import futago.stage.StepBuilder;
 import futago.text.Message;
@@ -141,7 +142,8 @@ record UpdateSteps(ClusterContext cluster, UpdateScript script, DiskDifferences 
   private Run hasDiskStates(String states) {
     String resource = cluster.spec().drbd().resource();
     return Run.script(
-            "cat /proc/drbd; drbdsetup status \"$1\"; case $(drbdadm dstate \"$1\") in "
+            DrbdSeries.progressOnEither(cluster.spec().drbd())
+                + "; case $(drbdadm dstate \"$1\") in "
                 + states
                 + ") ;; *) exit 1 ;; esac",
             resource)
