@@ -82,12 +82,14 @@ replication_port() {
   drbdsetup show "$RESOURCE" 2>/dev/null | sed -n '/ipv[46] .*:[0-9]*;/{s/.*:\([0-9]*\);/\1/p;q}'
 }
 
-# Sets sockets to the addresses of DRBD's TCP connections, which change whenever it reconnects. Argument: the port.
+# Sets sockets to the addresses of DRBD's TCP connections, which change whenever it reconnects. Fails if they are
+# unknown: a DRBD that is mirroring always has some. Argument: the port.
 read_sockets() {
-  local listing='' own_end peer_end
-  # Without a port, ss would list all connections.
-  [ -z "$1" ] || listing=$(exec ss -Htn state established "sport = :$1 or dport = :$1" 2>/dev/null)
+  local listing own_end peer_end
   sockets=
+  # Without a port, ss would list all connections.
+  [ -n "$1" ] && listing=$(exec ss -Htn state established "sport = :$1 or dport = :$1" 2>/dev/null) &&
+    [ -n "$listing" ] || return
   while read -r _ _ own_end peer_end; do
     sockets+="$own_end $peer_end;"
   done <<<"$listing"

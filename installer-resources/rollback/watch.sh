@@ -25,6 +25,7 @@ primary_seen_at=
 database_seen_at=
 silent_since=
 failing_since=
+sockets_unknown_since=
 stamp_writer=
 
 older_copy_is_on_standby() {
@@ -89,7 +90,7 @@ note_state_change() {
   elif ((next_comparison > uptime + COMPARE_SECONDS)); then
     next_comparison=$((uptime + COMPARE_SECONDS))
   fi
-  last_state="$connection $disk $peer_disk" changed_at=$uptime agreed=false
+  last_state="$connection $disk $peer_disk" changed_at=$uptime agreed=false sockets_unknown_since=
 }
 
 # Whether no question is to be expected.
@@ -101,17 +102,22 @@ is_idle() {
   fi
 }
 
-# A comparison holds only for the connection that existed when it began.
+# A comparison holds only for the connection that existed when it began. If that is unknown, it matches no later one.
 remember_connection() {
   compared_port=$(replication_port)
   read_sockets "$compared_port"
   compared_sockets=$sockets
 }
 
-# DRBD can lose its connection and reconnect between two readings of its state.
-has_reconnected() {
-  read_sockets "$compared_port"
-  [ "$sockets" != "$compared_sockets" ]
+# Sets sockets, or fails. The port might have changed since the comparison, or have been unknown.
+find_connection() {
+  read_sockets "$compared_port" || read_sockets "$(replication_port)"
+}
+
+note_unknown_sockets() {
+  [ -z "$sockets_unknown_since" ] || return 0
+  sockets_unknown_since=$uptime
+  echo 'The stamp is paused: "drbdsetup show" and "ss" do not show the TCP connections of DRBD.' >&2
 }
 
 compare_and_act() {
@@ -158,13 +164,17 @@ unmount_is_expected() {
 
 start_stamp_writer() {
   if [ "$role" != Primary ] || ! data_is_mounted; then
-    failing_since=
+    failing_since='' sockets_unknown_since=''
   elif [ -n "$stamp_writer" ] || unmount_is_expected; then
     return 0
-  elif has_reconnected; then
-    # Two more writes would make a disk that has been rolled back meanwhile look current.
-    agreed=false next_comparison=0
+  elif ! find_connection; then
+    note_unknown_sockets
+  elif [ "$sockets" != "$compared_sockets" ]; then
+    # DRBD can reconnect between two readings of its state. Two more writes would make a disk that has been rolled
+    # back meanwhile look current.
+    agreed=false next_comparison=0 sockets_unknown_since=
   else
+    sockets_unknown_since=
     advance_stamp &
     stamp_writer=$!
   fi
@@ -182,7 +192,8 @@ publish_status() {
     finding="$verdict $older_node $data_time"
   elif has_lasted "$silent_since"; then
     finding="silent $PEER 0"
-  elif { [ "$verdict" = unreadable ] && is_attached; } || has_lasted "$failing_since"; then
+  elif { [ "$verdict" = unreadable ] && is_attached; } || has_lasted "$failing_since" ||
+    has_lasted "$sockets_unknown_since"; then
     finding="unprotected $NODE 0"
   fi
   printf '%-319s\n' "$uptime $finding" 1<>"$RUN_DIRECTORY/status"

@@ -8,7 +8,7 @@ done
 mkdir -p /usr/local/lib/futago /var/lib/drbd /run/lock /run/futago-rollback "$mount_point"
 echo alice >/usr/local/lib/futago/node-name
 cp -r parts /usr/local/lib/futago-rollback
-sed -i -E 's/(GATE_SECONDS|SHORTEST_ANSWER_WAIT)=[0-9]+/\1=1/' /usr/local/lib/futago-rollback/*
+sed -i -E 's/(GATE_SECONDS|REPORT_AFTER_SECONDS|SHORTEST_ANSWER_WAIT)=[0-9]+/\1=1/' /usr/local/lib/futago-rollback/*
 install futago-rollback /usr/local/sbin
 PATH=/usr/local/sbin:/usr/sbin:/usr/bin
 
@@ -86,6 +86,17 @@ stamp_differs_from() {
 await_two_stamps() {
   for _ in 1 2; do
     await stamp_differs_from "$(call stamp_on_disk "$own")"
+  done
+}
+
+# Argument: an earlier line of the service's status, which begins with the uptime.
+status_differs_from() {
+  [ "$(</run/futago-rollback/status)" != "$1" ]
+}
+
+await_two_rounds() {
+  for _ in 1 2; do
+    await status_differs_from "$(</run/futago-rollback/status)"
   done
 }
 

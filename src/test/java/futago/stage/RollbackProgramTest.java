@@ -31,6 +31,11 @@ class RollbackProgramTest {
       "make_copy $own $shared 10 11; make_copy $peer $shared 10 11;";
   private static final String OLDER_COPY =
       "make_copy $own $shared 10 11; make_copy $peer $shared 50 51;";
+  private static final String CONNECTED =
+      """
+      echo 'address ipv4 10.0.0.2:7790;' >drbd-settings
+      echo '0 0 10.0.0.1:7790 10.0.0.2:40001' >sockets
+      """;
 
   @TempDir private Path directory;
 
@@ -201,6 +206,46 @@ class RollbackProgramTest {
         """
             .formatted(settings);
     assertThat(run(EQUAL_COPIES + commands)).isEqualTo("ok -\nolder bob");
+  }
+
+  /// The stamp reaches only this node's disk, so another comparison would find the peer older.
+  @ParameterizedTest
+  @ValueSource(strings = {"stub ss true", "stub ss false"})
+  void unknownSocketsPauseTheStampAndAreReported(String fault) throws Exception {
+    String commands =
+        """
+        start_service
+        await_two_stamps
+        cp /usr/local/sbin/ss .
+        %s
+        await grep -q ' unprotected alice ' /run/futago-rollback/status
+        stamp=$(call stamp_on_disk $own)
+        await_two_rounds
+        stamp_differs_from "$stamp" || echo paused
+        cp ss /usr/local/sbin
+        await_two_stamps
+        cut -d ' ' -f 2,3 /run/futago-rollback/status
+        """
+            .formatted(fault);
+    assertThat(run(EQUAL_COPIES + CONNECTED + commands)).isEqualTo("paused\nok -");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sockets", "drbd-settings"})
+  void noStampIsWrittenUntilTheConnectionIsKnown(String empty) throws Exception {
+    String commands =
+        """
+        mv %1$s saved; : >%1$s
+        start_service
+        await grep -qs ' unprotected alice ' /run/futago-rollback/status
+        call stamp_on_disk $own
+        mv saved %1$s
+        await_two_stamps
+        cut -d ' ' -f 2,3 /run/futago-rollback/status
+        ls /run/futago-rollback | grep keep-apart || true
+        """
+            .formatted(empty);
+    assertThat(run(EQUAL_COPIES + CONNECTED + commands)).isEqualTo("10 11\nok -");
   }
 
   @Test
