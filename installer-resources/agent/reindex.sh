@@ -121,7 +121,7 @@ reindex_database() {
 
 # record_collations LINES
 record_collations() {
-  as_postgres 60 tee "$DATA/$COLLATION_RECORD" <<<"$1" >/dev/null && sync "$DATA/$COLLATION_RECORD" "$DATA"
+  as_postgres 60 tee "$DATA/$COLLATION_RECORD" <<<"$1" >/dev/null && sync -d "$DATA/$COLLATION_RECORD" "$DATA"
 }
 
 # reindex_all CURRENT UNCHANGED: until the first index changes, the peer can take over without rebuilding anything.

@@ -60,7 +60,7 @@ save_state() {
     flock --wait 60 9 || exit 0
     tar -cf "$SAVED_STATE.new" "${names[@]}"
     # Status 1 means that a file changed meanwhile. Whatever changed it saves again.
-    (($? <= 1)) && sync "$SAVED_STATE.new" && mv "$SAVED_STATE.new" "$SAVED_STATE"
+    (($? <= 1)) && sync -d "$SAVED_STATE.new" && mv "$SAVED_STATE.new" "$SAVED_STATE"
   } 9>save.lock 8>&- 2>/dev/null &
 }
 

@@ -79,5 +79,5 @@ do_record() {
 # Makes way for a replacement disk. Argument: NAME.
 do_forget_missing() {
   search "$1"
-  case $result in absent | unreadable) rm -f "$RECORD" && sync "${RECORD%/*}" ;; esac
+  case $result in absent | unreadable) rm -f "$RECORD" && sync -d "${RECORD%/*}" ;; esac
 }

@@ -7,7 +7,7 @@ MOVED=' # cluster.json: '
 # A power loss leaves either the old or the new content. Arguments: the file, its content.
 replace_file() {
   local draft=$1.$$.new
-  printf '%s\n' "$2" >"$draft" && sync "$draft" && mv "$draft" "$1" && sync "${1%/*}" && return
+  printf '%s\n' "$2" >"$draft" && sync -d "$draft" && mv "$draft" "$1" && sync -d "${1%/*}" && return
   rm -f "$draft"
   fail "Cannot write $1. Check that the system disk is writable and not full."
 }

@@ -4,4 +4,4 @@
 [ -e "$1" ] || exit 0
 cp -p "$1" "$1.new" &&
   FIELD="$2=" VALUE=$3 awk 'index($0, ENVIRON["FIELD"]) == 1 { $0 = ENVIRON["FIELD"] ENVIRON["VALUE"] } 1' "$1" >"$1.new" &&
-  sync "$1.new" && mv "$1.new" "$1"
+  sync -d "$1.new" && mv "$1.new" "$1"

@@ -66,9 +66,9 @@ track_only_copy() {
     has_only_copy=false
   fi
   if $has_only_copy && ! $has_quorum; then
-    [ -e "$WAITING_SURVIVOR" ] || { : >"$WAITING_SURVIVOR" && sync "$WAITING_SURVIVOR"; } &
+    [ -e "$WAITING_SURVIVOR" ] || { : >"$WAITING_SURVIVOR" && sync -d "$WAITING_SURVIVOR"; } &
   elif [ -e "$WAITING_SURVIVOR" ]; then
-    { rm -f "$WAITING_SURVIVOR" && sync "${WAITING_SURVIVOR%/*}"; } &
+    { rm -f "$WAITING_SURVIVOR" && sync -d "${WAITING_SURVIVOR%/*}"; } &
   fi
 }
 

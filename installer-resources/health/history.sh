@@ -37,7 +37,7 @@ open_history() {
 
 # Writes standard input to a file, completely or not at all.
 replace_file() {
-  cat >"$1.new" && sync "$1.new" && mv "$1.new" "$1"
+  cat >"$1.new" && sync -d "$1.new" && mv "$1.new" "$1"
 }
 
 save_history() {

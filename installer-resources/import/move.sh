@@ -89,9 +89,9 @@ accept_md5_passwords() {
   count=$(cluster_sql "SELECT count(*) FROM pg_authid WHERE rolcanlogin AND rolpassword LIKE 'md5%'") || return
   [ "$count" != 0 ] || return 0
   sed -E '/# futago clients begin/,/# futago clients end/s/^(host(ssl)? +all +all +[^ ]+ +)scram-sha-256$/\1md5/' \
-    "$rules" >"$rules.new" && sync "$rules.new" || return
+    "$rules" >"$rules.new" && sync -d "$rules.new" || return
   [ -e "$records/current/previous-pg_hba.conf" ] || store previous-pg_hba.conf <"$rules" || return
-  mv "$rules.new" "$rules" && sync "$data" && cluster_sql 'SELECT pg_reload_conf()' >/dev/null
+  mv "$rules.new" "$rules" && sync -d "$data" && cluster_sql 'SELECT pg_reload_conf()' >/dev/null
 }
 
 # Drops the empty databases that were replaced. A client might have written to one at the last moment.

@@ -11,8 +11,8 @@ readonly UNFINISHED_ROLE='futago import: unfinished'
 
 # store FILE: writes standard input to the current record, completely or not at all.
 store() {
-  is_mounted && cat >"$records/current/.new" && sync "$records/current/.new" &&
-    mv "$records/current/.new" "$records/current/$1" && sync "$records/current"
+  is_mounted && cat >"$records/current/.new" && sync -d "$records/current/.new" &&
+    mv "$records/current/.new" "$records/current/$1" && sync -d "$records/current"
 }
 
 # is_committed DIRECTORY: returns 2 if the server cannot tell.
@@ -27,13 +27,13 @@ close_record() {
   local finished
   [ -s "$records/current/id" ] || return 0
   finished=$records/$(<"$records/current/id")
-  rm -rf "$finished" && mv "$records/current" "$finished" && sync "$records"
+  rm -rf "$finished" && mv "$records/current" "$finished" && sync -d "$records"
 }
 
 # Futago starts a move only if the current record, if any, is committed.
 open_record() {
   local target
-  close_record && rm -rf "$records/current" && mkdir "$records/current" && sync "$records" &&
+  close_record && rm -rf "$records/current" && mkdir "$records/current" && sync -d "$records" &&
     store source <<<"$source_label" &&
     for target in "${targets[@]}"; do printf %s "$target" | base64 -w 0 && echo; done | store targets &&
     store id <<<"$id"
@@ -72,7 +72,7 @@ reopen_source() {
 }
 
 forget_reopening() {
-  ! is_mounted || [ ! -e "$records/current/reopen.sql" ] || { rm "$records/current/reopen.sql" && sync "$records/current"; }
+  ! is_mounted || [ ! -e "$records/current/reopen.sql" ] || { rm "$records/current/reopen.sql" && sync -d "$records/current"; }
 }
 
 report_not_reopened() {

@@ -42,5 +42,5 @@ done
 
 mke2fs -q -t ext4 -L futago-lab -d "$work/root" "$work/base.raw" 8G
 rm -rf --one-file-system "$work/root" "$work/uml-root"
-sync "$work"/*
+sync -d "$work"/*
 mv -T "$work" "$image"

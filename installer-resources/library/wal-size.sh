@@ -9,7 +9,7 @@ is_wal_size_raised() {
 # edit_settings DATA SCRIPT: as postgres. The script is for sed(1).
 edit_settings() {
   local file=$1/postgresql.conf
-  cp -p "$file" "$file.new" && sed "$2" "$file" >"$file.new" && sync "$file.new" && mv "$file.new" "$file" &&
+  cp -p "$file" "$file.new" && sed "$2" "$file" >"$file.new" && sync -d "$file.new" && mv "$file.new" "$file" &&
     { pkill -HUP -F "$1/postmaster.pid" -x 'postgres|postmaster' 2>/dev/null || :; }
 }
 

@@ -10,7 +10,7 @@ awk -v own="$2" '
   /^    [}]$/ { if (keep) print entry; entry = "" }' $file >$file.new
 grep -qxF "        name: $2" $file.new
 chmod --reference=$file $file.new
-sync $file.new
+sync -d $file.new
 mv $file.new $file
 # Corosync cannot change a node's address, but it can remove a node and later add another one with the same ID.
 corosync-cfgtool -R

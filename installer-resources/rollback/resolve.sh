@@ -10,7 +10,7 @@ readonly KEPT_SECONDS=600
 
 record_rollback() {
   printf '%(%s)T %s\n' -1 "$data_time" >"$LAST_ROLLBACK"
-  mkdir -p "$STATE_DIRECTORY" && cp "$LAST_ROLLBACK" "$SAVED_ROLLBACK" && sync "$SAVED_ROLLBACK" "$STATE_DIRECTORY"
+  mkdir -p "$STATE_DIRECTORY" && cp "$LAST_ROLLBACK" "$SAVED_ROLLBACK" && sync -d "$SAVED_ROLLBACK" "$STATE_DIRECTORY"
 }
 
 restore_rollback_record() {

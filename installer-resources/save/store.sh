@@ -17,7 +17,7 @@ store() (
   done
   { ending=$(gzip -dc dump.tmp | tail -c 300) && [[ $ending == *'database cluster dump complete'* ]]; } ||
     fail "The dump is incomplete."
-  mv dump.tmp "$dump" && sync . && echo "$dump"
+  mv dump.tmp "$dump" && sync -d . && echo "$dump"
 )
 
 token() {

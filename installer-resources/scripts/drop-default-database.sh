@@ -52,7 +52,7 @@ dump_all() {
   # Each database is dumped in its own encoding.
   as_owner env -u PGCLIENTENCODING "$programs/pg_dumpall" -w -h "$private" -p "$port" \
     >"$dump.part" || keep "it could not be dumped to $backups."
-  { sync "$dump.part" && mv "$dump.part" "$dump" && sync "$backups"; } || keep "$dump could not be written."
+  { sync -d "$dump.part" && mv "$dump.part" "$dump" && sync -d "$backups"; } || keep "$dump could not be written."
 }
 
 # A client might have written since the last check.

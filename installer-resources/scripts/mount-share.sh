@@ -67,14 +67,14 @@ umount --lazy "$trial/share" || exit
 set -e
 if [ -n "$credentials" ]; then
   install -m 600 "$trial/credentials" "$credentials"
-  sync "$credentials"
+  sync -d "$credentials"
 fi
 if [ -z "$configured" ]; then
   mkdir -p "$directory"
   cp -p --backup=numbered /etc/fstab /etc/fstab.before-futago-share
   [ -z "$(tail -c 1 /etc/fstab)" ] || echo >>/etc/fstab
   printf '%s\n' "$line" >>/etc/fstab
-  sync /etc/fstab
+  sync -d /etc/fstab
   systemctl daemon-reload
 fi
 if [ -z "$mounted" ]; then

@@ -60,7 +60,7 @@ release_reserve_file() (
   bytes=$(stat -c %s "$RESERVE_FILE") && rm "$RESERVE_FILE" || exit
   ln -sfn "$bytes" "$RELEASED_NOTE"
   # ext4 reuses freed blocks only after its journal has committed.
-  sync .
+  sync -d .
   emit released file "$bytes"
 )
 

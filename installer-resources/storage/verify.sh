@@ -62,7 +62,7 @@ verify_slice() (
 
 # record FILE TEXT
 record() (
-  enter_data_disk && printf '%s\n' "$2" >"$1.new" && sync "$1.new" && mv "$1.new" "$1"
+  enter_data_disk && printf '%s\n' "$2" >"$1.new" && sync -d "$1.new" && mv "$1.new" "$1"
 )
 
 # Prints the sector at which an unfinished verification continues. A device that has grown is verified anew.
