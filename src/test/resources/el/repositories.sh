@@ -21,7 +21,7 @@ if [ ! -d appstream ]; then
   in_repository elrepo kmod-drbd9x 9.3.3 "Requires: kernel >= 3.10.0"
   in_repository elrepo drbd9x-utils 9.34.0
   in_repository baseos kernel 5.14.0
-  for name in rsyslog logrotate iputils openssl; do in_repository baseos $name 1.0; done
+  for name in rsyslog logrotate iputils openssl e2fsprogs device-mapper tar python36; do in_repository baseos $name 1.0; done
   in_repository baseos dnf-plugins-core 4.3 "Provides: dnf-command(config-manager)"
   for each in appstream highavailability pgdg18 elrepo baseos; do createrepo_c -q $each; done
   cat >modules.yaml <<'END'

@@ -114,7 +114,7 @@ record DebianRelease(
         clusterPackages(),
         // Separate from the cluster packages, so that installing a missing ping does not upgrade
         // Pacemaker.
-        List.of("rsyslog", "logrotate", "iputils-ping", "openssl", "e2fsprogs"),
+        List.of("rsyslog", "logrotate", "iputils-ping", "openssl", "e2fsprogs", "dmsetup"),
         SERVICES,
         new Apt(isUbuntu() ? " NEEDRESTART_SUSPEND=1" : ""),
         new Systemd("/etc/default/"),

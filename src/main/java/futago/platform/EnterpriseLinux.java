@@ -122,6 +122,15 @@ record EnterpriseLinux(Distribution distribution, int major) {
         .toList();
   }
 
+  /// Returns the packages of the other programs that Futago's scripts call. Pacemaker only recommends
+  /// tar. From release 9 on, pcs brings python3.
+  private List<String> systemPackages() {
+    return Stream.concat(
+            Stream.of("rsyslog", "logrotate", "iputils", "openssl", "e2fsprogs", "device-mapper", "tar"),
+            major == OLDEST ? Stream.of("python36") : Stream.of())
+        .toList();
+  }
+
   /// Returns the display name.
   String title() {
     return distribution.title + " " + major;
@@ -135,7 +144,7 @@ record EnterpriseLinux(Distribution distribution, int major) {
         "el" + major,
         "18",
         clusterPackages(),
-        List.of("rsyslog", "logrotate", "iputils", "openssl", "e2fsprogs"),
+        systemPackages(),
         SERVICES,
         new Dnf(),
         new Systemd("/etc/sysconfig/"),
