@@ -15,6 +15,8 @@ final class BlankDeviceGuard {
   private static final String REQUIRE_BLANK =
       """
       stop() { echo "$1 is not blank, or nobody can tell: $2. Nothing was written to it." >&2; exit 1; }
+      need() { command -v "$1" >/dev/null || { echo "$1 is missing: install the package $2. The disk was neither examined nor changed." >&2; exit 1; }; }
+      need blkid util-linux; need wipefs util-linux; need dumpe2fs e2fsprogs
       seen=$(blkid -p "$1" 2>&1); [ "$?:$seen" = 2: ] || stop "$1" "blkid: $seen"
       seen=$(wipefs "$1" 2>&1); [ "$?:$seen" = 0: ] || stop "$1" "wipefs: $seen"
       seen=$(dumpe2fs -h "$1" 2>&1); case $?:$seen in 0:*) stop "$1" "dumpe2fs: $seen" ;; *'Bad magic number'*) ;; *) stop "$1" "dumpe2fs: $seen" ;; esac
