@@ -45,6 +45,7 @@ class ScriptsTest {
           "el6-heartbeat/authkeys",
           "el6-heartbeat/ha-log.rsyslog",
           "common/ask-switch.sh",
+          "common/take-node-name.sh",
           "debian-corosync/keep-addresses.sh");
 
   @TempDir private Path directory;
