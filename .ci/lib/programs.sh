@@ -14,15 +14,26 @@ install_from_conda() {
   touch "$directory/complete"
 }
 
-# install_debian13 PACKAGE...: installs a minimal Debian 13 with these packages in /var/cache/futago/debian13.
+# bootstrap_debian13 NAME VARIANT PACKAGE...: installs a Debian 13 with these packages in /var/cache/futago/NAME.
 # mmdebstrap starts no service, and this machine gets no mail server.
-install_debian13() {
-  local directory=/var/cache/futago/debian13
+bootstrap_debian13() {
+  local directory=/var/cache/futago/$1 variant=$2
+  shift 2
   ! grep -qsxF "$*" "$directory/complete" || return 0
   install_packages mmdebstrap debian-archive-keyring
   rm -rf --one-file-system "$directory"
   mkdir -p "${directory%/*}"
-  (umask 022 && timeout 1200 mmdebstrap --quiet --mode=root --variant=essential --dpkgopt=force-unsafe-io \
+  (umask 022 && timeout 1200 mmdebstrap --quiet --mode=root --variant="$variant" --dpkgopt=force-unsafe-io \
     --include="$*" trixie "$directory")
   echo "$*" >"$directory/complete"
+}
+
+# install_debian13 PACKAGE...: for tests that run these packages' programs.
+install_debian13() {
+  bootstrap_debian13 debian13 essential "$@"
+}
+
+# Installs the least that docs/requirements.md asks of a host. A kernel would bring udev and kmod.
+install_minimal_host() {
+  bootstrap_debian13 minimal minbase systemd-sysv udev kmod openssh-server iproute2
 }
