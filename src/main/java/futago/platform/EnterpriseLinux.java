@@ -122,11 +122,12 @@ record EnterpriseLinux(Distribution distribution, int major) {
         .toList();
   }
 
-  /// Returns the packages of the other programs that Futago's scripts call. Pacemaker only recommends
-  /// tar. From release 9 on, pcs brings python3.
+  /// Returns the packages of the other programs that Futago's scripts call. Pacemaker only
+  /// recommends tar. From release 9 on, pcs brings python3.
   private List<String> systemPackages() {
     return Stream.concat(
-            Stream.of("rsyslog", "logrotate", "iputils", "openssl", "e2fsprogs", "device-mapper", "tar"),
+            Stream.of(
+                "rsyslog", "logrotate", "iputils", "openssl", "e2fsprogs", "device-mapper", "tar"),
             major == OLDEST ? Stream.of("python36") : Stream.of())
         .toList();
   }

@@ -12,9 +12,9 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Finds the programs that shell scripts call. It looks behind programs such as `timeout`, into
-/// `sh -c` and `trap`, and through functions that run their arguments. A program whose name is
-/// wholly in a variable is not found.
+/// Finds the programs that shell scripts call. It looks behind programs such as `timeout`, into `sh
+/// -c` and `trap`, and through functions that run their arguments. A program whose name is wholly
+/// in a variable is not found.
 final class CalledPrograms {
   private static final Set<String> BUILTINS =
       Set.of(

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Every program that Futago can call is on a minimal Debian 13 by then. The hosts get packages only
-/// through the commands of the recommended cluster's plan, in its order.
+/// Every program that Futago can call is on a minimal Debian 13 by then. The hosts get packages
+/// only through the commands of the recommended cluster's plan, in its order.
 @Tag("programs")
 @Timeout(1200)
 class InstalledProgramsTest {
@@ -116,9 +116,11 @@ class InstalledProgramsTest {
       calls.knowing(Files.readString(node.file("/usr/lib/ocf/lib/heartbeat/" + library)));
     }
     for (String agent : AGENTS) {
-      lookUp(calls.in(Files.readString(node.file("/usr/lib/ocf/resource.d/" + agent))), node, agent);
+      lookUp(
+          calls.in(Files.readString(node.file("/usr/lib/ocf/resource.d/" + agent))), node, agent);
     }
-    for (String path : List.of("/usr/lib/drbd/crm-fence-peer.sh", "/usr/lib/drbd/crm-fence-peer.9.sh")) {
+    for (String path :
+        List.of("/usr/lib/drbd/crm-fence-peer.sh", "/usr/lib/drbd/crm-fence-peer.9.sh")) {
       lookUp(new CalledPrograms().in(Files.readString(node.file(path))), node, path);
     }
   }

@@ -45,7 +45,9 @@ class MinimalProbesTest {
       }
     }
 
-    assertThat(outputs).containsEntry("disk:/dev/sdb", "blank").containsEntry("file-system", "none");
+    assertThat(outputs)
+        .containsEntry("disk:/dev/sdb", "blank")
+        .containsEntry("file-system", "none");
     // Without DRBD's tools no resource uses the port, so that probe goes on to test it.
     assertThat(notFound).isSubsetOf("link-port calls drbdsetup");
   }

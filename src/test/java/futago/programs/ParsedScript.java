@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The simple commands of a shell script, as `shfmt` parses it. A command is a list of words without
-/// their quotes. A positional parameter appears as `$1`, `$@` or `$@:3`, and any other expansion as
-/// [#UNKNOWN].
+/// The simple commands of a shell script, as `shfmt` parses it. A command is a list of words
+/// without their quotes. A positional parameter appears as `$1`, `$@` or `$@:3`, and any other
+/// expansion as [#UNKNOWN].
 ///
 /// @param commands all commands, including those in functions and command substitutions
 /// @param functions the commands of each function
