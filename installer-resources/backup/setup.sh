@@ -17,7 +17,7 @@ root_keep() {
 }
 
 secret() {
-  printf '%s\n' "$2" >"$1.new" && chown root:postgres "$1.new" && chmod 0640 "$1.new" && sync "$1.new" && mv "$1.new" "$1" || exit
+  printf '%s\n' "$2" >"$1.new" && chown root:postgres "$1.new" && chmod 0640 "$1.new" && sync -d "$1.new" && mv "$1.new" "$1" || exit
 }
 
 # meet HOST PORT: notes an SSH server's host keys.

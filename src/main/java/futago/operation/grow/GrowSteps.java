@@ -14,6 +14,7 @@ import futago.engine.Step;
 import futago.engine.Target;
 import futago.operation.ClusterContext;
 import futago.operation.Proposal;
+import futago.platform.DrbdSeries;
 import futago.platform.ResourceNames;
 import futago.platform.program.StorageProgram;
 import futago.spec.DiskSpec;
@@ -130,7 +131,7 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
         List.of(
             Run.asRoot("fallocate", "--length", Long.toString(disk.target()), image.image())
                 .within(TIMEOUT),
-            Run.asRoot("sync", image.image()),
+            Run.asRoot("sync", "-d", image.image()),
             Run.asRoot("losetup", "--set-capacity", DiskSpec.LOOP),
             record);
     return Optional.of(
@@ -145,7 +146,8 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
     return WaitFor.untilSynchronized(
         Message.of("stage.wait.up-to-date"),
         Run.script(
-                "cat /proc/drbd; drbdsetup status \"$1\"; [ \"$(drbdadm dstate \"$1\")\" ="
+                DrbdSeries.progressOnEither(cluster.spec().drbd())
+                    + "; [ \"$(drbdadm dstate \"$1\")\" ="
                     + " UpToDate/UpToDate ]",
                 resource)
             .withBrief(Message.of("cluster.brief.replication"), "drbdadm dstate " + resource));

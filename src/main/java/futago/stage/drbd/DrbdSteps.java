@@ -10,7 +10,7 @@ import futago.command.WriteFile;
 import futago.engine.Step;
 import futago.engine.Target;
 import futago.platform.DiskProgram;
-import futago.platform.DrbdSeries;
+import futago.platform.DrbdHandlers;
 import futago.platform.DrbdTools;
 import futago.platform.ResourceNames;
 import futago.platform.program.VersionRecord;
@@ -85,30 +85,7 @@ public final class DrbdSteps {
   }
 
   private String script(String file) {
-    DrbdTools drbd = input.platform().drbd();
-    return file.equals(DrbdTools.FUTAGO_FENCE_PEER)
-        ? input.sharedConfiguration(
-            "fence-peer.sh",
-            Map.of(
-                "one",
-                input.spec().nodes().getFirst().name(),
-                "two",
-                input.spec().nodes().getLast().name(),
-                // Pass the addresses too, because some hosting providers rewrite /etc/hosts at
-                // every boot.
-                "oneAddress",
-                input.spec().nodes().getFirst().address(),
-                "twoAddress",
-                input.spec().nodes().getLast().address(),
-                "port",
-                input.spec().postgresql().port(),
-                "nine",
-                drbd.series() == DrbdSeries.NINE,
-                "waitSeconds",
-                input.spec().failover().timeouts().membershipSeconds(),
-                "fencePeer",
-                drbd.fencePeer()))
-        : input.sharedConfiguration("crm-fence-peer.sh", Map.of());
+    return new DrbdHandlers(input.spec(), input.platform().drbd()).text(file);
   }
 
   /// Applies a changed resource file to a running DRBD, without stopping the database.

@@ -159,7 +159,8 @@ final class ResourceFile {
             Map.entry("pingTimeout", timeouts.drbdPingTimeoutTenths()),
             Map.entry("timeout", timeouts.drbdTimeoutTenths()),
             Map.entry("koCount", timeouts.drbdKoCount()),
-            Map.entry("unfencePeer", tools.unfencePeer()),
+            Map.entry(
+                "unfencePeer", corosync ? DrbdTools.FUTAGO_UNFENCE_PEER : tools.unfencePeer()),
             Map.entry("callsUnfence", tools.callsUnfence()),
             Map.entry(
                 "nodes", input.spec().nodes().stream().map(node -> values(input, node)).toList()),

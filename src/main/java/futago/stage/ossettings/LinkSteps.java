@@ -244,7 +244,9 @@ final class LinkSteps {
         "drbdsetup show 2>/dev/null | grep -qF ' %s:%d;'"
             .formatted(IpFamily.bracketIfIpv6(peer.replicationAddress()), port);
     if (peer.replication().isEmpty()) {
-      connected = "{ grep -q ' cs:[^U]' /proc/drbd 2>/dev/null || " + connected + "; }";
+      connected =
+          "{ grep -q '^ *%d: cs:[^U]' /proc/drbd 2>/dev/null || %s; }"
+              .formatted(input.spec().drbd().minor(), connected);
     }
     String script =
         script(
