@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>futago</groupId>
   <artifactId>futago</artifactId>
-  <version>1.0.0</version>
+  <version>1.1.0</version>
   <packaging>jar</packaging>
   <name>Futago</name>
   <description>Builds and operates a two-node, high-availability PostgreSQL cluster with DRBD and Pacemaker.</description>

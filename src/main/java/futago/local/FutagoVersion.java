@@ -14,7 +14,7 @@ import java.util.Objects;
 /// A version of Futago.
 public record FutagoVersion(int major, int minor, int patch) {
   /// The version of this build. A test keeps it equal to the one in `pom.xml`.
-  public static final FutagoVersion CURRENT = new FutagoVersion(1, 0, 0);
+  public static final FutagoVersion CURRENT = new FutagoVersion(1, 1, 0);
 
   public static final Comparator<FutagoVersion> ORDER =
       Comparator.comparingInt(FutagoVersion::major)
