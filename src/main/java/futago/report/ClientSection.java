@@ -25,7 +25,7 @@ public final class ClientSection {
   /// (milliseconds).
   private static final Driver LIBPQ =
       new Driver(
-          "libpq: psql, psycopg, PHP, Ruby, ODBC",
+          "libpq: psql, psycopg, PHP, Ruby",
           "host=%s port=%d dbname=%s ",
           "user=%s ",
           " ",
@@ -36,6 +36,18 @@ public final class ClientSection {
               new Setting("keepalives_interval=2", Message.of("report.clients.interval")),
               new Setting("keepalives_count=3", Message.of("report.clients.count")),
               new Setting("tcp_user_timeout=10000", Message.of("report.clients.unacknowledged"))));
+
+  /// psqlODBC silently ignores libpq's keywords, except inside `pqopt`.
+  private static final Driver ODBC =
+      new Driver(
+          "ODBC: psqlODBC, Microsoft Access, Excel",
+          "Driver={PostgreSQL Unicode};Server=%s;Port=%d;Database=%s;",
+          "Uid=%s;",
+          ";",
+          "SSLmode=require",
+          List.of(new Setting(
+            LIBPQ.always().stream().map(Setting::text).collect(Collectors.joining(" ", "pqopt={", "}")),
+            Message.of("report.clients.odbc"))));
 
   /// See `PGProperty` in pgjdbc. Times are in seconds.
   private static final Driver JDBC =
@@ -53,7 +65,7 @@ public final class ClientSection {
   /// See `NpgsqlConnectionStringBuilder` in Npgsql. Times are in seconds.
   private static final Driver NPGSQL =
       new Driver(
-          ".NET: Npgsql",
+          ".NET: Npgsql 5.0+",
           "Host=%s;Port=%d;Database=%s;",
           "Username=%s;",
           ";",
@@ -116,7 +128,7 @@ public final class ClientSection {
   /// Returns the connection strings for a cluster, keyed by the driver's short name.
   public static Map<String, String> connections(ClusterSpec spec) {
     var all = new LinkedHashMap<String, String>();
-    for (Driver driver : List.of(LIBPQ, JDBC, NPGSQL)) {
+    for (Driver driver : List.of(LIBPQ, ODBC, JDBC, NPGSQL)) {
       all.put(driver.name().replaceFirst(":.*", ""), driver.connection(spec));
     }
     return all;
@@ -125,9 +137,11 @@ public final class ClientSection {
   static Section of(ReportSource source, ReportTexts texts) {
     var blocks = new ArrayList<ReportBlock>();
     blocks.addAll(blocks(LIBPQ, source.spec(), texts));
+    blocks.addAll(blocks(ODBC, source.spec(), texts));
     blocks.addAll(blocks(JDBC, source.spec(), texts));
     blocks.add(new Code(Optional.of(texts.of("report.clients.system.times")), SYSTEM_TIMES));
     blocks.addAll(blocks(NPGSQL, source.spec(), texts));
+    blocks.add(new Paragraph(texts.of("report.clients.npgsql")));
     blocks.add(new Paragraph(texts.of("report.clients.again")));
     return new Section(
         "clients", texts.of("report.clients"), texts.of("report.clients.lead"), blocks);

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 
 /// The PostgreSQL versions that the import tests use as sources. `.ci/run` installs those that
 /// Debian lacks from conda-forge.
-final class OldPostgresql {
+public final class OldPostgresql {
   static final Path SCRIPT = LabMachines.RESOURCES.resolve("old-server.sh").toAbsolutePath();
 
   private OldPostgresql() {}
 
   /// Returns the directory of a version's programs.
-  static String programs(String version) {
+  public static String programs(String version) {
     Path debian = Path.of("/usr/lib/postgresql", version, "bin");
     Path programs =
         Files.exists(debian.resolve("postgres"))

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /// Reissues Futago's self-signed certificate when the virtual IP or the cluster name changes. The
 /// key stays the same. A certificate that the user installed is never replaced.
 record CertificateRenewal(PlanInput input) {
-  /// Futago's certificate is self-signed, valid for a century, and has exactly these two names.
+  /// Futago's certificate is self-signed, valid for a century, and has exactly these names. One
+  /// without the last name is current too, because clients might have pinned it.
   private static final Pattern OURS =
       Pattern.compile(
           """
@@ -22,7 +23,7 @@ record CertificateRenewal(PlanInput input) {
           issuer= ?CN ?= ?\\k<name>
           notAfter=.* 2[1-9]\\d\\d GMT
           X509v3 Subject Alternative Name:
-          DNS:\\k<name>, IP Address:(?<address>\\S+)\
+          DNS:\\k<name>, IP Address:(?<address>[^\\s,]+)(?:, DNS:(?<alias>\\S+))?\
           """);
 
   StepBuilder step() {
@@ -39,9 +40,14 @@ record CertificateRenewal(PlanInput input) {
         .runs(actions);
   }
 
+  private static boolean hasOtherName(Matcher certificate) {
+    String alias = certificate.group("alias");
+    return alias != null && !Networks.isSameAddress(alias, certificate.group("address"));
+  }
+
   private Optional<StepState> outdated(String certificate) {
     Matcher ours = OURS.matcher(certificate);
-    if (!ours.matches()) {
+    if (!ours.matches() || hasOtherName(ours)) {
       return Optional.empty();
     }
     String name = input.spec().name();

@@ -42,8 +42,9 @@ record Encryption(ClusterSpec spec, String data) {
     };
   }
 
+  /// The address is a DNS name too, because libpq before 15 ignores names of the type IP.
   private String names() {
-    return "DNS:" + spec.name() + ",IP:" + spec.virtualIp().address();
+    return "DNS:%s,IP:%2$s,DNS:%2$s".formatted(spec.name(), spec.virtualIp().address());
   }
 
   /// Replaces the certificate with one that has the current names.

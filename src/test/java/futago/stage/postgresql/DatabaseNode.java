@@ -7,6 +7,7 @@ import futago.command.FileScripts;
 import futago.command.LocalShell;
 import futago.command.Run;
 import futago.command.WriteFile;
+import futago.endtoend.OldPostgresql;
 import futago.engine.EventListener;
 import futago.engine.Plan;
 import futago.engine.RunEvent;
@@ -17,6 +18,7 @@ import futago.engine.Stage;
 import futago.engine.Step;
 import futago.engine.StepState;
 import futago.operation.build.Plans;
+import futago.platform.program.HealthProgram;
 import futago.remote.CommandResult;
 import futago.remote.FreeLock;
 import futago.remote.LocalNode;
@@ -32,6 +34,7 @@ import futago.stage.HostFacts;
 import futago.stage.PlanInput;
 import futago.stage.TalkFixture;
 import futago.stage.pacemaker.AgentFiles;
+import futago.stage.pacemaker.HealthFiles;
 import futago.text.Message;
 import futago.text.Texts;
 import java.io.IOException;
@@ -46,12 +49,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/// A real PostgreSQL 15 in its own namespaces, on which Futago's configuration steps run. A
-/// Pacemaker stub restarts the server through the real resource agent. Needs root.
+/// A real PostgreSQL in its own namespaces, on which Futago's configuration steps run. A Pacemaker
+/// stub restarts the server through the real resource agent. Needs root.
 final class DatabaseNode implements AutoCloseable {
   static final String DATA = "/mnt/pgsql-data/data";
 
-  private static final String PROGRAMS = "/usr/lib/postgresql/15/bin";
+  private static final String VIRTUAL_IP = "10.20.30.200";
   private static final Texts TEXTS = Texts.in(Locale.ENGLISH);
   private static final Pattern STEPS =
       Pattern.compile(
@@ -63,9 +66,10 @@ final class DatabaseNode implements AutoCloseable {
       echo restart >>/run/restarts
       export OCF_RESKEY_bindir=%s OCF_RESKEY_pgdata=%s
       /usr/local/lib/ocf/resource.d/futago/pgsql stop && /usr/local/lib/ocf/resource.d/futago/pgsql start
-      """
-          .formatted(PROGRAMS, DATA);
+      """;
 
+  private final String version;
+  private final String programs;
   private final Process process;
   private final LocalShell shell = new LocalShell("sh", Path.of(FileScripts.SAVE_DIRECTORY));
 
@@ -79,6 +83,12 @@ final class DatabaseNode implements AutoCloseable {
   }
 
   DatabaseNode() throws Exception {
+    this("15");
+  }
+
+  DatabaseNode(String version) throws Exception {
+    this.version = version;
+    this.programs = "/usr/lib/postgresql/" + version + "/bin";
     process =
         new ProcessBuilder(
                 "unshare",
@@ -91,11 +101,12 @@ final class DatabaseNode implements AutoCloseable {
                 "--kill-child",
                 "bash",
                 "src/test/resources/endtoend/database-node.sh",
-                PROGRAMS)
+                OldPostgresql.programs(version),
+                version)
             .redirectErrorStream(true)
             .start();
     assertThat(process.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
-    install("/usr/local/bin/crm_resource", PACEMAKER);
+    install("/usr/local/bin/crm_resource", PACEMAKER.formatted(programs, DATA));
     for (WriteFile file : AgentFiles.files()) {
       install(file.path().replace("/usr/", "/usr/local/"), file.content().shown());
     }
@@ -118,7 +129,13 @@ final class DatabaseNode implements AutoCloseable {
                 "nsenter", "--target", Long.toString(init), "--mount", "--net", "--ipc", "--pid"));
     argv.addAll(
         List.of(
-            "runuser", "-u", run.user(), "--", "env", "PATH=/usr/local/bin:/usr/bin:/usr/sbin"));
+            "runuser",
+            "-u",
+            run.user(),
+            "--",
+            "env",
+            "PATH=/usr/local/bin:/usr/bin:/usr/sbin",
+            "PGHOST=/run/postgresql"));
     argv.addAll(run.argv());
     LocalShell.Result result = shell.run(Run.asRoot(argv), run.input().bytes());
     return new CommandResult(result.status(), result.output(), result.error());
@@ -136,15 +153,46 @@ final class DatabaseNode implements AutoCloseable {
   }
 
   String sql(String statement) {
-    return must(Run.as("postgres", PROGRAMS + "/psql", "-XAtq", "-c", statement));
+    return must(Run.as("postgres", programs + "/psql", "-XAtq", "-c", statement));
   }
 
   /// Restarts the server as a failover would, and returns whether it is running again.
   boolean restarts() {
     String script =
         "%1$s/pg_ctl stop -m fast -D %2$s; %1$s/pg_ctl start -w -D %2$s -l /run/postgresql/log"
-            .formatted(PROGRAMS, DATA);
+            .formatted(programs, DATA);
     return inside(Run.script(script).as("postgres")).succeeded();
+  }
+
+  /// Starts or restarts the real `futago-health` for these fields in `postgresql`.
+  void startHealthService(String postgresql) throws InvalidSpecException {
+    stopHealthService();
+    for (WriteFile file : new HealthFiles(spec(postgresql), programs + "/psql").files()) {
+      if (file.path().startsWith(HealthProgram.DIRECTORY)) {
+        install(file.path(), file.content().shown());
+      }
+    }
+    must(
+        Run.script(
+            """
+            ip address replace "$1/32" dev lo && mkdir -p /run/futago-health || exit
+            mountpoint -q /etc/corosync || mount -t tmpfs none /etc/corosync || exit
+            echo key >/etc/corosync/authkey
+            setsid bash "$2/futago-health.sh" watch </dev/null >>/run/health.log 2>&1 &
+            echo $! >/run/health.pid
+            """,
+            VIRTUAL_IP,
+            HealthProgram.DIRECTORY));
+  }
+
+  void stopHealthService() {
+    must(
+        Run.script(
+            "[ ! -e /run/health.pid ] || { kill -KILL -$(cat /run/health.pid) && rm /run/health.pid; }"));
+  }
+
+  String healthLog() {
+    return must(Run.asRoot("cat", "/run/health.log"));
   }
 
   /// Returns how often Futago has restarted the server through Pacemaker.
@@ -157,12 +205,12 @@ final class DatabaseNode implements AutoCloseable {
     String target =
         "host=%s user=%s dbname=postgres password=secret sslmode=%s"
             .formatted(address, user, sslMode);
-    return inside(Run.asRoot(PROGRAMS + "/psql", "-XAtw", target, "-c", "SELECT 1")).succeeded();
+    return inside(Run.asRoot(programs + "/psql", "-XAtw", target, "-c", "SELECT 1")).succeeded();
   }
 
   /// Applies a `cluster.json` with these additional fields in `postgresql`.
   Result apply(String postgresql) throws Exception {
-    return apply(postgresql, "10.20.30.200");
+    return apply(postgresql, VIRTUAL_IP);
   }
 
   Result apply(String postgresql, String virtualIp) throws Exception {
@@ -171,7 +219,7 @@ final class DatabaseNode implements AutoCloseable {
 
   /// Runs only the last check, as if the database had been stopped during the steps before it.
   Result confirm(String postgresql) throws Exception {
-    return run(input(postgresql, "10.20.30.200"), Pattern.compile("pacemaker.in-effect"));
+    return run(input(postgresql, VIRTUAL_IP), Pattern.compile("pacemaker.in-effect"));
   }
 
   private Result run(PlanInput input, Pattern ids) throws Exception {
@@ -191,7 +239,7 @@ final class DatabaseNode implements AutoCloseable {
 
   /// The lines that `check` would show for the settings.
   List<String> changes(String postgresql) throws Exception {
-    return new Parameters(input(postgresql, "10.20.30.200"))
+    return new Parameters(input(postgresql, VIRTUAL_IP))
         .changesOn(node("a")).stream().map(change -> TEXTS.format(change.describe())).toList();
   }
 
@@ -207,16 +255,21 @@ final class DatabaseNode implements AutoCloseable {
     };
   }
 
-  private static PlanInput input(String postgresql, String virtualIp) throws InvalidSpecException {
+  /// Returns the spec with these additional fields in `postgresql`.
+  ClusterSpec spec(String postgresql) throws InvalidSpecException {
+    return input(postgresql, VIRTUAL_IP).spec();
+  }
+
+  private PlanInput input(String postgresql, String virtualIp) throws InvalidSpecException {
     ClusterSpec spec =
         SpecReader.parse(
             """
             {"name": "pgha", "virtualIp": {"address": "%s"}, "drbd": {"disk": {"device": "/dev/vdb"}},
              "nodes": [{"name": "a", "address": "10.20.30.1", "interface": "eth0"},
                        {"name": "b", "address": "10.20.30.2", "interface": "eth0"}],
-             "postgresql": {"version": "15", %s}}
+             "postgresql": {"version": "%s", %s}}
             """
-                .formatted(virtualIp, postgresql));
+                .formatted(virtualIp, version, postgresql));
     PlanInput fresh = TalkFixture.input(spec, PlatformName.DEBIAN_COROSYNC);
     var hosts = new HostFacts(Map.of(), Optional.empty(), true, AppliedSpec.NONE);
     return new PlanInput(
