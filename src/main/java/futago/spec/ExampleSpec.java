@@ -5,6 +5,14 @@ import java.util.Optional;
 
 /// The example cluster of the 2014 talk, with the nodes alice and bob.
 public final class ExampleSpec {
+  /// The address of the third machine, unless the user gives one.
+  public static final String WITNESS = "192.168.137.9";
+
+  public static final String MAIL_RECIPIENT = "admin@example.com";
+  public static final String MAIL_SERVER = "smtp.example.com";
+
+  private static final String DEBIAN_13_POSTGRESQL = "17";
+
   private static final DiskSpec SOME_DISK = new DiskSpec.Device("/dev/sdb1");
 
   /// The slides say "/dev/sdb1 or the like" and then show a file on a loop device.
@@ -36,9 +44,9 @@ public final class ExampleSpec {
         platform);
   }
 
-  /// Returns the template that `futago init` prints. It omits the SSH port, user and key, because
-  /// they would override the user's SSH configuration. The application gets its own role, except on
-  /// the talk's platform.
+  /// Returns the two nodes of the template, with the defaults of a new cluster. It omits the SSH
+  /// port, user and key, because they would override the user's SSH configuration. The application
+  /// gets its own role, except on the talk's platform.
   public static ClusterSpec template(PlatformName platform) {
     ClusterSpec all = of(Optional.of(platform));
     PostgresqlSpec talk = all.postgresql();
@@ -54,33 +62,38 @@ public final class ExampleSpec {
         all.platform());
   }
 
-  /// Returns the template for the recommended setup: a witness that also holds the backups, and
-  /// alerts.
+  /// Returns the template that `futago init` prints: a witness that also holds the backups, and
+  /// alerts. On Debian, it is for Debian 13.
   public static ClusterSpec recommended(PlatformName platform, String witness) {
     ClusterSpec pair = template(platform);
-    // Debian 12's pgBackRest has no SFTP.
-    var kind =
-        platform == PlatformName.DEBIAN_COROSYNC
-            ? BackupRepository.Kind.HOST
-            : BackupRepository.Kind.SFTP;
+    PostgresqlSpec defaults = pair.postgresql();
+    var postgresql =
+        new PostgresqlSpec(
+            platform == PlatformName.DEBIAN_COROSYNC ? DEBIAN_13_POSTGRESQL : defaults.version(),
+            defaults.port(),
+            defaults.clients(),
+            defaults.access(),
+            defaults.settings(),
+            defaults.content());
     var server =
-        new AlertChannel.Mail("smtp://smtp.example.com:587", Optional.empty(), Optional.empty());
+        new AlertChannel.Mail("smtp://" + MAIL_SERVER + ":587", Optional.empty(), Optional.empty());
     var mail =
         new AlertChannel(
-            AlertChannel.Kind.MAIL, "admin@example.com", Optional.of(server), Optional.empty(), "");
+            AlertChannel.Kind.MAIL, MAIL_RECIPIENT, Optional.of(server), Optional.empty(), "");
     return new ClusterSpec(
             pair.name(),
             pair.nodes(),
             pair.virtualIp(),
             pair.drbd(),
-            pair.postgresql(),
+            postgresql,
             pair.pacemaker(),
             pair.platform(),
             pair.el6(),
             Optional.of(new WitnessSpec(witness, Optional.of(new SshSpec(witness)))),
             Optional.of(
                 new BackupSpec(
-                    WitnessRepository.location(kind, witness, Optional.empty()),
+                    WitnessRepository.location(
+                        BackupRepository.Kind.SFTP, witness, Optional.empty()),
                     BackupSpec.DEFAULT_DAYS,
                     BackupSpec.DEFAULT_TIME,
                     Optional.empty(),

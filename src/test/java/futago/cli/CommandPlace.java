@@ -20,6 +20,7 @@ import java.util.Map;
 /// - `alice is UNREACHABLE`, or any other {@link RemoteException.Kind}, makes connecting fail.
 /// - `Futago contacts nobody` fails the test on any connection attempt.
 /// - `Futago ages DAYS` advances the clock.
+/// - `~/cluster.json describes two nodes` writes a spec without a third machine.
 /// - `NAME = VALUE` sets an environment variable.
 /// - `~/FILE holds TEXT` writes a file, and `~/FILE changes TEXT => TEXT` edits it.
 final class CommandPlace {
@@ -39,6 +40,7 @@ final class CommandPlace {
     switch (words[1]) {
       case "=" -> cli.environment.put(words[0], text.replace("~", home.toString()));
       case "holds" -> Files.writeString(file(words[0]), text);
+      case "describes" -> cli.example();
       case "changes" -> {
         String before = Files.readString(file(words[0]));
         assertThat(before).contains(sides[0]);

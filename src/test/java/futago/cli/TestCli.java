@@ -10,6 +10,12 @@ import futago.remote.OutputListener;
 import futago.remote.RemoteException;
 import futago.remote.ScriptedNode;
 import futago.remote.ssh.NodeConnector;
+import futago.spec.ClusterSpec;
+import futago.spec.ExampleSpec;
+import futago.spec.InvalidSpecException;
+import futago.spec.PlatformName;
+import futago.spec.SpecReader;
+import futago.spec.SpecWriter;
 import futago.text.Message;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -56,12 +62,21 @@ public final class TestCli {
     this.home = home;
   }
 
-  /// Writes the example of `init` as `cluster.json`.
+  /// Writes the example of `init` as `cluster.json`, edited for only two nodes. Debian is 12.
   ///
   /// @return its path
   public String example(String... options) throws IOException {
     String[] words = Stream.concat(Stream.of("init"), Stream.of(options)).toArray(String[]::new);
-    return Files.writeString(home.resolve("cluster.json"), run(words).out()).toString();
+    ClusterSpec pair = ExampleSpec.template(platformOf(run(words).out()));
+    return Files.writeString(home.resolve("cluster.json"), SpecWriter.write(pair)).toString();
+  }
+
+  private static PlatformName platformOf(String json) throws IOException {
+    try {
+      return SpecReader.parse(json).platform().orElseThrow();
+    } catch (InvalidSpecException e) {
+      throw new IOException(e);
+    }
   }
 
   /// Returns a host that is ready for installation and prints a line for every command.

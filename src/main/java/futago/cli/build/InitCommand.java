@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `futago init`: prints an example of `cluster.json`, or writes one with a Vagrantfile.
+/// `futago init`: prints the recommended `cluster.json`, or writes an example with a Vagrantfile.
 @Command
 public final class InitCommand implements Callable<Integer> {
   private final Cli cli;
@@ -45,8 +45,11 @@ public final class InitCommand implements Callable<Integer> {
     if (vagrant.isPresent()) {
       return writeVagrantRecipe(vagrant.get());
     }
+    if (wanted.hasCorosync()) {
+      return printRecommended(wanted, ExampleSpec.WITNESS);
+    }
+    // The talk's platform has no witness.
     cli.context().out().print(SpecWriter.write(ExampleSpec.template(wanted)));
-
     return ExitStatus.DONE;
   }
 

@@ -151,6 +151,10 @@ public record AlertSteps(PlanInput input) {
     return StepBuilder.of("alert.test")
         .maySkip()
         .probing(STATE)
+        // Refusing a cluster that has alerts already would also block its repair.
+        .rule(
+            _ ->
+                input.alerts().alerting() ? Optional.empty() : ExampleChannels.conflict(channels()))
         .doneWhen(
             context ->
                 channels().stream()

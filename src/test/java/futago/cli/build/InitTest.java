@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cli.TestCli;
 import futago.cli.context.ExitStatus;
+import futago.spec.BackupRepository;
+import futago.spec.ClusterSpec;
 import futago.spec.SpecReader;
 import futago.spec.WitnessRepository;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,13 +31,31 @@ class InitTest {
             "Install the witness", "Prepare the witness for the backups", "Send a test alert");
   }
 
-  /// Scripts edit the plain template, and expect nothing in it that needs a third machine.
   @Test
-  void thePlainTemplateHasOnlyTwoHosts() throws Exception {
+  void thePlainTemplateIsTheRecommendedSetupForDebian13() throws Exception {
     var result = new TestCli(home).run("init");
 
-    assertThat(result.out()).doesNotContain("witness", "backup");
+    ClusterSpec spec = SpecReader.parse(result.out());
+    assertThat(spec.postgresql().version()).isEqualTo("17");
+    assertThat(spec.postgresql().access().policy())
+        .isEqualTo(Map.of("superuser", "local", "otherSuperusers", "local", "tls", "required"));
+    assertThat(WitnessRepository.isUsedBy(spec)).isTrue();
+    assertThat(spec.backup().orElseThrow().repository().kind())
+        .isEqualTo(BackupRepository.Kind.SFTP);
+    assertThat(spec.alerts().channels()).hasSize(1);
     assertThat(result.err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"superuser\": \"network\"", "\"encoding\": \"UTF8\""})
+  void otherSuperusersCannotBeLocalWithoutPostgres(String replacement) {
+    var cli = new TestCli(home);
+    cli.input = cli.run("init").out().replaceFirst("\"superuser\" ?: \"local\"", replacement);
+
+    var result = cli.run("plan", "-");
+
+    assertThat(result.status()).isEqualTo(ExitStatus.BAD_INPUT);
+    assertThat(result.err()).contains("postgresql.otherSuperusers", "set both fields");
   }
 
   @Test

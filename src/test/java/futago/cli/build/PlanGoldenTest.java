@@ -146,8 +146,11 @@ class PlanGoldenTest {
     return STEP_NUMBER.matcher(step).replaceFirst("").strip();
   }
 
-  private static String planOfExample(String platform, String language) {
-    return plan(new TestCli(home).run("init", "--platform", platform).out(), "--lang", language);
+  private static String planOfExample(String platform, String language) throws IOException {
+    return plan(
+        Files.readString(Path.of(new TestCli(home).example("--platform", platform))),
+        "--lang",
+        language);
   }
 
   private static String plan(String spec, String... options) {
