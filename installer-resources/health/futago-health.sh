@@ -1,6 +1,7 @@
 #!/bin/bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# Uses the database through the virtual IP, as a client does, and records the result. It only observes.
+# Uses the database through the virtual IP, as a client does, and records the result.
+# It changes only its own role and the group of superusers.
 #   futago-health watch    the service
 #   futago-health forget   drops the service's database role
 # Durations are measured by the uptime, which never jumps.
@@ -14,6 +15,7 @@ umask 077
 . "${0%/*}/role.sh"
 . "${0%/*}/session.sh"
 . "${0%/*}/client.sh"
+. "${0%/*}/superuser-logins.sh"
 . "${0%/*}/peer.sh"
 . "${0%/*}/warnings.sh"
 . "${0%/*}/server.sh"
@@ -39,6 +41,7 @@ watch() {
   while true; do
     observe_node
     check_client
+    check_superuser_group
     check_warnings
     publish_status
     if [[ $result =~ ^(rejected|read-only|denied)$ ]] && ((uptime - failing_since >= QUICK_RETRY_SECONDS)); then

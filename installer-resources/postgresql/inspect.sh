@@ -4,6 +4,9 @@
 virtual_ip=$1
 shift
 
+# The names of the superusers, and of their members, which can become one.
+SUPERUSERS="SELECT r.rolname FROM pg_roles r, pg_roles s WHERE s.rolsuper AND pg_has_role(r.oid, s.oid, 'MEMBER')"
+
 # This needs no data directory, so the standby is asked too.
 check_wanted() {
   name=${1%%=*}
@@ -56,8 +59,12 @@ print_live() {
     "SELECT 'origin', lower(name), sourceline, sourcefile FROM pg_file_settings
       WHERE lower(name) IN ($names) AND sourcefile IS NOT NULL ORDER BY seqno" \
     "$pending_query" \
+    "SELECT 'superuser', regexp_replace(rolname, '[[:cntrl:]]', ' ', 'g') FROM pg_roles
+      WHERE rolcanlogin AND rolname <> 'postgres' AND rolname IN ($SUPERUSERS) ORDER BY rolname" \
     "SELECT 'rule', line_number, type, address, netmask, auth_method, 'all' = ANY (database),
-      'all' = ANY (user_name), user_name = '{postgres}', 'postgres' = ANY (user_name), to_jsonb(r) ->> 'file_name'
+      'all' = ANY (user_name), user_name = '{postgres}', 'postgres' = ANY (user_name),
+      EXISTS (SELECT FROM unnest(user_name) AS name WHERE name ~ '^[+/]' OR name IN ($SUPERUSERS)),
+      to_jsonb(r) ->> 'file_name'
       FROM pg_hba_file_rules r WHERE type LIKE 'host%'"
 }
 

@@ -26,15 +26,15 @@ final class PostgresqlRules {
   private static final Set<String> RESERVED_WORDS =
       Set.of(
           ("all analyse analyze and any array as asc asymmetric authorization binary both case cast"
-               + " check collate collation column concurrently constraint create cross"
-               + " current_catalog current_date current_role current_schema current_time"
-               + " current_timestamp current_user default deferrable desc distinct do else end"
-               + " except false fetch for foreign freeze from full grant group having ilike in"
-               + " initially inner intersect into is isnull join lateral leading left like limit"
-               + " localtime localtimestamp natural none not notnull null offset on only or order"
-               + " outer overlaps placing primary public references returning right select"
-               + " session_user similar some symmetric table tablesample then to trailing true"
-               + " union unique user using variadic verbose when where window with")
+                  + " check collate collation column concurrently constraint create cross"
+                  + " current_catalog current_date current_role current_schema current_time"
+                  + " current_timestamp current_user default deferrable desc distinct do else end"
+                  + " except false fetch for foreign freeze from full grant group having ilike in"
+                  + " initially inner intersect into is isnull join lateral leading left like limit"
+                  + " localtime localtimestamp natural none not notnull null offset on only or order"
+                  + " outer overlaps placing primary public references returning right select"
+                  + " session_user similar some symmetric table tablesample then to trailing true"
+                  + " union unique user using variadic verbose when where window with")
               .split(" "));
 
   /// A database or role name that is not reserved by PostgreSQL or Futago.
@@ -43,6 +43,8 @@ final class PostgresqlRules {
           .and(Rule.of(value -> !RESERVED_WORDS.contains(value), "spec.postgresql.word"))
           .and(Rule.matching("(?!(postgres|template[01])$|pg_|futago_).*", "spec.postgresql.own"));
 
+  private static final Rule ORIGIN = NameRules.oneOf(List.of("local", "network"));
+
   private PostgresqlRules() {}
 
   /// Reads the login settings. If only the database or only its owner is specified, both get that
@@ -50,8 +52,18 @@ final class PostgresqlRules {
   static AccessSpec access(FieldReader postgresql) {
     Optional<String> database = postgresql.text("database", NAME);
     Optional<String> owner = postgresql.text("owner", NAME);
-    Optional<String> superuser =
-        postgresql.text("superuser", NameRules.oneOf(List.of("local", "network")));
+    Optional<String> superuser = postgresql.text("superuser", ORIGIN);
+    Optional<String> others = postgresql.text("otherSuperusers", ORIGIN);
+    if (others.equals(Optional.of("local"))) {
+      if (postgresql.isOmitted("superuser") || superuser.equals(Optional.of("network"))) {
+        postgresql.reject("otherSuperusers", Message.of("superusers.needs-local"));
+      } else if (postgresql
+          .text("version", _ -> Optional.empty())
+          .filter(EL6_VERSIONS::contains)
+          .isPresent()) {
+        postgresql.reject("otherSuperusers", Message.of("superusers.needs-corosync"));
+      }
+    }
     if (superuser.equals(Optional.of("local"))
         && postgresql.isOmitted("database")
         && postgresql.isOmitted("owner")) {
@@ -61,6 +73,7 @@ final class PostgresqlRules {
         database.or(() -> owner),
         owner.or(() -> database),
         superuser,
+        others,
         postgresql.text("tls", NameRules.oneOf(List.of("required", "optional"))));
   }
 

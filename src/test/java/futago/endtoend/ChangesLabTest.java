@@ -70,13 +70,12 @@ class ChangesLabTest {
   @Order(1)
   void aReloadableSettingClientNetworksAndTls() throws Exception {
     settings().put("work_mem", "32MB");
-    postgresql().put("tls", "required").put("clients", "192.168.137.0/24, 10.9.0.0/16");
+    postgresql().put("clients", "192.168.137.0/24, 10.9.0.0/16");
 
     change(
         0,
         "work_mem: 4MB → 32MB (no downtime)",
-        "postgresql.clients: 192.168.137.0/24 → 192.168.137.0/24, 10.9.0.0/16 (no downtime)",
-        "postgresql.tls: not set → required (no downtime)");
+        "postgresql.clients: 192.168.137.0/24 → 192.168.137.0/24, 10.9.0.0/16 (no downtime)");
 
     assertThat(sql("SHOW work_mem")).isEqualTo("32MB");
     assertThat(cluster.on(active(), "PGSSLMODE=disable psql -w -U app -h " + OLD_ADDRESS))

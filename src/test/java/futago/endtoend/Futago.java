@@ -156,6 +156,9 @@ final class Futago implements Contender {
     hosts.host("alice").sh("mount /dev/drbd0 /mnt/pgsql-data");
     apply("postgresql", "postgresql.initdb", "postgresql.settings", "postgresql.clients");
     apply("postgresql", "postgresql.recovery-target");
+    if (spec.postgresql().access().requiresTls()) {
+      apply("postgresql", "postgresql.encryption");
+    }
     apply("pacemaker", "pacemaker.guard");
     for (String host : hosts.on()) {
       hosts.host(host).sh("sed -i s,/proc/drbd,/run/proc-drbd, " + DrbdTools.FUTAGO_FENCE_PEER);

@@ -61,7 +61,7 @@ record Pgbench(UnaryOperator<List<String>> network, String address, String role,
     var command = new ArrayList<>(List.of("/usr/lib/postgresql/15/bin/pgbench"));
     command.addAll(List.of(options));
     command.add(
-        "host=%s user=%s dbname=%s target_session_attrs=read-write sslmode=disable"
+        "host=%s user=%s dbname=%s target_session_attrs=read-write sslmode=allow"
             .formatted(address, role, role));
     var builder = new ProcessBuilder(network.apply(command)).redirectErrorStream(true);
     builder.environment().put("PGPASSWORD", password);

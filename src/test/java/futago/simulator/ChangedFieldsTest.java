@@ -71,6 +71,11 @@ class ChangedFieldsTest {
               "/postgresql/superuser \"local\"",
               "grep reject$ $data/pg_hba.conf"),
           new Case(
+              "postgresql.otherSuperusers",
+              Impact.NONE,
+              "/postgresql/otherSuperusers \"local\"",
+              "grep futago_superusers $data/pg_hba.conf"),
+          new Case(
               "work_mem",
               Impact.NONE,
               "/postgresql/settings {\"work_mem\": \"32MB\"}",

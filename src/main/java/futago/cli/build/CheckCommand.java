@@ -92,6 +92,10 @@ public final class CheckCommand implements Callable<Integer> {
       if (access.superuser().isEmpty()) {
         String role = access.owner().isPresent() ? "" : "\"database\": \"app\", ";
         cli.out(cli.text("cli.check.superuser", role + "\"superuser\": \"local\""));
+      } else if (access.superuserIsLocal()
+          && access.otherSuperusers().isEmpty()
+          && site.platform().name().hasCorosync()) {
+        cli.out(cli.text("superusers.only-postgres"));
       }
       return conclude(dryRun.outcome(), dryRun);
     }

@@ -92,9 +92,11 @@ record Inspection(
             server, databases, own.map(Destination.Server::roles).orElse(List.of()), unusedOwner);
     String configuration =
         Sql.script(
-            Stream.concat(
-                roles.configuration(databases, settings),
-                databases.stream().flatMap(DatabaseCopy::configuration)));
+            Stream.of(
+                    roles.configuration(databases, settings),
+                    RoleCopies.superuserRejection(cluster.spec().postgresql().access()),
+                    databases.stream().flatMap(DatabaseCopy::configuration))
+                .flatMap(part -> part));
 
     var nodes =
         new NodeChecks(

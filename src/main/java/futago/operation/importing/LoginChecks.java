@@ -3,6 +3,7 @@ package futago.operation.importing;
 import futago.operation.importing.catalog.SourceServer;
 import futago.operation.importing.catalog.SourceServer.Client;
 import futago.operation.importing.catalog.SourceServer.Role;
+import futago.spec.AccessSpec;
 import futago.spec.ClusterSpec;
 import futago.spec.Networks;
 import java.util.List;
@@ -36,9 +37,18 @@ record LoginChecks(
             .filter(role -> role.password().filter(hash -> hash.startsWith("md5")).isPresent())
             .map(Role::name),
         names -> findings.warning("import.warning.md5", names));
+    AccessSpec access = spec.postgresql().access();
     report(
-        loginRoles().filter(role -> role.has("rolsuper")).map(Role::name),
-        names -> findings.warning("import.warning.superusers", names));
+        loginRoles().map(Role::name).filter(roles::hasSuperuserRights),
+        names ->
+            findings.warning(
+                access.allSuperusersAreLocal()
+                    ? "import.warning.superusers-rejected"
+                    : "import.warning.superusers",
+                names));
+    if (access.requiresTls()) {
+      findings.note("import.note.tls");
+    }
     report(
         server.roles().stream()
             .map(Role::name)

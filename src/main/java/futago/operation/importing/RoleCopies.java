@@ -4,6 +4,8 @@ import futago.command.Secret;
 import futago.operation.importing.catalog.SourceServer;
 import futago.operation.importing.catalog.SourceServer.Membership;
 import futago.operation.importing.catalog.SourceServer.Role;
+import futago.platform.SuperuserGroup;
+import futago.spec.AccessSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,6 +160,13 @@ record RoleCopies(
     return statements.stream();
   }
 
+  /// It commits together with the logins, so no superuser is admitted even briefly.
+  static Stream<String> superuserRejection(AccessSpec access) {
+    return access.allSuperusersAreLocal()
+        ? Stream.of(SuperuserGroup.synchronization())
+        : Stream.empty();
+  }
+
   private static String attributes(Role role, boolean canLogIn) {
     String flags =
         ATTRIBUTES.stream()
@@ -182,6 +191,14 @@ record RoleCopies(
     return isImported(membership.member())
         ? isAvailable
         : isImported(role) && kept.contains(membership.member());
+  }
+
+  /// Whether an imported role will be a superuser, or a member of one.
+  boolean hasSuperuserRights(String role) {
+    return server.isSuperuser(role)
+        || server.memberships().stream()
+            .filter(membership -> membership.member().equals(role) && isCopied(membership))
+            .anyMatch(membership -> hasSuperuserRights(membership.role()));
   }
 
   private boolean isImported(String name) {

@@ -4,6 +4,7 @@ import futago.command.Template;
 import futago.command.WriteFile;
 import futago.platform.PostgresqlScripts;
 import futago.platform.ResourceAgent;
+import futago.platform.SuperuserGroup;
 import futago.platform.program.HealthProgram;
 import futago.platform.program.StorageProgram;
 import futago.spec.ClusterSpec;
@@ -31,6 +32,7 @@ public record HealthFiles(ClusterSpec spec, String psql) {
           "role",
           "session",
           "client",
+          "superuser-logins",
           "peer",
           "warnings",
           "server",
@@ -68,6 +70,10 @@ public record HealthFiles(ClusterSpec spec, String psql) {
             Map.entry("role", HealthProgram.ROLE),
             Map.entry("database", spec.postgresql().access().database().orElse("")),
             Map.entry("owner", spec.postgresql().access().owner().orElse("")),
+            Map.entry(
+                "superuserGroup",
+                spec.postgresql().access().allSuperusersAreLocal() ? SuperuserGroup.ROLE : ""),
+            Map.entry("synchronization", SuperuserGroup.synchronization()),
             Map.entry("agentDirectory", ResourceAgent.RUN_DIRECTORY),
             Map.entry("resource", spec.drbd().resource()),
             Map.entry("device", spec.drbd().device()),

@@ -7,6 +7,7 @@ import futago.command.Shell;
 import futago.command.Template;
 import futago.engine.Target;
 import futago.platform.Superuser;
+import futago.platform.SuperuserGroup;
 import futago.platform.program.HealthProgram;
 import futago.spec.AccessSpec;
 import futago.spec.ClusterSpec;
@@ -96,6 +97,12 @@ public final class Access {
     if (access.superuserIsLocal()) {
       lines.add("host    all       postgres  samehost            " + method);
       lines.add("host    all       postgres  all                 reject");
+    }
+    if (access.allSuperusersAreLocal()) {
+      // The database "all" does not match physical replication.
+      String group = "host    all,replication  +" + SuperuserGroup.ROLE;
+      lines.add(group + "  samehost  " + method);
+      lines.add(group + "  all       reject");
     }
     // The method md5 uses SCRAM for the roles that have a SCRAM password.
     String clientMethod = input.hosts().acceptsMd5() ? "md5" : method;

@@ -1,6 +1,7 @@
 package futago.stage.postgresql;
 
 import futago.engine.StepState;
+import futago.platform.SuperuserGroup;
 import futago.spec.AccessSpec;
 import futago.spec.Networks;
 import futago.stage.Change;
@@ -41,11 +42,17 @@ final class ClientRules {
     for (HostRule rule : userRules()) {
       if (access.requiresTls() && admitsWithoutTls(rule)) {
         messages.add(about(rule, "stage.conflict.rule-without-tls", context));
-      } else if (access.superuserIsLocal() && rule.superuser() && precedesBlock(rule)) {
+      } else if (admitsLocalSuperuser(rule) && precedesBlock(rule)) {
         messages.add(about(rule, "stage.conflict.rule-for-superuser", context));
       }
     }
     return Change.joined(messages).map(message -> new StepState.Conflict(message, ""));
+  }
+
+  private boolean admitsLocalSuperuser(HostRule rule) {
+    AccessSpec access = input.spec().postgresql().access();
+    return (access.superuserIsLocal() && rule.superuser())
+        || (access.allSuperusersAreLocal() && rule.anySuperuser());
   }
 
   private static Message about(HostRule rule, String key, CheckContext context) {
@@ -67,7 +74,22 @@ final class ClientRules {
     onlyIn(after, before)
         .ifPresent(lines -> sentences.add(Message.of("stage.missing.rules-added", lines)));
     sentences.addAll(stillAdmitted());
+    newlyRejected(before).ifPresent(sentences::add);
     return Change.joined(sentences).map(StepState.Missing::new);
+  }
+
+  /// Names the roles that lose their network login when the rules for superusers are added.
+  private Optional<Message> newlyRejected(List<String> before) {
+    boolean added =
+        input.spec().postgresql().access().allSuperusersAreLocal()
+            && before.stream().noneMatch(line -> line.contains("+" + SuperuserGroup.ROLE));
+    if (!added) {
+      return Optional.empty();
+    }
+    return report.rows("superuser", 1).stream()
+        .map(List::getFirst)
+        .reduce((first, second) -> first + ", " + second)
+        .map(names -> Message.of("superusers.will-be-rejected", names));
   }
 
   private static Optional<String> onlyIn(List<String> lines, List<String> others) {

@@ -9,6 +9,7 @@ import java.util.List;
 /// @param forEverybody whether it is for all databases and all users
 /// @param superuser whether it applies to `postgres`
 /// @param superuserOnly whether it applies to no other user
+/// @param anySuperuser whether it applies to some superuser, or to a group or pattern that might
 record HostRule(
     String file,
     int line,
@@ -17,8 +18,9 @@ record HostRule(
     String method,
     boolean forEverybody,
     boolean superuser,
-    boolean superuserOnly) {
-  private static final int COLUMNS = 10;
+    boolean superuserOnly,
+    boolean anySuperuser) {
+  private static final int COLUMNS = 11;
 
   /// The rules in the order in which PostgreSQL tries them.
   ///
@@ -31,14 +33,15 @@ record HostRule(
     boolean allDatabases = row.get(5).equals("t");
     boolean allUsers = row.get(6).equals("t");
     return new HostRule(
-        row.get(9).isEmpty() ? mainFile : row.get(9),
+        row.get(10).isEmpty() ? mainFile : row.get(10),
         Integer.parseInt(row.get(0)),
         row.get(1),
         Networks.ofMask(row.get(2), row.get(3)).orElse(row.get(2)),
         row.get(4),
         allDatabases && allUsers,
         allUsers || row.get(8).equals("t"),
-        row.get(7).equals("t"));
+        row.get(7).equals("t"),
+        allUsers || row.get(9).equals("t"));
   }
 
   boolean admitsOtherHosts() {

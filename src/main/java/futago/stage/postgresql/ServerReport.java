@@ -18,6 +18,7 @@ import java.util.TreeMap;
 /// - `pending`: the name of one of Futago's settings that waits for a restart
 /// - `listens`: `no` if the virtual IP is not among the addresses
 /// - `block`: the name of one of Futago's blocks, a line number and that line
+/// - `superuser`: a login other than `postgres` that is a superuser, or a member of one
 /// - `rule`: a [HostRule]; `certificate`: a line of `openssl x509`
 record ServerReport(List<String> lines) {
   /// An error that prevents PostgreSQL from starting.

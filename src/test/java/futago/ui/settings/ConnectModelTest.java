@@ -2,6 +2,7 @@ package futago.ui.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.spec.AccessSpec;
 import futago.spec.ClusterSpec;
 import futago.spec.DiskSpec;
 import futago.spec.ExampleSpec;
@@ -76,7 +77,7 @@ class ConnectModelTest {
     assertThat(spec.diskOf(spec.sby())).isEqualTo(new DiskSpec.Device("/dev/vdb"));
     assertThat(spec.postgresql().clients()).containsExactly("192.168.137.0/24");
     assertThat(spec.postgresql().access().owner()).contains("app");
-    assertThat(spec.postgresql().access().superuserIsLocal()).isTrue();
+    assertThat(spec.postgresql().access().policy()).isEqualTo(AccessSpec.NEW.policy());
     assertThat(spec.act().ssh().user()).contains("root");
   }
 

@@ -14,7 +14,7 @@ final class Configuration {
   private static final Pattern SETTINGS =
       Pattern.compile("(?s)SELECT '(live|shown)', .* IN \\((.*)\\)");
   private static final Pattern WITHOUT_ROWS =
-      Pattern.compile("(?s)SELECT '(origin|pending|rule|error)', .*");
+      Pattern.compile("(?s)SELECT '(origin|pending|superuser|rule|error)', .*");
 
   private Configuration() {}
 
