@@ -45,9 +45,12 @@ public final class ClientSection {
           "Uid=%s;",
           ";",
           "SSLmode=require",
-          List.of(new Setting(
-            LIBPQ.always().stream().map(Setting::text).collect(Collectors.joining(" ", "pqopt={", "}")),
-            Message.of("report.clients.odbc"))));
+          List.of(
+              new Setting(
+                  LIBPQ.always().stream()
+                      .map(Setting::text)
+                      .collect(Collectors.joining(" ", "pqopt={", "}")),
+                  Message.of("report.clients.odbc"))));
 
   /// See `PGProperty` in pgjdbc. Times are in seconds.
   private static final Driver JDBC =

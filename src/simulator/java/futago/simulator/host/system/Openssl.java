@@ -38,7 +38,8 @@ final class Openssl {
             after(request, "-subj").substring(1),
             after(request, "-addext")
                 .replace("subjectAltName=", "")
-                .replace(",IP:", ", IP Address:"));
+                .replace(",", ", ")
+                .replace(" IP:", " IP Address:"));
   }
 
   private static String shownNames(Request request) {
