@@ -168,8 +168,8 @@ final class SpecMapper {
         spec.section(
             "postgresql",
             "{\"version\": \"15\"}",
-            "version port clients database owner superuser tls settings locale encoding"
-                + " extensions");
+            "version port clients database owner superuser otherSuperusers tls settings locale"
+                + " encoding extensions");
     String version = fields.required("version", "15", PostgresqlRules::version);
     return new PostgresqlSpec(
         version,

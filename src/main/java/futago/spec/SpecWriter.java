@@ -114,8 +114,7 @@ public final class SpecWriter {
     AccessSpec access = postgresql.access();
     access.database().ifPresent(name -> json.put("database", name));
     access.owner().ifPresent(name -> json.put("owner", name));
-    access.superuser().ifPresent(word -> json.put("superuser", word));
-    access.tls().ifPresent(word -> json.put("tls", word));
+    access.policy().forEach(json::put);
     ContentMapper.write(postgresql.content(), json);
     if (!postgresql.settings().isEmpty()) {
       postgresql.settings().forEach(json.putObject("settings")::put);

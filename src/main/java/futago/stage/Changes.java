@@ -99,6 +99,9 @@ public record Changes(AppliedSpec applied, ClusterSpec spec) {
       case "postgresql.port" -> Optional.of("change.note.port");
       case "postgresql.database" -> Optional.of("change.note.database").filter(_ -> hadOne);
       case "postgresql.owner" -> Optional.of("change.note.owner").filter(_ -> hadOne);
+      case "postgresql.otherSuperusers" ->
+          Optional.of("superusers.change")
+              .filter(_ -> spec.postgresql().access().allSuperusersAreLocal());
       case "postgresql.locale", "postgresql.encoding" -> Optional.of("change.note.locale");
       case "nodes.disk" -> Optional.of("change.note.disk");
       default -> Optional.empty();

@@ -115,6 +115,11 @@ final class LabCluster {
 
   /// Applies a spec with the older release if one is named, and otherwise with this one.
   void build(Path spec, Map<String, String> environment) throws IOException, InterruptedException {
+    if (OLDER_RELEASE.isPresent()) {
+      // Older releases reject this field.
+      Files.writeString(
+          spec, Files.readString(spec).replaceFirst(",\\s*\"otherSuperusers\" ?: ?\"local\"", ""));
+    }
     Result result = run(OLDER_RELEASE.orElse(COMMAND), environment, words("apply", spec, "--yes"));
     assertThat(result.status()).as(result.output()).isZero();
   }

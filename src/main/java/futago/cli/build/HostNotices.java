@@ -2,6 +2,7 @@ package futago.cli.build;
 
 import futago.cli.context.Cli;
 import futago.local.FutagoVersion;
+import futago.operation.build.OlderRelease;
 import futago.operation.build.Site;
 import futago.platform.Platform;
 import futago.spec.ClusterSpec;
@@ -49,6 +50,7 @@ final class HostNotices {
               platform.title(),
               platform.distributionPostgresql()));
     }
+    OlderRelease.edits(site).ifPresent(edits -> cli.out(cli.texts().format(edits)));
     site.initialSyncNotice().ifPresent(notice -> cli.out(cli.texts().format(notice)));
   }
 }

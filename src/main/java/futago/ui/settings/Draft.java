@@ -1,5 +1,6 @@
 package futago.ui.settings;
 
+import futago.spec.AccessSpec;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.spec.Problem;
@@ -40,10 +41,10 @@ final class Draft {
     }
   }
 
-  /// Creates a draft that sets nothing except local-only access for the superuser.
+  /// Creates a draft that sets nothing except the login rules of a new cluster.
   static Draft empty() {
     ObjectNode root = MAPPER.createObjectNode();
-    root.putObject("postgresql").put("superuser", "local");
+    AccessSpec.NEW.policy().forEach(root.putObject("postgresql")::put);
     ArrayNode nodes = root.putArray("nodes");
     nodes.addObject();
     nodes.addObject();
