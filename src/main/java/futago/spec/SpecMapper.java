@@ -179,8 +179,8 @@ final class SpecMapper {
         spec.section(
             "postgresql",
             "{\"version\": \"15\"}",
-            "version port clients database owner superuser tls settings locale encoding"
-                + " extensions sortLanguage");
+            "version port clients database owner superuser otherSuperusers tls settings locale"
+                + " encoding extensions sortLanguage");
     String version = fields.required("version", "15", PostgresqlRules::version);
     return new PostgresqlSpec(
         version,
