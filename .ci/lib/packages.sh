@@ -52,10 +52,10 @@ install_fencing_packages() {
   install_packages fence-agents pacemaker crmsh pcs
 }
 
-# Installs what docs/lab.md lists, and the tests' database client.
+# Installs what docs/lab.md lists, and the tests' database client and packet capture.
 install_lab_packages() {
   install_packages qemu-system-x86 qemu-utils mmdebstrap debian-archive-keyring openipmi uidmap slirp4netns \
-    postgresql-client
+    postgresql-client tcpdump
 }
 
 # install_old_postgresql VERSION...: installs the servers that the import tests use as sources, from conda-forge.

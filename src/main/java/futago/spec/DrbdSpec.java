@@ -24,6 +24,11 @@ public record DrbdSpec(
     return DiskRules.rateInKib(resyncRate.orElse("40M")).orElseThrow() * 1024;
   }
 
+  /// Returns a copy with another use of the tunnel.
+  public DrbdSpec withTunnel(TunnelUse use) {
+    return new DrbdSpec(resource, device, port, mount, disk, resyncRate, use);
+  }
+
   /// Returns the minor number, such as 0 for `/dev/drbd0`.
   public int minor() {
     return Integer.parseInt(device.substring("/dev/drbd".length()));

@@ -69,8 +69,8 @@ public final class ExampleSpec {
         all.platform());
   }
 
-  /// Returns the template that `futago init` prints: a witness that also holds the backups, and
-  /// alerts. On Debian, it is for Debian 13.
+  /// Returns the template that `futago init` prints: a witness that also holds the backups, alerts,
+  /// and encrypted replication. On Debian, it is for Debian 13.
   public static ClusterSpec recommended(PlatformName platform, String witness) {
     ClusterSpec pair = template(platform);
     PostgresqlSpec defaults = pair.postgresql();
@@ -91,7 +91,7 @@ public final class ExampleSpec {
             pair.name(),
             pair.nodes(),
             pair.virtualIp(),
-            pair.drbd(),
+            pair.drbd().withTunnel(TunnelUse.AUTO),
             postgresql,
             pair.pacemaker(),
             pair.platform(),

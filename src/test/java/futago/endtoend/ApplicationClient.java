@@ -61,6 +61,12 @@ record ApplicationClient(UnaryOperator<List<String>> network, String address) {
     return psql("app", "SELECT 1").status() == 0;
   }
 
+  /// Returns why a login with these libpq settings fails; empty if it succeeds.
+  String refusal(String settings) throws Exception {
+    Result result = psql("app", settings, "SELECT 1");
+    return result.status() == 0 ? "" : result.output();
+  }
+
   /// Runs statements that must succeed, and returns their rows.
   String query(String database, String statements) throws Exception {
     Result result = psql(database, statements);
@@ -69,9 +75,13 @@ record ApplicationClient(UnaryOperator<List<String>> network, String address) {
   }
 
   private Result psql(String database, String statements) throws Exception {
+    return psql(database, "", statements);
+  }
+
+  private Result psql(String database, String settings, String statements) throws Exception {
     String connection =
-        "host=%s dbname=%s user=app connect_timeout=20 tcp_user_timeout=60000"
-            .formatted(address, database);
+        "host=%s dbname=%s user=app connect_timeout=20 tcp_user_timeout=60000 client_encoding=UTF8 %s"
+            .formatted(address, database, settings);
     List<String> command =
         List.of("timeout", "300", "psql", "-XAtqw", "-v", "ON_ERROR_STOP=1", connection);
     var builder = new ProcessBuilder(network.apply(command)).redirectErrorStream(true);

@@ -107,14 +107,35 @@ class LifecycleLabTest {
     new TunnelTrial(CLUSTER).assertRowsCannotBeRead();
   }
 
+  /// The client's password is right for every role here, so only the rules can refuse it.
   @Test
   @Order(3)
+  void safeDefaults() throws Exception {
+    assertThat(
+            client.query("app", "SELECT upper('müller'), 'müller' ILIKE 'MÜLLER', 'adam' < 'Zoe'"))
+        .isEqualTo("MÜLLER|t|t");
+    assertThat(client.refusal("sslmode=disable")).contains("no encryption");
+    assertThat(client.refusal("user=postgres")).contains("rejects connection");
+
+    CLUSTER.asSuperuser(
+        "CREATE ROLE boss LOGIN PASSWORD '%s'".formatted(LabCluster.PASSWORD.replace("'", "''")));
+    assertThat(client.refusal("user=boss")).isEmpty();
+    CLUSTER.asSuperuser("ALTER ROLE boss SUPERUSER");
+    await(
+        "the new superuser is refused",
+        RECOVERY_TIMEOUT,
+        () -> client.refusal("user=boss").contains("rejects connection"));
+    CLUSTER.asSuperuser("DROP ROLE boss");
+  }
+
+  @Test
+  @Order(4)
   void tunnelFailure() throws Exception {
     new TunnelTrial(CLUSTER).assertAFailureIsALinkFailure();
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void powerLoss() throws Exception {
     int earlierAlerts = CLUSTER.alerts().size();
 
@@ -159,7 +180,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void partition() throws Exception {
     new NetworkPartition(CLUSTER, CLUSTER.cluster().protection()).run();
 
@@ -168,7 +189,7 @@ class LifecycleLabTest {
 
   /// The standby returns from a snapshot, and must then serve an update that the snapshot lacks.
   @Test
-  @Order(6)
+  @Order(7)
   void rollback() throws Exception {
     var trial = new RollbackTrial(CLUSTER.lab(), machines, client);
     String boot = machines.bootId(standby).orElseThrow();
@@ -205,7 +226,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void tableRestore() throws Exception {
     String beforeTheMistake = client.query("app", "SELECT now()");
     CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
@@ -224,7 +245,15 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
+  void reinstalledWitness() throws Exception {
+    ReinstalledWitness.through(CLUSTER);
+
+    application.assertHealthyAndComplete();
+  }
+
+  @Test
+  @Order(10)
   void rejectedSetting() throws Exception {
     String sharedBuffers = client.query("app", "SHOW shared_buffers");
     CLUSTER.spec().withObject("/postgresql/settings").put("shared_buffers", "900GB");
@@ -242,7 +271,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(9)
+  @Order(11)
   void update() throws Exception {
     String round = Long.toString(start.getEpochSecond());
     String postgresql = "postgresql-" + CLUSTER.spec().at("/postgresql/version").asString();
@@ -265,7 +294,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(10)
+  @Order(12)
   void grow() throws Exception {
     long before = fileSystemMiB();
     for (String node : CLUSTER.nodes()) {
@@ -287,7 +316,7 @@ class LifecycleLabTest {
 
   /// The standby dies together with its fence device. The new node must then serve all data.
   @Test
-  @Order(11)
+  @Order(13)
   void replaceNode() throws Exception {
     // Adding a machine starts every fence device, so it must come first.
     SpareMachines.Addresses addresses = machines.addSpare("carol");
@@ -307,7 +336,7 @@ class LifecycleLabTest {
 
   /// The data must stay usable by a single PostgreSQL server.
   @Test
-  @Order(12)
+  @Order(14)
   void remove() throws Exception {
     CLUSTER.succeeds("remove", "--yes");
 

@@ -44,15 +44,6 @@ final class QuorumHosts implements AutoCloseable {
 
   private static final Path SCRIPTS = LabMachines.RESOURCES.resolve("quorum").toAbsolutePath();
   private static final Texts TEXTS = Texts.in(Locale.ENGLISH);
-  private static final String SPEC =
-      """
-      {%s "name": "pgha",
-       "nodes": [{"name": "alice", "address": "10.77.0.11", "interface": "eth0"},
-                 {"name": "bob", "address": "10.77.0.12", "interface": "eth0"}],
-       "virtualIp": {"address": "10.77.0.200"},
-       "drbd": {"disk": {"device": "/dev/vdb"}}, "postgresql": {"version": "15"}}
-      """;
-
   final KernelNode alice = start("alice");
   final KernelNode bob = start("bob");
   final KernelNode witness = start("witness");
@@ -96,7 +87,16 @@ final class QuorumHosts implements AutoCloseable {
   }
 
   private Runner runner(String fields) throws Exception {
-    ClusterSpec spec = SpecReader.parse(SPEC.formatted(fields));
+    ClusterSpec spec =
+        SpecReader.parse(
+            """
+      {%s "name": "pgha",
+       "nodes": [{"name": "alice", "address": "10.77.0.11", "interface": "eth0"},
+                 {"name": "bob", "address": "10.77.0.12", "interface": "eth0"}],
+       "virtualIp": {"address": "10.77.0.200"},
+       "drbd": {"disk": {"device": "/dev/vdb"}}, "postgresql": {"version": "15"}}
+      """
+                .formatted(fields));
     String configuration = alice.sh("cat /etc/corosync/corosync.conf || :");
     var input =
         new PlanInput(

@@ -21,8 +21,9 @@ record ReinstalledWitness(
 
   /// Runs `apply` once.
   interface Apply {
+    /// Returns what the user was told.
+    ///
     /// @param fingerprint that of the new host key, as the machine's console shows it
-    /// @return what the user was told
     String confirming(String fingerprint) throws Exception;
   }
 

@@ -1,5 +1,7 @@
 package futago.practice.lab;
 
+import futago.spec.SortLanguage;
+import futago.spec.TunnelUse;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -26,14 +28,15 @@ record ClusterJson(LabSettings settings, LabFiles files, SshPorts ports) {
     return of("", "", NO_FENCING + witness());
   }
 
-  /// Returns the recommended cluster: a replication network, alerts, and a witness with the
+  /// Returns the recommended cluster: encrypted replication, alerts, and a witness with the
   /// backups.
   String recommended() throws LabException {
     String services =
         Resources.fill(
             Resources.read("recommended.json"),
             Map.of("scheme", backupScheme(), "server", settings.network().witness()));
-    return of(replication(0), replication(1), witness() + services.stripTrailing());
+    String sorting = ", \"sortLanguage\": \"%s\"".formatted(SortLanguage.ofUser().tag());
+    return of("", "", witness() + services.stripTrailing(), TunnelUse.AUTO, sorting);
   }
 
   private String witness() throws LabException {
@@ -75,6 +78,12 @@ record ClusterJson(LabSettings settings, LabFiles files, SshPorts ports) {
   }
 
   private String of(String protection1, String protection2, String more) throws LabException {
+    return of(protection1, protection2, more, TunnelUse.NEVER, "");
+  }
+
+  private String of(
+      String protection1, String protection2, String more, TunnelUse tunnel, String sorting)
+      throws LabException {
     var nodes = LabNode.of(settings);
     return Resources.fill(
         Resources.read("cluster.json"),
@@ -92,6 +101,8 @@ record ClusterJson(LabSettings settings, LabFiles files, SshPorts ports) {
             Map.entry("prefix", String.valueOf(settings.network().prefix())),
             Map.entry("postgresql", settings.suite().postgresqlVersion()),
             Map.entry("clients", settings.network().cidr()),
+            Map.entry("tunnel", tunnel.word()),
+            Map.entry("sorting", sorting),
             Map.entry("more", more)));
   }
 

@@ -4,6 +4,7 @@ import futago.operation.build.HostReport;
 import futago.platform.Platform;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
+import futago.spec.ContentSpec;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.spec.Problem;
@@ -356,6 +357,9 @@ public final class ConnectModel {
     SortLanguageView.applyTo(values);
     boolean isProtected = safeguards.protection.get() != Safeguards.Protection.NONE;
     Draft kept = safeguards.alerts.get() == Safeguards.Alerts.NONE ? base.withoutAlerts() : base;
+    if (!ContentSpec.isConfigurable(values.get(FormField.VERSION).strip())) {
+      kept = kept.forTalk();
+    }
     return kept.with(
         values,
         fenceDevices.stream().map(device -> device.draft().filter(_ -> isProtected)).toList());

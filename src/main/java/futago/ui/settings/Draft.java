@@ -6,6 +6,7 @@ import futago.spec.InvalidSpecException;
 import futago.spec.Problem;
 import futago.spec.SpecReader;
 import futago.spec.SpecWriter;
+import futago.spec.TunnelUse;
 import futago.text.AsciiNormalizer;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +44,11 @@ final class Draft {
     }
   }
 
-  /// Creates a draft that sets nothing except the login rules of a new cluster.
+  /// Creates a draft that sets nothing except the login rules and the tunnel of a new cluster.
   static Draft empty() {
     ObjectNode root = MAPPER.createObjectNode();
     AccessSpec.NEW.policy().forEach(root.putObject("postgresql")::put);
+    root.putObject("drbd").put("tunnel", TunnelUse.AUTO.word());
     ArrayNode nodes = root.putArray("nodes");
     nodes.addObject();
     nodes.addObject();
@@ -117,6 +119,14 @@ final class Draft {
         host == ConnectModel.WITNESS ? root.path("witness") : root.path("nodes").path(host);
     JsonNode jump = owner.path("ssh").path("jump");
     return jump.isMissingNode() ? Optional.empty() : Optional.of(jump.asString());
+  }
+
+  /// Leaves out the defaults of [#empty] that the talk's CentOS 6 lacks. They have no form field.
+  Draft forTalk() {
+    ObjectNode copy = root.deepCopy();
+    copy.withObjectProperty("postgresql").remove("otherSuperusers");
+    copy.withObjectProperty("drbd").remove("tunnel");
+    return new Draft(copy);
   }
 
   /// Copies a shared disk setting to each node that has no disk of its own.

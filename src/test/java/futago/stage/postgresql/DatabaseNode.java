@@ -59,15 +59,6 @@ final class DatabaseNode implements AutoCloseable {
   private static final Pattern STEPS =
       Pattern.compile(
           "postgresql.(settings|recovery-target|encryption|certificate|parameters|clients)|pacemaker.(restart|in-effect)");
-  private static final String PACEMAKER =
-      """
-      #!/bin/sh
-      case $* in *start_opt*) ;; *) exit 0 ;; esac
-      echo restart >>/run/restarts
-      export OCF_RESKEY_bindir=%s OCF_RESKEY_pgdata=%s
-      /usr/local/lib/ocf/resource.d/futago/pgsql stop && /usr/local/lib/ocf/resource.d/futago/pgsql start
-      """;
-
   private final String version;
   private final String programs;
   private final Process process;
@@ -106,7 +97,16 @@ final class DatabaseNode implements AutoCloseable {
             .redirectErrorStream(true)
             .start();
     assertThat(process.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
-    install("/usr/local/bin/crm_resource", PACEMAKER.formatted(programs, DATA));
+    install(
+        "/usr/local/bin/crm_resource",
+        """
+      #!/bin/sh
+      case $* in *start_opt*) ;; *) exit 0 ;; esac
+      echo restart >>/run/restarts
+      export OCF_RESKEY_bindir=%s OCF_RESKEY_pgdata=%s
+      /usr/local/lib/ocf/resource.d/futago/pgsql stop && /usr/local/lib/ocf/resource.d/futago/pgsql start
+      """
+            .formatted(programs, DATA));
     for (WriteFile file : AgentFiles.files()) {
       install(file.path().replace("/usr/", "/usr/local/"), file.content().shown());
     }

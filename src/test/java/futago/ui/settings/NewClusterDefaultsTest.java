@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The sort language and the SSH port that the wizard proposes, and where it proposes nothing.
+/// The defaults that the wizard proposes, and where it proposes nothing.
 class NewClusterDefaultsTest {
   private final ConnectModel model = new ConnectModel();
 
@@ -44,10 +44,24 @@ class NewClusterDefaultsTest {
   }
 
   @Test
-  void theTalksPostgresqlGetsNoLanguage() {
+  void theWizardAndInitAgree() {
+    describeCluster();
+    ClusterSpec template = ExampleSpec.recommended(PlatformName.DEBIAN_COROSYNC, "192.168.1.12");
+
+    assertThat(spec().usesTunnel()).isTrue();
+    assertThat(spec().drbd().tunnel()).isEqualTo(template.drbd().tunnel());
+    assertThat(spec().postgresql().version()).isEqualTo(template.postgresql().version());
+    assertThat(spec().postgresql().access()).isEqualTo(template.postgresql().access());
+    assertThat(spec().postgresql().content()).isEqualTo(template.postgresql().content());
+    assertThat(spec().backup()).isEqualTo(template.backup());
+  }
+
+  @Test
+  void theTalksPostgresqlGetsNothingThatItLacks() {
     model.text(FormField.VERSION).set("9.3");
 
-    assertThat(model.draftJson().getValue().path("postgresql").has("sortLanguage")).isFalse();
+    assertThat(model.draftJson().getValue().toString())
+        .doesNotContain("sortLanguage", "otherSuperusers", "tunnel");
   }
 
   @Test
