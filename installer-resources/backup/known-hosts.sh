@@ -8,5 +8,5 @@ mkdir -p "${1%/*}"
   [ ! -e "$1" ] || awk -v name="$2" '$1 != name' "$1"
   awk -v name="$2" '{ print name, $0 }'
 } >"$1.new"
-sync "$1.new"
+sync -d "$1.new"
 mv "$1.new" "$1"
