@@ -2,6 +2,7 @@ package futago.stage;
 
 import futago.command.Run;
 import futago.command.WaitFor;
+import futago.platform.DrbdTools;
 import futago.text.Message;
 import java.time.Duration;
 
@@ -33,8 +34,14 @@ public final class Waits {
         Message.of("stage.wait.up-to-date"),
         Run.script(
             "%s; drbdadm dstate %s | grep -q '^UpToDate/UpToDate'"
-                .formatted(
-                    input.platform().drbd().series().progress(input.spec().drbd()),
-                    input.spec().drbd().resource())));
+                .formatted(progress(input), input.spec().drbd().resource())));
+  }
+
+  /// The talk's platform shows the command of the slides.
+  private static String progress(PlanInput input) {
+    DrbdTools tools = input.platform().drbd();
+    return input.platform().name().hasCorosync()
+        ? tools.series().progress(input.spec().drbd())
+        : tools.status();
   }
 }
