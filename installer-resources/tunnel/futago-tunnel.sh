@@ -68,19 +68,38 @@ do_watch() {
   done
 }
 
-# A closed port answers too. While DRBD is connected, its port is left alone.
-do_check() {
+received_bytes() {
+  wg show "$INTERFACE" transfer | cut -f 2
+}
+
+# The datagram draws an answer at once, unless a firewall drops it. The peer's keepalive arrives in any case.
+peer_is_heard() {
+  local before deadline=$((SECONDS + KEEPALIVE_SECONDS + 2))
+  before=$(received_bytes) || return
+  echo 2>/dev/null >"/dev/udp/$PEER/9"
+  while [ "$(received_bytes)" = "$before" ]; do
+    ((SECONDS < deadline)) || return 1
+    sleep 0.2
+  done
+}
+
+# A closed port answers too. A connection would disturb a DRBD that already uses the port.
+port_is_open() {
   local answer
-  if ! is_routed; then
-    echo "The interface $INTERFACE is down. See: journalctl -u $UNIT"
-    return 1
-  fi
-  [ -z "$(ss -Htn state established dst "$PEER")" ] || return 0
+  [ ! -e /proc/drbd ] || [[ $(drbdsetup show 2>/dev/null) != *" $PEER:$PORT;"* ]] || return 0
   # shellcheck disable=SC2016 # The inner shell expands these.
-  answer=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$PEER" "$PORT" 2>&1) && return 0
-  [[ $answer != *'Connection refused'* ]] || return 0
-  echo "The peer does not answer through the tunnel. Allow UDP between the nodes, to $ENDPOINT and back."
-  return 1
+  answer=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$PEER" "$PORT" 2>&1) || [[ $answer == *'Connection refused'* ]]
+}
+
+fail() {
+  echo "$1"
+  exit 1
+}
+
+do_check() {
+  is_routed || fail "The interface $INTERFACE is down. See: journalctl -u $UNIT"
+  peer_is_heard || fail "Nothing arrives through the tunnel. Allow UDP between the nodes, to $ENDPOINT and back."
+  port_is_open || fail "The peer's firewall blocks DRBD inside the tunnel. Allow TCP port $PORT from $OWN there."
 }
 
 do_down() {

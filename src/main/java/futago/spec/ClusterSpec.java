@@ -186,11 +186,7 @@ public record ClusterSpec(
 
   /// Whether DRBD's traffic goes through a WireGuard tunnel.
   public boolean usesTunnel() {
-    return switch (drbd.tunnel()) {
-      case AUTO -> !hasReplicationNetwork();
-      case ALWAYS -> true;
-      case NEVER -> false;
-    };
+    return drbd.tunnel().applies(hasReplicationNetwork());
   }
 
   /// Returns the address that DRBD uses on a node.

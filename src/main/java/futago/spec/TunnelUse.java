@@ -14,6 +14,11 @@ public enum TunnelUse {
 
   static final Rule RULE = NameRules.oneOf(words());
 
+  /// Whether a cluster with this value has a tunnel.
+  public boolean applies(boolean hasReplicationNetwork) {
+    return this == ALWAYS || (this == AUTO && !hasReplicationNetwork);
+  }
+
   /// Returns the value as `cluster.json` spells it.
   public String word() {
     return name().toLowerCase(Locale.ROOT);
@@ -24,7 +29,7 @@ public enum TunnelUse {
   }
 
   /// Returns the value for a word. [#RULE] reports any other word.
-  static TunnelUse of(String word) {
+  public static TunnelUse of(String word) {
     return Arrays.stream(values()).filter(use -> use.word().equals(word)).findAny().orElse(NEVER);
   }
 }

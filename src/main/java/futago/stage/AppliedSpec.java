@@ -5,6 +5,7 @@ import futago.platform.ResourceNames;
 import futago.platform.program.VersionRecord;
 import futago.spec.ClusterSpec;
 import futago.spec.SpecFields;
+import futago.spec.TunnelUse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,6 +141,12 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
   /// Returns the value of a field, if it is known and set.
   public Optional<String> value(String path) {
     return Optional.ofNullable(fields.get(path));
+  }
+
+  /// Whether the last complete `apply` has left the cluster with a tunnel.
+  public boolean usesTunnel() {
+    boolean hasReplicationNetwork = value("nodes[0].replication.address").isPresent();
+    return TunnelUse.of(fields.getOrDefault("drbd.tunnel", "")).applies(hasReplicationNetwork);
   }
 
   /// Returns the content of [#RECORD] for a spec. It omits PostgreSQL settings, which are queried

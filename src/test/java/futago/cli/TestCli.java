@@ -84,6 +84,7 @@ public final class TestCli {
     return new ScriptedNode(name)
         .answers("disk:/dev/sdb1", 0, "blank")
         .answers("is-root", 0, "")
+        .answers("wireguard-supported", 0, "")
         .answers("data-disk-bytes", 0, "1073741824")
         .answers("uname", 0, name)
         .answers("os-release", 0, "ID=debian\nVERSION_ID=\"12\"\nPRETTY_NAME=\"Debian 12\"")

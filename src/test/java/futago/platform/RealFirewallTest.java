@@ -34,6 +34,7 @@ class RealFirewallTest {
               new Port(5432, "tcp", "10.9.0.0/28"),
               new Port(5432, "tcp", "fd09::/64"),
               new Port(5405, "udp", "10.9.0.2"),
+              new Port(7788, "udp", ""),
               new Port(7788, "tcp", "10.9.0.2"),
               new Port(7788, "tcp", "fd09::2")));
 

@@ -105,6 +105,7 @@ public final class EveryPlan {
         platform.hasCorosync()
             ? read("protected")
                 .replace("\"virtualIp\"", WITNESS + backup + ALERTS + exporters + "\"virtualIp\"")
+                .replace("\"drbd\": {", "\"drbd\": {\"tunnel\": \"always\", ")
                 .replace("192.168.137.201", "10.1.0.201")
                 .replace("\"9.3\"", "\"14\", \"database\": \"shop\", \"owner\": \"keeper\"")
             : read("every-field").replace("\"upload\"", "\"path\"").replace("~/", "/srv/");

@@ -32,7 +32,7 @@ final class Disruptions {
 
   private static boolean removesPart(Change change) {
     return switch (change.field().replaceFirst("\\[\\d]", "")) {
-      case "witness.address", "nodes.fencing.agent", "nodes.replication.address" ->
+      case "witness.address", "nodes.fencing.agent", "nodes.replication.address", "drbd.tunnel" ->
           change.after().isEmpty();
       case "failover.watchdog" -> change.after().equals(Optional.of("false"));
       default -> false;

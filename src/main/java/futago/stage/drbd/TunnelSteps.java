@@ -12,7 +12,6 @@ import futago.command.WriteFile;
 import futago.spec.ClusterSpec;
 import futago.spec.IpFamily;
 import futago.spec.NodeSpec;
-import futago.spec.TunnelUse;
 import futago.stage.NodeService;
 import futago.stage.PlanInput;
 import futago.stage.SharedKey;
@@ -97,19 +96,16 @@ public record TunnelSteps(PlanInput input) {
                         Duration.ofSeconds(90))));
   }
 
-  /// Removes a tunnel that DRBD has just left.
+  /// Removes a tunnel that DRBD has just left, or that a failed run has left behind.
   StepBuilder disable() {
-    return removal("drbd.no-tunnel").plannedIf(mightExist() && !input.spec().usesTunnel());
+    return removal("drbd.no-tunnel")
+        .plannedIf(
+            nodeService().isPlanned() && !input.isNewCluster() && !input.spec().usesTunnel());
   }
 
   /// Runs once DRBD is down.
   public StepBuilder removal() {
-    return removal("remove.tunnel").plannedIf(mightExist());
-  }
-
-  private boolean mightExist() {
-    return input.spec().drbd().tunnel() != TunnelUse.NEVER
-        || input.hosts().applied().value("drbd.tunnel").isPresent();
+    return removal("remove.tunnel");
   }
 
   private StepBuilder removal(String id) {

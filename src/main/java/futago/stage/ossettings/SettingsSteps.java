@@ -135,19 +135,24 @@ public record SettingsSteps(PlanInput input) {
     Set<Integer> numbers = wanted.ports().stream().map(Port::number).collect(Collectors.toSet());
     Map<Boolean, List<Port>> closesNow =
         wanted.obsolete().stream()
-            .collect(Collectors.partitioningBy(port -> numbers.contains(port.number())));
+            .collect(
+                Collectors.partitioningBy(
+                    port ->
+                        numbers.contains(port.number())
+                            && !tunnelPorts(port.number()).contains(port)));
     List<Port> open =
         Stream.concat(wanted.ports().stream(), closesNow.get(false).stream()).toList();
     return new RuleSet(wanted.name(), open, closesNow.get(true));
   }
 
-  /// Closes the old port after PostgreSQL or DRBD has moved to a new one.
+  /// Closes the old port after PostgreSQL or DRBD has moved to a new one, or has left the tunnel.
   public StepBuilder closeOldPorts() {
     return StepBuilder.openPorts(
             input, "pacemaker.old-ports", "firewall-without-old-ports", ports(input))
         .plannedIf(
-            Stream.of("postgresql.port", "drbd.port")
-                .anyMatch(field -> input.changes().formerValue(field).isPresent()));
+            (input.hosts().applied().usesTunnel() && !input.spec().usesTunnel())
+                || Stream.of("postgresql.port", "drbd.port")
+                    .anyMatch(field -> input.changes().formerValue(field).isPresent()));
   }
 
   /// Returns the ports that the cluster needs. Both nodes get the same rules; allowing a node's own
@@ -185,7 +190,7 @@ public record SettingsSteps(PlanInput input) {
         applied.value("postgresql.port").map(Integer::valueOf).orElse(spec.postgresql().port()),
         Stream.concat(spec.nodes().stream().flatMap(NodeSpec::addresses), addresses),
         applied.value("drbd.port").map(Integer::valueOf).orElse(spec.drbd().port()),
-        applied.value("drbd.tunnel").isPresent());
+        applied.usesTunnel());
   }
 
   private static List<Port> ports(
@@ -202,14 +207,20 @@ public record SettingsSteps(PlanInput input) {
         ports.add(new Port(port, "udp", from));
       }
       ports.add(new Port(drbd, "tcp", from));
-      if (tunnel) {
-        ports.add(new Port(drbd, "udp", from));
-      }
     }
     if (tunnel) {
-      ClusterSpec.TUNNEL_ADDRESSES.forEach(from -> ports.add(new Port(drbd, "tcp", from)));
+      ports.addAll(tunnelPorts(drbd));
     }
     return ports;
+  }
+
+  /// WireGuard sends from whichever address the route prefers, and answers no stranger, so its port
+  /// is open to any source.
+  private static List<Port> tunnelPorts(int drbd) {
+    return Stream.concat(
+            Stream.of(new Port(drbd, "udp", "")),
+            ClusterSpec.TUNNEL_ADDRESSES.stream().map(from -> new Port(drbd, "tcp", from)))
+        .toList();
   }
 
   /// Disables SELinux, now and at every boot (slide "SELinuxの設定は難しいので無効にする").
