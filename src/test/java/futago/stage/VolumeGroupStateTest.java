@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.command.LocalShell;
 import futago.command.Probe;
 import futago.command.Run;
+import futago.remote.CommandResult;
 import futago.spec.PlatformName;
 import futago.stage.drbd.RemoveResource;
+import futago.text.Message;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +79,36 @@ class VolumeGroupStateTest {
     create("-n pgsql.part --addtag futago");
     assertThat(state()).isEqualTo("free " + (1L << 30));
     assertThat(wouldBeDeleted()).isTrue();
+  }
+
+  @Test
+  void aVolumeWithSnapshotsIsKept() {
+    run(
+        """
+        set -e
+        create="lvcreate --driverloaded n -an -Zn -L 64m %1$s -n"
+        $create pgsql --addtag futago; $create pgsql.part --addtag futago; $create pgsql2
+        for pair in pgsql:monday pgsql:tuesday pgsql2:unrelated; do
+          $create ${pair#*:}
+          lvconvert --driverloaded n --yes -Zn --snapshot %1$s/${pair%%:*} %1$s/${pair#*:}
+        done
+        """
+            .formatted(GROUP));
+    StepBuilder step = RemoveResource.step(INPUT, true);
+    String delete =
+        step.actions(StageFixture.ALICE).stream()
+            .flatMap(action -> action instanceof Run run ? run.argv().stream() : Stream.empty())
+            .filter(word -> word.contains("lvremove"))
+            .findFirst()
+            .orElseThrow();
+
+    // An inactive volume has no device for wipefs to inspect.
+    String output = run("wipefs() { :; }\n" + delete.replace("--yes", "--driverloaded n --yes"));
+
+    assertThat(run("lvs --readonly --noheadings -o lv_name " + GROUP).split("\\s+"))
+        .containsExactlyInAnyOrder("pgsql", "monday", "tuesday", "pgsql2", "unrelated");
+    assertThat(step.outputReader().notices(new CommandResult(0, output, "")))
+        .containsExactly(Message.of("volume.kept", "/dev/" + GROUP + "/pgsql", "monday, tuesday"));
   }
 
   @Test

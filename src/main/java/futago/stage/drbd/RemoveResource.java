@@ -30,6 +30,7 @@ public final class RemoveResource {
   ///   logical volume that Futago created
   public static StepBuilder step(PlanInput input, boolean eraseData) {
     return StepBuilder.of(id(eraseData))
+        .readBy(new KeptVolume())
         .probing(node -> List.of(exists(input, node, eraseData)))
         .missingIf(
             context -> context.yes(exists(input, context.node(), eraseData)),
