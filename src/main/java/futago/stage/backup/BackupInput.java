@@ -49,7 +49,13 @@ public record BackupInput(
   public Optional<Message> lossWarning() {
     return Optional.of(Message.of("backups.lost"))
         .filter(_ -> awaitsAccount && repositoryCheck instanceof RepositoryCheck.Empty)
+        .filter(_ -> !isEmptyUnexplained())
         .filter(_ -> storedSecrets.values().stream().anyMatch(stored -> !stored.key().isEmpty()));
+  }
+
+  /// See [RepositoryCheck.Empty#unexplained].
+  boolean isEmptyUnexplained() {
+    return repositoryCheck instanceof RepositoryCheck.Empty empty && empty.unexplained();
   }
 
   /// Whether the repository is empty and nobody has chosen its encryption key yet.

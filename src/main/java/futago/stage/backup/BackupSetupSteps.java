@@ -70,7 +70,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
       case RepositoryCheck.HasBackups(_, String version) ->
           Optional.of(Message.of("backups.other-version", to, version))
               .filter(_ -> !version.equals(input.spec().postgresql().version()));
-      case RepositoryCheck.Empty(var free) -> {
+      case RepositoryCheck.Empty(var free, _) -> {
         long needed =
             repositoryBytes(
                 BackupProbes.database(input.spec(), context.all())

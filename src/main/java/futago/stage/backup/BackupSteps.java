@@ -85,16 +85,29 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
         .plannedIf(
             input.backedUp() && backupInput.repositoryCheck() instanceof RepositoryCheck.Empty)
         .probing(BackupProbes.STATE)
-        .missingIf(
-            context ->
-                Stream.of("backup", "proven", "unproven")
-                    .anyMatch(kind -> BackupProbes.hasStateLine(context, kind)),
-            "backups.missing.lost")
+        .rule(this::unexplainedLoss)
+        .missingIf(BackupSteps::hasRecords, "backups.missing.lost")
         .runs(BackupProgram.call("lost"));
+  }
+
+  private static boolean hasRecords(CheckContext context) {
+    return Stream.of("backup", "proven", "unproven")
+        .anyMatch(kind -> BackupProbes.hasStateLine(context, kind));
+  }
+
+  /// An unmounted disk looks like a repository that has lost its backups, so the user must confirm
+  /// the loss. A read-only cluster lists no backups, but was restored from one.
+  private Optional<StepState> unexplainedLoss(CheckContext context) {
+    Message found = Message.of("backups.emptied", input.spec().backup().orElseThrow().to());
+    return backupInput.isEmptyUnexplained()
+            && (hasRecords(context) || BackupProbes.hasStateLine(context, "read-only"))
+        ? Optional.of(new StepState.Conflict(found, input.spec().name() + ":backups"))
+        : Optional.empty();
   }
 
   private StepBuilder archive() {
     return withDatabase("backup.archive", BackupProgram.call("notes"), BackupProgram.call("begin"))
+        .rule(this::unexplainedLoss)
         .doneWhen(this::staysReadOnly)
         .doneWhen(
             context ->

@@ -59,7 +59,13 @@ public sealed interface RepositoryCheck {
   /// The repository has no backups for a cluster of this name.
   ///
   /// @param free the free space in bytes, if known
-  record Empty(Optional<Long> free) implements RepositoryCheck {}
+  /// @param unexplained whether the nodes already use this repository, and its machine is not known
+  ///   to be a new installation. Its disk might only be unmounted
+  record Empty(Optional<Long> free, boolean unexplained) implements RepositoryCheck {
+    public Empty(Optional<Long> free) {
+      this(free, false);
+    }
+  }
 
   /// The repository is empty, and the user has not confirmed saving the new encryption key.
   record KeyNotSaved() implements RepositoryCheck {}
@@ -77,6 +83,32 @@ public sealed interface RepositoryCheck {
   ///
   /// A read-only cluster writes nothing.
   static RepositoryCheck of(
+      ClusterSpec spec, Map<String, RemoteNode> nodes, BackupSecrets secrets, Depth depth)
+      throws RemoteException, InterruptedException {
+    var disk = new WitnessDisk(spec, nodes);
+    Optional<Message> mountProblem = disk.mountProblem();
+    if (mountProblem.isPresent()) {
+      return Failed.onBoth(spec, mountProblem.get());
+    }
+    RepositoryCheck check = test(spec, nodes, secrets, depth);
+    return check instanceof Empty empty && mightBeInUse(spec, nodes) && !disk.isNewInstallation()
+        ? new Empty(empty.free(), true)
+        : check;
+  }
+
+  private static boolean mightBeInUse(ClusterSpec spec, Map<String, RemoteNode> nodes)
+      throws RemoteException, InterruptedException {
+    Probe inUse = new BackupFiles(spec).inUse();
+    for (NodeSpec node : spec.nodes()) {
+      Facts facts = ProbeRunner.runOrFail(List.of(inUse), nodes.get(node.name()));
+      if (!facts.isAnswered(inUse) || facts.yes(inUse)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static RepositoryCheck test(
       ClusterSpec spec, Map<String, RemoteNode> nodes, BackupSecrets secrets, Depth depth)
       throws RemoteException, InterruptedException {
     var account = new WitnessAccount(spec, secrets);
