@@ -11,5 +11,8 @@ sed -n '/^quorum {/,/^}/p' "$2" >"$1.new/quorum"
 for file in "$3" "$4" "$5"; do
   [ ! -e "$file" ] || cp -pR "$file" "$1.new/${file##*/}"
 done
-sync
+for file in "$1.new"/*/* "$1.new"/* "$1.new"; do
+  [ ! -e "$file" ] || sync -d "$file"
+done
 mv "$1.new" "$1"
+sync -d "${1%/*}"

@@ -6,7 +6,10 @@ import static futago.endtoend.QuorumHosts.UNMANAGED;
 import static futago.endtoend.QuorumHosts.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.command.Run;
+import futago.stage.CommonProbes;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -101,6 +104,47 @@ class RealWitnessTest {
     hosts.witness.sh("printf '#!/bin/sh\\necho offline; exit 1' >/usr/local/sbin/systemctl");
     hosts.witness.sh("kill -CONT $(cat /run/units/corosync-qnetd)");
     assertThat(hosts.check(MANAGED)).contains("does not run systemd", "delete \"witness.ssh\"");
+  }
+
+  @Test
+  void aFailedUndoLeavesTheVote() throws Exception {
+    assertThat(hosts.apply(NONE)).isEqualTo("done");
+    assertThat(runOnAlice("witness-keep")).isZero();
+    assertAppliedWithVotes();
+
+    hosts.alice.sh(
+        "ln -s /bin/false /usr/local/sbin/corosync-cfgtool; cp /etc/corosync/corosync.conf /run");
+    assertThat(runOnAlice("witness-undo")).isNotZero();
+    awaitVote();
+
+    hosts.alice.sh(
+        "rm -r /usr/local/sbin/corosync-cfgtool /var/lib/previous; cp /run/corosync.conf /etc/corosync");
+    assertThat(runOnAlice("witness-keep")).isZero();
+    hosts.alice.sh("systemctl stop corosync-qdevice; rm -r /etc/corosync/qdevice/net/nssdb");
+    assertThat(runOnAlice("witness-undo")).isZero();
+    awaitVote();
+  }
+
+  private int runOnAlice(String script) throws Exception {
+    return hosts
+        .alice
+        .run(
+            Run.script(
+                CommonProbes.shell(script, Map.of()),
+                "/var/lib/previous",
+                "/etc/corosync/corosync.conf",
+                "/etc/default/corosync-qdevice",
+                "/etc/corosync/qdevice/net/nssdb",
+                "/var/lib/futago/witness/pgha/authority.crt"))
+        .status();
+  }
+
+  private void awaitVote() throws Exception {
+    LabCluster.await(
+        "the witness votes for alice",
+        Duration.ofMinutes(1),
+        () -> quorum(hosts.alice).matches("(?s).*Total votes: +3.*"));
+    hosts.alice.sh("systemctl is-active corosync-qdevice && systemctl is-enabled corosync-qdevice");
   }
 
   /// Only a real connection shows that the server rejects the nodes' heartbeat interval.
