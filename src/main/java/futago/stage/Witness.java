@@ -67,6 +67,24 @@ public final class Witness {
     return NodePaths.STATE + "/witness/" + spec.name();
   }
 
+  /// Returns the directory in which a node keeps its previous quorum settings until a new witness
+  /// votes. It outlives a run that is killed.
+  public static String previousSettings(ClusterSpec spec) {
+    return stateDirectory(spec) + "/previous";
+  }
+
+  /// Returns a probe for whether an unfinished run was adding the cluster's first witness. A
+  /// failure would then take that witness out again.
+  public static Probe isFirstOnTrial(ClusterSpec spec) {
+    return Probe.yesOrNo(
+        "first-witness-on-trial",
+        """
+        [ -e %1$s ] || exit 1
+        grep -q 'device {' %1$s; case $? in 0) exit 1 ;; 1) ;; *) exit 2 ;; esac
+        """
+            .formatted(Shell.quote(previousSettings(spec) + "/quorum")));
+  }
+
   /// Returns the firewall rules that open the witness's port to all addresses of this cluster's
   /// nodes.
   public static RuleSet opening(ClusterSpec spec) {

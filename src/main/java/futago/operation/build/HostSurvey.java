@@ -29,6 +29,7 @@ import futago.stage.CommonProbes;
 import futago.stage.FenceDevice;
 import futago.stage.HostFacts;
 import futago.stage.NodePaths;
+import futago.stage.Witness;
 import futago.stage.alert.Exporters;
 import futago.stage.backup.BackupProbes;
 import futago.stage.backup.RehearsalMark;
@@ -140,6 +141,7 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
   private static List<Probe> probes(ClusterSpec spec, NodeSpec node) {
     return Stream.of(
             Stream.of(ROOT, FENCED, WITNESSED, DRBD, AUTOMATION, BackupProbes.SET_UP),
+            Stream.of(Witness.isFirstOnTrial(spec)),
             Stream.of(AlertProgram.SET_UP, Exporters.SET_UP, VersionRecord.PROBE),
             Stream.of(BackupProbes.readOnly(spec), RehearsalMark.PROBE, Container.PROBE),
             Stream.of(mounted(spec), CommonProbes.resources(), database(spec)),
@@ -195,9 +197,12 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
     return CommonProbes.anyYes(facts, FENCED);
   }
 
-  /// Whether the existing cluster uses a witness.
+  /// Whether the existing cluster uses a witness. One that is still on trial counts only if the
+  /// spec no longer has it, because it must then be removed.
   public boolean witnessed() {
-    return CommonProbes.anyYes(facts, WITNESSED);
+    boolean onTrial =
+        spec.witness().isPresent() && CommonProbes.anyYes(facts, Witness.isFirstOnTrial(spec));
+    return !onTrial && CommonProbes.anyYes(facts, WITNESSED);
   }
 
   /// Whether the existing cluster has backups configured.

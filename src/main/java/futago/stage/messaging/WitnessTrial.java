@@ -27,9 +27,8 @@ record WitnessTrial(PlanInput input) {
     return applies() && !input.witnessed();
   }
 
-  /// The directory with the previous settings. It outlives a run that is killed.
   private String kept() {
-    return Witness.stateDirectory(input.spec()) + "/previous";
+    return Witness.previousSettings(input.spec());
   }
 
   private String isKept() {
@@ -91,9 +90,6 @@ record WitnessTrial(PlanInput input) {
         .runs(
             WitnessVote.BOTH_ARE_MEMBERS,
             script("witness-undo")
-                .withBrief(
-                    Message.of("qnetd.brief.undo", kept()),
-                    "systemctl disable --now " + Witness.CLIENT,
-                    "corosync-cfgtool -R"));
+                .withBrief(Message.of("qnetd.brief.undo", kept()), "corosync-cfgtool -R"));
   }
 }
