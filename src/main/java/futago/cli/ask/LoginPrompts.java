@@ -7,6 +7,7 @@ import futago.command.Secret;
 import futago.remote.ssh.ChangedHostKey;
 import futago.remote.ssh.Credentials;
 import futago.remote.ssh.EnvironmentCredentials;
+import futago.remote.ssh.HostKeyFile;
 import futago.remote.ssh.HostKeyPolicy;
 import futago.remote.ssh.NodeConnector;
 import futago.remote.ssh.SecretRequest;
@@ -108,7 +109,8 @@ public final class LoginPrompts implements Credentials, HostKeyPolicy {
         key.host(),
         Integer.toString(key.port()),
         key.type(),
-        key.fingerprint());
+        key.fingerprint(),
+        HostKeyFile.of(key.type()));
     String answer =
         cli.context().prompter().get().line(cli.text("cli.host-key.question") + " ").orElse("");
     return answer.strip().equalsIgnoreCase("yes") || answer.strip().equals(key.fingerprint());

@@ -15,7 +15,7 @@ public record ChangedHostKey(String node, String host, String type, String finge
 
   /// Says what has changed, and how to verify the new key.
   public Message warning() {
-    return Message.of("hostkey.changed", node, host, type, fingerprint);
+    return Message.of("hostkey.changed", node, host, type, fingerprint, HostKeyFile.of(type));
   }
 
   /// Asks for the text that [#isConfirmedBy] accepts.

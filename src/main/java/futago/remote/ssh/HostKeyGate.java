@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -104,11 +105,32 @@ final class HostKeyGate {
       List<KnownHosts.Entry> recorded = recorded(node, target, policy);
       if (HostKeyVerdict.of(recorded, offered) instanceof HostKeyVerdict.Changed changed) {
         String name = target.hostKeyLookup().name();
+        Optional<KnownHosts.Entry> global =
+            recorded.stream()
+                .filter(KnownHosts.Entry::isOwnKey)
+                .filter(entry -> target.hostKeyLookup().globalFiles().contains(entry.file()))
+                .findFirst();
+        String keyFile = HostKeyFile.of(offered.type());
+        if (global.isPresent()) {
+          Message remedy =
+              Message.of(
+                  "change.sentences",
+                  Message.of("hostkey.global", keyFile),
+                  Message.of("remote.host-key-changed.cure", node, removal(name, global.get())));
+          throw changed(node, name, global.get(), offered, remedy);
+        }
         // Line 0 is a key that exists only in memory.
         if (changed.recorded().line() == 0
             || !policy.replaces(
                 new ChangedHostKey(node, name, offered.type(), offered.fingerprint()))) {
-          throw changed(node, target, changed);
+          Message remedy =
+              Message.of(
+                  "hostkey.remedy",
+                  node,
+                  removal(name, changed.recorded()),
+                  offered.fingerprint(),
+                  keyFile);
+          throw changed(node, name, changed.recorded(), offered, remedy);
         }
         forget(node, target, recorded, policy);
         remember(node, target, offered);
@@ -160,26 +182,17 @@ final class HostKeyGate {
   }
 
   private static RemoteException refused(UnknownHostKey key) {
-    return RemoteException.of(
+    String name = KnownHosts.nameOf(key.host(), key.port());
+    return new RemoteException(
         key.node(),
         Kind.HOST_KEY_UNKNOWN,
-        null,
-        "remote.host-key-unknown",
-        KnownHosts.nameOf(key.host(), key.port()),
-        key.type(),
-        key.fingerprint());
+        Message.of("remote.host-key-unknown", key.node(), name, key.type(), key.fingerprint()),
+        Message.of("remote.host-key-unknown.cure", key.node(), HostKeyFile.of(key.type())),
+        null);
   }
 
   private static RemoteException changed(
-      String node, SshTarget target, HostKeyVerdict.Changed changed) {
-    KnownHosts.Entry recorded = changed.recorded();
-    String name = target.hostKeyLookup().name();
-    String file = recorded.file().toString();
-    // `ssh-keygen -R` finds no entry in a file whose encoding OpenSSH cannot read.
-    Object removal =
-        isReadableBySsh(recorded.file())
-            ? Shell.quote(List.of("ssh-keygen", "-f", file, "-R", name))
-            : Message.of("remote.host-key-line", String.valueOf(recorded.line()), file);
+      String node, String name, KnownHosts.Entry recorded, SshPublicKey offered, Message remedy) {
     return new RemoteException(
         node,
         Kind.HOST_KEY_CHANGED,
@@ -188,11 +201,20 @@ final class HostKeyGate {
             node,
             name,
             recorded.key().describe(),
-            file,
+            recorded.file().toString(),
             String.valueOf(recorded.line()),
-            changed.offered().describe()),
-        Message.of("remote.host-key-changed.cure", node, removal, changed.offered().fingerprint()),
+            offered.describe()),
+        remedy,
         null);
+  }
+
+  /// Says how the user removes a key. `ssh-keygen -R` finds no entry in a file whose encoding
+  /// OpenSSH cannot read.
+  private static Object removal(String name, KnownHosts.Entry recorded) {
+    String file = recorded.file().toString();
+    return isReadableBySsh(recorded.file())
+        ? Shell.quote(List.of("ssh-keygen", "-f", file, "-R", name))
+        : Message.of("remote.host-key-line", String.valueOf(recorded.line()), file);
   }
 
   private static boolean isReadableBySsh(Path file) {

@@ -19,6 +19,22 @@ public interface HostKeyPolicy {
   /// reported once.
   default void onWarning(Message warning) {}
 
+  /// Returns this policy, except that it rejects a changed key without asking.
+  default HostKeyPolicy withoutReplacing() {
+    HostKeyPolicy whole = this;
+    return new HostKeyPolicy() {
+      @Override
+      public boolean accepts(UnknownHostKey key) {
+        return whole.accepts(key);
+      }
+
+      @Override
+      public void onWarning(Message warning) {
+        whole.onWarning(warning);
+      }
+    };
+  }
+
   /// A policy that rejects every unknown or changed key.
   static HostKeyPolicy refuse() {
     return _ -> false;

@@ -47,16 +47,17 @@ record ResolvedHost(SshFiles files, String alias, HostSettings settings, String 
   /// Where to look up the host key. A `HostKeyAlias` is recorded without a port.
   SshTarget.HostKeyLookup hostKeyLookup() {
     Optional<String> name = settings.get("hostkeyalias");
+    List<Path> own = files.knownHosts();
+    List<Path> global = List.of();
+    if (files.hasDefaultKnownHosts()) {
+      own = knownHosts("userknownhostsfile", file -> file.startsWith(files.home()));
+      global = knownHosts("globalknownhostsfile", file -> !file.startsWith(files.home()));
+    }
     return new SshTarget.HostKeyLookup(
         name.orElseGet(this::host),
         name.isPresent() ? TargetResolver.DEFAULT_PORT : port,
-        files.hasDefaultKnownHosts()
-            ? Stream.of(
-                    knownHosts("userknownhostsfile", file -> file.startsWith(files.home())),
-                    knownHosts("globalknownhostsfile", file -> !file.startsWith(files.home())))
-                .flatMap(List::stream)
-                .toList()
-            : files.knownHosts(),
+        Stream.concat(own.stream(), global.stream()).toList(),
+        global,
         settings.get("stricthostkeychecking").filter(CHECKS_NOTHING::contains).isPresent()
             && settings.get("userknownhostsfile").filter(NO_FILE::contains).isPresent());
   }

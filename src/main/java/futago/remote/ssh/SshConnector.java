@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
@@ -68,7 +69,8 @@ public final class SshConnector {
   ///
   /// @param node the node and its SSH settings
   /// @param credentials supplies secrets on demand
-  /// @param policy decides about unknown host keys; a changed key is always rejected
+  /// @param policy decides about unknown and changed host keys. A reconnection rejects a changed
+  ///   key without asking, because any background command can cause one.
   /// @return the node, ready for commands; the caller must close it
   /// @throws RemoteException if the node is unreachable, its host key is not trusted, or
   ///   authentication or sudo fails; its messages say what to do
@@ -76,11 +78,13 @@ public final class SshConnector {
       throws RemoteException {
     SshTarget target = resolve(node, policy);
     Credentials cached = credentials.cached();
+    var nextPolicy = new AtomicReference<>(policy);
     var connected =
         new SshNode(
             node.name(),
             target.user(),
-            () -> dial(node.name(), target, cached, policy),
+            () ->
+                dial(node.name(), target, cached, nextPolicy.getAndSet(policy.withoutReplacing())),
             failureLog);
     // Root does not need sudo, and a minimal system might not have it.
     if (!node.ssh().sudo() || target.user().equals("root")) {

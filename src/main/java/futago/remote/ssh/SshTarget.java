@@ -52,10 +52,13 @@ record SshTarget(
   /// @param host the host name to look up
   /// @param port the port to look up
   /// @param files the `known_hosts` files; new keys are written to the first
+  /// @param globalFiles those of the files that are system-wide, and in which no key is replaced
   /// @param unchecked whether the user's configuration accepts any new key without recording it, as
   ///   is common for disposable VMs
-  record HostKeyLookup(String host, int port, List<Path> files, boolean unchecked) {
+  record HostKeyLookup(
+      String host, int port, List<Path> files, List<Path> globalFiles, boolean unchecked) {
     HostKeyLookup {
+      globalFiles = List.copyOf(globalFiles);
       files = List.copyOf(files);
     }
 

@@ -3,6 +3,7 @@ package futago.ui.ask;
 import futago.command.Secret;
 import futago.remote.ssh.ChangedHostKey;
 import futago.remote.ssh.Credentials;
+import futago.remote.ssh.HostKeyFile;
 import futago.remote.ssh.HostKeyPolicy;
 import futago.remote.ssh.SecretRequest;
 import futago.remote.ssh.UnknownHostKey;
@@ -85,7 +86,8 @@ public final class LoginDialogs implements Credentials, HostKeyPolicy {
                     key.host(),
                     Integer.toString(key.port()),
                     key.type(),
-                    key.fingerprint()),
+                    key.fingerprint(),
+                    HostKeyFile.of(key.type())),
                 "ui.login.host-key.trust",
                 false,
                 answer));

@@ -56,11 +56,16 @@ public final class Logins {
   ///
   /// @param position the host's position in the cluster, which orders the password dialog
   public RemoteNode connect(NodeSpec node, int position) throws RemoteException {
+    return connect(node, position, dialogs);
+  }
+
+  private RemoteNode connect(NodeSpec node, int position, HostKeyPolicy hostKeys)
+      throws RemoteException {
     Stream.generate(pendingNotices::poll).takeWhile(Objects::nonNull).forEach(dialogs::onWarning);
     var attempt = new Attempt(node, position);
     while (true) {
       try {
-        return connector.connect(node, attempt, dialogs);
+        return connector.connect(node, attempt, hostKeys);
       } catch (RemoteException e) {
         if (!MISTYPED.contains(e.userMessage().key()) || !attempt.forget(e)) {
           // If the user cancels a retry, report the earlier rejection, which lists other possible
@@ -69,6 +74,12 @@ public final class Logins {
         }
       }
     }
+  }
+
+  /// Like [#connect(NodeSpec, int)], for a connection that a status poll might open. It rejects a
+  /// changed host key without asking.
+  public RemoteNode connectOnDemand(NodeSpec node, int position) throws RemoteException {
+    return connect(node, position, dialogs.withoutReplacing());
   }
 
   /// Connects without prompting, using SSH keys and the passwords cached for this host.

@@ -149,7 +149,9 @@ record ClusterConnector(
   /// Returns the connections of a monitored cluster. Each node is connected on demand, and
   /// reconnected after an outage.
   ClusterNodes connections(ClusterSpec spec) {
-    return new ClusterNodes(spec, node -> new LockoutGuard(() -> connect(spec, node)));
+    return new ClusterNodes(
+        spec,
+        node -> new LockoutGuard(() -> logins.connectOnDemand(node, spec.hosts().indexOf(node))));
   }
 
   /// Returns on-demand connections that never prompt the user.

@@ -155,7 +155,7 @@ final class OpenCluster {
         host ->
             opened.nodes().containsKey(host.name())
                 ? () -> opened.nodes().get(host.name())
-                : new LockoutGuard(() -> logins.connect(host)));
+                : new LockoutGuard(() -> logins.connectOnDemand(host, 0)));
   }
 
   /// The installation session; empty for a cluster that is only monitored.

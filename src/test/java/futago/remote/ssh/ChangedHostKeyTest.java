@@ -2,9 +2,11 @@ package futago.remote.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.text.Texts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +28,16 @@ class ChangedHostKeyTest {
   void onlyTheFingerprintConfirms(String typed, boolean confirms) {
     var key = new ChangedHostKey("witness", "10.0.0.9", "ssh-ed25519", "SHA256:abcDEF12+/xyz");
     assertThat(key.isConfirmedBy(typed)).isEqualTo(confirms);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ssh-ed25519, ed25519", "ecdsa-sha2-nistp384, ecdsa", "ssh-rsa, rsa", "ssh-dss, dsa"})
+  void theWarningNamesTheFileOfTheOfferedType(String type, String algorithm) {
+    var key = new ChangedHostKey("witness", "10.0.0.9", type, "SHA256:abc");
+    for (Locale language : List.of(Locale.ENGLISH, Locale.JAPANESE)) {
+      assertThat(Texts.in(language).format(key.warning()))
+          .endsWith("ssh-keygen -lf /etc/ssh/ssh_host_" + algorithm + "_key.pub");
+    }
   }
 
   @Test

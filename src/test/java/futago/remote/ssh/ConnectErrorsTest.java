@@ -41,7 +41,7 @@ class ConnectErrorsTest {
         new SshTarget.Keys(List.of(), List.of(), false, Optional.empty(), false),
         List.of(),
         Optional.empty(),
-        new SshTarget.HostKeyLookup(host, 22, List.of(), false),
+        new SshTarget.HostKeyLookup(host, 22, List.of(), List.of(), false),
         false);
   }
 }

@@ -3,15 +3,19 @@ package futago.remote.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import futago.command.Run;
+import futago.remote.OutputListener;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
 import futago.text.Message;
+import futago.text.Texts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,23 +130,105 @@ class HostKeyTest {
   void replacesAChangedKeyThatTheUserConfirms() throws Exception {
     try (TestServer server = server(ED25519)) {
       client.knowing(server, OTHER);
-      client.policy(
-          new HostKeyPolicy() {
-            @Override
-            public boolean accepts(UnknownHostKey key) {
-              return false;
-            }
-
-            @Override
-            public boolean replaces(ChangedHostKey key) {
-              return key.isConfirmedBy(TestKeys.published(ED25519).fingerprint());
-            }
-          });
-      client.connect(server).close();
+      var questions = new ArrayList<ChangedHostKey>();
+      client.policy(replacing(questions)).connect(server).close();
+      assertThat(questions)
+          .extracting(ChangedHostKey::fingerprint)
+          .containsExactly(TestKeys.published(ED25519).fingerprint());
       client.policy(HostKeyPolicy.refuse()).connect(server).close();
       assertThat(Files.readString(client.knownHosts()))
           .doesNotContain(TestKeys.published(OTHER).base64());
     }
+  }
+
+  /// Returns a policy that confirms every changed key, and records it.
+  private static HostKeyPolicy replacing(List<ChangedHostKey> questions) {
+    return new HostKeyPolicy() {
+      @Override
+      public boolean accepts(UnknownHostKey key) {
+        return false;
+      }
+
+      @Override
+      public boolean replaces(ChangedHostKey key) {
+        return questions.add(key);
+      }
+    };
+  }
+
+  @Test
+  void aReconnectionNeverAsksAboutAChangedKey() throws Exception {
+    var questions = new ArrayList<ChangedHostKey>();
+    try (TestServer server = server(ED25519);
+        RemoteNode node =
+            client.knowing(server, ED25519).policy(replacing(questions)).connect(server)) {
+      Files.delete(client.knownHosts());
+      client.knowing(server, OTHER);
+      server.cut();
+
+      // The first command might still get the old connection.
+      RemoteException failure;
+      do {
+        failure =
+            catchThrowableOfType(
+                RemoteException.class, () -> node.run(Run.script(":"), OutputListener.NONE));
+      } while (failure != null && failure.kind() == RemoteException.Kind.CONNECTION_LOST);
+
+      assertThat(questions).isEmpty();
+      assertThat(failure).returns(RemoteException.Kind.HOST_KEY_CHANGED, RemoteException::kind);
+      client.connect(server).close();
+      assertThat(questions).hasSize(1);
+      assertThat(node.run(Run.script(":"), OutputListener.NONE).status()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aKeyInASystemWideFileIsRefusedWithoutAQuestion(boolean userHasItToo) throws Exception {
+    var questions = new ArrayList<ChangedHostKey>();
+    try (TestServer server = server(ED25519)) {
+      client.knowing(server, OTHER).policy(replacing(questions));
+      Path global = Files.copy(client.knownHosts(), home.resolve("ssh_known_hosts"));
+      String before = Files.readString(global);
+      String own = userHasItToo ? before : "";
+      Files.writeString(client.knownHosts(), own);
+      client.config("GlobalKnownHostsFile \"%s\"\n".formatted(global));
+
+      var refusal = refusal(server);
+
+      assertThat(questions).isEmpty();
+      assertThat(refusal.kind()).isEqualTo(RemoteException.Kind.HOST_KEY_CHANGED);
+      assertThat(english(refusal.remedy()))
+          .contains("system-wide", global.toString())
+          .doesNotContain("--confirm");
+      assertThat(global).hasContent(before);
+      assertThat(client.knownHosts()).hasContent(own);
+    }
+  }
+
+  @Test
+  void anotherHostInASystemWideFileIsNoObstacle() throws Exception {
+    try (TestServer server = server(ED25519)) {
+      String other = "nas ssh-ed25519 " + TestKeys.published(OTHER).base64();
+      Path global = Files.writeString(home.resolve("ssh_known_hosts"), other);
+      client.knowing(server, OTHER).policy(replacing(new ArrayList<>()));
+      client.config("GlobalKnownHostsFile \"%s\"\n".formatted(global));
+      client.connect(server).close();
+      assertThat(global).hasContent(other);
+    }
+  }
+
+  @Test
+  void theRemedyNamesTheFileOfTheOfferedType() throws Exception {
+    try (TestServer server = server(RSA)) {
+      assertThat(english(refusal(server).remedy())).contains("ssh_host_rsa_key.pub");
+      client.knowing(server, OTHER);
+      assertThat(english(refusal(server).remedy())).contains("ssh_host_rsa_key.pub");
+    }
+  }
+
+  private static String english(Message message) {
+    return Texts.in(Locale.ENGLISH).format(message);
   }
 
   /// The remedy cannot be `ssh-keygen -R`, which finds nothing in a UTF-16 file.
