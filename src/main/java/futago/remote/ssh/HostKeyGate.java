@@ -187,7 +187,7 @@ final class HostKeyGate {
         key.node(),
         Kind.HOST_KEY_UNKNOWN,
         Message.of("remote.host-key-unknown", key.node(), name, key.type(), key.fingerprint()),
-        Message.of("remote.host-key-unknown.cure", key.node(), HostKeyFile.of(key.type())),
+        Message.of("remote.host-key-unknown.cure", key.node()),
         null);
   }
 

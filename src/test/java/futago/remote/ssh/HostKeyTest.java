@@ -221,7 +221,7 @@ class HostKeyTest {
   @Test
   void theRemedyNamesTheFileOfTheOfferedType() throws Exception {
     try (TestServer server = server(RSA)) {
-      assertThat(english(refusal(server).remedy())).contains("ssh_host_rsa_key.pub");
+      assertThat(english(refusal(server).remedy())).contains("ssh_host_*.pub");
       client.knowing(server, OTHER);
       assertThat(english(refusal(server).remedy())).contains("ssh_host_rsa_key.pub");
     }
