@@ -12,24 +12,34 @@ import java.util.List;
 /// @param alternatives more specific texts, which are accepted too
 public record TypedConfirmation(
     Subject subject, String expected, Message question, List<String> alternatives) {
+  private static final String TAKE = "take-";
+
   /// What a confirmation names.
   public enum Subject {
     CLUSTER,
     NODE,
     DISK_DIFFERENCES,
     CORRUPT_COPY,
+    /// An address that another machine might have.
+    VIRTUAL_IP,
     /// Something on a host that a step would overwrite.
     CONFLICT;
 
     /// Whether a text has the form of this subject. One operation can need several texts.
     public boolean fits(String text) {
       return switch (this) {
-        case CLUSTER -> !CORRUPT_COPY.fits(text);
-        case NODE -> !CONFLICT.fits(text);
+        case CLUSTER -> !CORRUPT_COPY.fits(text) && !VIRTUAL_IP.fits(text);
+        case NODE -> !CONFLICT.fits(text) && !VIRTUAL_IP.fits(text);
         case DISK_DIFFERENCES -> text.matches("\\d+");
         case CORRUPT_COPY -> text.matches("(?i)corrupt-\\p{XDigit}{8}");
-        case CONFLICT -> text.contains(":");
+        case VIRTUAL_IP -> text.matches(TAKE + "(\\d+(\\.\\d+){3}|\\p{XDigit}*:.*:.*)");
+        case CONFLICT -> text.contains(":") && !VIRTUAL_IP.fits(text);
       };
+    }
+
+    /// Whether the text overrides a refusal. That is no consent to the operation itself.
+    public boolean isOverride() {
+      return this == DISK_DIFFERENCES || this == VIRTUAL_IP;
     }
   }
 
@@ -56,6 +66,13 @@ public record TypedConfirmation(
   public static TypedConfirmation ofClusterOrCopy(ClusterSpec spec) {
     return new TypedConfirmation(
         Subject.CLUSTER, nameWithAddress(spec), ofCluster(spec).question(), List.of(spec.name()));
+  }
+
+  /// Asks whether to start the virtual IP although it is not known to be free.
+  static TypedConfirmation ofVirtualIp(ClusterSpec spec) {
+    String text = TAKE + spec.virtualIp().address();
+    return new TypedConfirmation(
+        Subject.VIRTUAL_IP, text, Message.of("address.override.type", text));
   }
 
   private static String nameWithAddress(ClusterSpec spec) {

@@ -37,11 +37,17 @@ public record AddressOwner(ClusterSpec spec, List<NodeSpec> asked) {
         "set -- " + Shell.quote(arguments) + "\n" + SCRIPT);
   }
 
+  /// Returns why a build must not start the address.
+  public Optional<Finding> obstacle(Map<String, Facts> facts) {
+    return obstacle(facts, Message.of("address.taken.cure"));
+  }
+
   /// Returns why the address must not be started.
   ///
   /// @param facts the answers of the asked nodes, by name
+  /// @param ifTaken the remedy if another machine has the address
   /// @throws futago.command.UnansweredProbeException if a probe has failed
-  public Optional<Finding> obstacle(Map<String, Facts> facts) {
+  public Optional<Finding> obstacle(Map<String, Facts> facts, Message ifTaken) {
     List<String> answers =
         asked.stream().map(node -> answer(node, facts.get(node.name()))).toList();
     if (answers.contains("own")) {
@@ -57,10 +63,7 @@ public record AddressOwner(ClusterSpec spec, List<NodeSpec> asked) {
     return answers.stream()
         .filter(answer -> answer.contains(":"))
         .findFirst()
-        .map(
-            mac ->
-                new Finding(
-                    Message.of("address.taken", address, mac), Message.of("address.taken.cure")));
+        .map(mac -> new Finding(Message.of("address.taken", address, mac), ifTaken));
   }
 
   private String answer(NodeSpec node, Facts facts) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AddressCheckTest {
   private static final String PROBE = "address-owner";
   private static final String MAC = "52:54:00:12:34:56";
+  private static final String TOKEN = "take-192.168.137.201";
 
   @TempDir private Path home;
 
@@ -27,9 +28,9 @@ class AddressCheckTest {
       strings = {
         "check",
         "apply",
-        "start",
-        "serve-old-data --on bob",
         "restore --everything --confirm pgha",
+        "apply --confirm " + TOKEN,
+        "restore --everything --confirm pgha --confirm " + TOKEN,
         "restore --everything --rehearse --dry-run",
         "restore --everything --rehearse --confirm pgha"
       })
@@ -41,6 +42,68 @@ class AddressCheckTest {
 
     assertThat(result.out() + result.err()).contains("192.168.137.201", MAC, "unused address");
     assertRefused(result);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"start", "start --yes", "serve-old-data --on bob"})
+  void aBuiltClusterIsToldTheWayBack(String command) throws Exception {
+    ScriptedHosts hosts = hostsFor(command);
+    hosts.bob.answers(PROBE, 0, MAC);
+
+    TestCli.Result result = run(hosts, command);
+
+    assertThat(result.err())
+        .contains(MAC, "disconnect it", "--confirm " + TOKEN, "wrong database")
+        .doesNotContain("unused address");
+    assertRefused(result);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, " + MAC, "2, ''", "1, no-link"})
+  void theTokenStartsABuiltCluster(int status, String output) throws Exception {
+    PoweredHosts cluster = PoweredHosts.stopped();
+    cluster.hosts.both(node -> node.answers(PROBE, status, output));
+
+    assertRefused(run(cluster.hosts, "start --confirm take-192.168.137.202"));
+    assertThat(cluster.log).isEmpty();
+
+    TestCli.Result result = run(cluster.hosts, "start --confirm " + TOKEN);
+
+    assertThat(result.status()).as(result.toString()).isZero();
+    assertThat(cluster.log).anyMatch(line -> line.matches("alice start .*pacemaker.*"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"yes, false", TOKEN + ", true"})
+  void aPromptTakesOnlyTheToken(String typed, boolean starts) throws Exception {
+    PoweredHosts cluster = PoweredHosts.stopped();
+    cluster.hosts.bob.answers(PROBE, 0, MAC);
+
+    TestCli.Result result =
+        cluster.hosts.run(new TestCli(home).typing(typed), home, List.of("start"));
+
+    assertThat(result.err()).contains(MAC, "disconnect it", "wrong database");
+    assertThat(!cluster.log.isEmpty()).as(result.toString()).isEqualTo(starts);
+  }
+
+  @Test
+  void theTokenIsNotTakenForANodeName() throws Exception {
+    ScriptedHosts hosts = hostsFor("serve-old-data");
+    hosts.bob.answers(PROBE, 0, MAC);
+
+    TestCli.Result result = run(hosts, "serve-old-data --on bob --dry-run --confirm " + TOKEN);
+
+    assertThat(result.status()).as(result.toString()).isZero();
+    assertThat(result.err()).contains(MAC);
+    assertRefused(run(hosts, "serve-old-data --on bob --confirm take-192.168.137.202"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {TOKEN, "take-fd00::201"})
+  void theTokenAnswersNoOtherQuestion(String token) {
+    assertThat(TypedConfirmation.Subject.values())
+        .filteredOn(subject -> subject.fits(token))
+        .containsExactly(TypedConfirmation.Subject.VIRTUAL_IP);
   }
 
   @ParameterizedTest

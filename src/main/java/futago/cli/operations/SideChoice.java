@@ -4,6 +4,7 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.cli.plan.Consent;
+import futago.cli.plan.ConsentOptions;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.cluster.model.ClusterStatus;
@@ -14,6 +15,7 @@ import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.PlanningException;
 import futago.operation.Proposal;
+import futago.operation.TypedConfirmation.Subject;
 import futago.operation.action.ActionOperation;
 import futago.operation.action.ActionRequest;
 import futago.remote.RemoteException;
@@ -41,6 +43,23 @@ record SideChoice(
   /// @param confirm the final confirmation, after the commands have been shown
   record Questions(String name, String unnamed, String confirm) {}
 
+  /// @param yes whether the final question has been answered in advance
+  private record SideConsent(ConsentOptions options, boolean yes, String question)
+      implements Consent {
+    @Override
+    public void require(Cli cli, Proposal.Ready proposal) throws CliFailure {
+      options.withoutQuestion().require(cli, proposal);
+      if (!yes) {
+        Consent.requireYes(cli, question);
+      }
+    }
+
+    @Override
+    public boolean mightOverride(boolean canPrompt) {
+      return options.mightOverride(canPrompt);
+    }
+  }
+
   /// Lets the user choose a node and executes the request for it.
   ///
   /// @param chosen the value of the command's own option for the node
@@ -61,10 +80,9 @@ record SideChoice(
       String node = named.isPresent() ? named.get() : ask(String.join(", ", eligible));
       // A user who was prompted for the name has not seen the commands yet, and `--confirm` does
       // not say whether the node keeps or loses its data, so ask again.
-      Consent consent =
-          chosen.isPresent() || options.consent().yes()
-              ? Consent.given()
-              : (_, _) -> Consent.requireYes(cli, cli.text(questions.confirm(), node));
+      boolean isConfirmed = chosen.isPresent() || options.consent().yes();
+      var consent =
+          new SideConsent(options.consent(), isConfirmed, cli.text(questions.confirm(), node));
       return runner.showingCommands().run(actionOn(node), consent);
     }
   }
@@ -113,8 +131,9 @@ record SideChoice(
 
   private static Optional<String> namedNode(OperationOptions options, Optional<String> chosen)
       throws CliFailure {
-    List<String> names =
-        Stream.concat(chosen.stream(), options.consent().texts().stream()).distinct().toList();
+    Stream<String> confirmed =
+        options.consent().texts().stream().filter(text -> !Subject.VIRTUAL_IP.fits(text));
+    List<String> names = Stream.concat(chosen.stream(), confirmed).distinct().toList();
     if (names.size() > 1) {
       throw new CliFailure(
           ExitStatus.BAD_INPUT, "cli.operation.two-nodes", String.join(", ", names));

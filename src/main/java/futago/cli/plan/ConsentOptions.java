@@ -56,9 +56,7 @@ public record ConsentOptions(boolean yes, List<String> texts, Map<Subject, Strin
     if (yes || (proposal.isHarmless() && cli.context().prompter().isEmpty())) {
       return;
     }
-    // Accepting that the disks differ is no consent to the operation itself.
-    if (proposal.confirmations().stream()
-        .allMatch(each -> each.subject() == Subject.DISK_DIFFERENCES)) {
+    if (proposal.confirmations().stream().allMatch(each -> each.subject().isOverride())) {
       Consent.requireTerminal(cli);
     }
     if (proposal.confirmations().isEmpty()) {
@@ -69,7 +67,9 @@ public record ConsentOptions(boolean yes, List<String> texts, Map<Subject, Strin
   /// With `--yes`, there is no prompt for an override.
   @Override
   public boolean mightOverride(boolean canPrompt) {
-    return !answersFor(Subject.DISK_DIFFERENCES).isEmpty() || (canPrompt && !yes);
+    return (canPrompt && !yes)
+        || Stream.of(Subject.values())
+            .anyMatch(subject -> subject.isOverride() && !answersFor(subject).isEmpty());
   }
 
   /// Requires the text of a confirmation. A wrong value on the command line is refused without a

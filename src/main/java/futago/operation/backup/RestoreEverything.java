@@ -65,7 +65,7 @@ public final class RestoreEverything implements BackupOperation {
     }
     Proposal proposal =
         state.backups().readOnly()
-            ? address.refusing(restoreAgain(state))
+            ? address.refusingStrictly(restoreAgain(state))
             : recovery.propose(state, afterRecovery(state));
     if (!(proposal instanceof Proposal.Ready ready)) {
       return proposal;
