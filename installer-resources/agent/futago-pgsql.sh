@@ -33,7 +33,7 @@ export -n TMPDIR
 . "$PARTS/start.sh"
 # shellcheck source=upgrade.sh
 . "$PARTS/upgrade.sh"
-# shellcheck source=../upgrade/collation.sh
+# shellcheck source=../library/collation.sh
 . "$PARTS/collation.sh"
 # shellcheck source=reindex.sh
 . "$PARTS/reindex.sh"

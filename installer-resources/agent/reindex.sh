@@ -68,7 +68,8 @@ log_reindexing() {
   as_postgres $((REINDEX_SECONDS + 600)) tee -a "$REINDEX_LOG" >/dev/null
 }
 
-# Sets databases and variables, and changes nothing. One database that fails must not keep the others down.
+# Sets first_database, databases and variables, and changes nothing.
+# One database that fails must not keep the others down.
 plan_reindexing() {
   local database names name list
   for database in postgres template1; do
@@ -76,6 +77,7 @@ plan_reindexing() {
       FROM pg_database WHERE datallowconn AND datconnlimit <> -2") && break
   done
   [ -n "$names" ] || return
+  first_database=$database
   for name in $names; do
     IFS= read -r -d '' database < <(base64 -d <<<"$name")
     if list=$(private_sql 600 -v ON_ERROR_STOP=1 -f "$PARTS/collated-indexes.sql" -f - <<<"$LIST_FILES"); then
@@ -121,12 +123,13 @@ reindex_database() {
 
 # record_collations LINES
 record_collations() {
+  database=$first_database private_sql 60 -v "record=$1" <<<"$WRITE_COLLATION_COPY" 2>&1 | log_reindexing
   as_postgres 60 tee "$DATA/$COLLATION_RECORD" <<<"$1" >/dev/null && sync -d "$DATA/$COLLATION_RECORD" "$DATA"
 }
 
 # reindex_all CURRENT UNCHANGED: until the first index changes, the peer can take over without rebuilding anything.
 reindex_all() {
-  local databases=() variables=() database i libc=true icu=true is_complete=true
+  local databases=() variables=() first_database database i libc=true icu=true is_complete=true
   [[ $2 != *libc* ]] || libc=false
   [[ $2 != *icu* ]] || icu=false
   plan_reindexing || return

@@ -17,6 +17,7 @@ recover_next() {
   [ "$(<"$into/data/PG_VERSION")" = "$(<"$data/PG_VERSION")" ] || fail_with before-upgrade "$(<"$into/data/PG_VERSION")"
   spaces=("$into"/data/pg_tblspc/*)
   [ ${#spaces[@]} = 0 ] || fail_with tablespaces
+  PGHOST=$into server_sql "$READ_COLLATION_COPY" >"$into/collations" 2>/dev/null
   check_copy read_tables list_unlogged_tables && pg_ctl stop -s -m fast -t 3600 -D "$into/data" || exit
 }
 
@@ -53,11 +54,18 @@ is_copy_current() {
   read_catalog && [ "$(<"$into/fingerprint")" = "$(repository_fingerprint)" ]
 }
 
-# If the indexes were rebuilt after the backup, the WAL can have them in either sort order. An empty record makes the
-# resource agent rebuild them; see agent/reindex.sh.
+# If the indexes were rebuilt after the backup, the WAL can have them in either sort order. The record keeps only the
+# lines that the recovered catalog confirms. The resource agent checks the indexes for the others; see agent/reindex.sh.
 forget_outdated_collations() {
-  local live=$data/futago-collations restored=$into/data/futago-collations
-  [ "$(stat -c %Y "$live" 2>/dev/null)" = "$(stat -c %Y "$restored" 2>/dev/null)" ] || : >"$restored"
+  local live=$data/$COLLATION_RECORD restored=$into/data/$COLLATION_RECORD confirmed
+  [ "$(stat -c %Y "$live" 2>/dev/null)" = "$(stat -c %Y "$restored" 2>/dev/null)" ] && return
+  confirmed=$(grep -sxF -f "$into/collations" "$restored")
+  echo "$confirmed" >"$restored"
+}
+
+announce_index_check() {
+  local record=$into/data/$COLLATION_RECORD
+  [ ! -e "$record" ] || [ "$(<"$record")" = "$(collation_versions "${PATH%%:*}")" ] || result indexes-to-check
 }
 
 # prepare LABEL MOMENT
@@ -89,6 +97,7 @@ prepare_next() {
     fit_memory || exit
   fi
   disable_unusable_settings && forget_outdated_collations || exit
+  announce_index_check
   if [ "$old" != "$new" ] || is_read_only; then
     time=$(last_transaction_time)
     note "$into/origin" archived "$(date -d "${time:-@0}" +%s)" 000000000000000000000000 &&

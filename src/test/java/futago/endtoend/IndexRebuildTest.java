@@ -76,7 +76,11 @@ class IndexRebuildTest extends UpgradeFixture {
     assertThat(activeHost().run(program.inspect("collations")).answer())
         .contains("index\tinvalid\tapp\tpublic.fragile");
     assertThat(activeHost().sh("cat %s/futago-collations".formatted(DATA)))
-        .doesNotContainPattern("icu 1\\b");
+        .doesNotContainPattern("icu 1\\b")
+        .isEqualToIgnoringWhitespace(
+            asClient(
+                "SELECT shobj_description(oid, 'pg_tablespace') FROM pg_tablespace"
+                    + " WHERE spcname = 'pg_global'"));
   }
 
   @Test

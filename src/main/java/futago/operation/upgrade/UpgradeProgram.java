@@ -89,7 +89,9 @@ public record UpgradeProgram(ClusterSpec spec, Platform platform) {
     parts.append(
         NodeLibrary.text("result", "space", "scratch", "job", "private-server", "behavior"));
     parts.append(NodeLibrary.constants(CONSTANTS));
-    PARTS.forEach(part -> parts.append(Template.render("upgrade/" + part + ".sh", Map.of())));
+    PARTS.forEach(
+        part ->
+            parts.append(Template.render(NodeLibrary.resource("upgrade", part + ".sh"), Map.of())));
     return Template.render(
         "upgrade/futago-upgrade.sh",
         Map.of(

@@ -40,6 +40,7 @@ public final class BackupProgram {
           "behavior-changed",
           "indexes-checked",
           "indexes-unchecked",
+          "indexes-to-check",
           "fallback",
           "from-corrupt",
           "short",

@@ -44,6 +44,7 @@ record BackupFiles(ClusterSpec spec) {
   /// during an update.
   private static final List<String> PART_FILES =
       Stream.of(
+              "collation",
               "result",
               "space",
               "scratch",

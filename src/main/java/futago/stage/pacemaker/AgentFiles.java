@@ -24,11 +24,12 @@ public final class AgentFiles {
           "stop.sh",
           "start.sh",
           "upgrade.sh",
-          "reindex.sh");
+          "reindex.sh",
+          "collation.sh");
 
   /// The upgrade's program uses these too.
   private static final List<String> SHARED_PARTS =
-      List.of("collation.sh", "collated-indexes.sql", "refresh-collations.sql");
+      List.of("collated-indexes.sql", "refresh-collations.sql");
 
   private AgentFiles() {}
 
