@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,13 +31,19 @@ class BundleLabTest {
             + " (planted-row)'");
     assertThat(machines.run(active, "grep planted-row /var/log/ha-log")).contains("I/O error");
     String drbdSecret = machines.run(active, "sed 's/.* //; s/;//' /etc/drbd.d/pgsql.key");
+    var secrets = new ArrayList<>(RecommendedCluster.SECRETS.values());
+    // A cluster that an older release has built has no tunnel.
+    machines
+        .outputOf(active, "grep -sh . /etc/drbd.d/futago.tunnel.key")
+        .lines()
+        .forEach(secrets::add);
     Path file = directory.resolve("bundle.txt");
 
     CLUSTER.succeeds("report", "--bundle", "--out", file.toString());
 
     assertThat(Files.readString(file))
         .contains("UpToDate/UpToDate", "NRestarts=", "operation for x on y: error", "== witness")
-        .doesNotContain(RecommendedCluster.SECRETS.values())
+        .doesNotContain(secrets)
         .doesNotContainIgnoringCase("planted", drbdSecret, "alice", "192.168.137.");
   }
 }

@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The lab for end-to-end tests. It runs the `futago` command inside the lab as a user would.
 final class LabCluster {
@@ -125,8 +127,17 @@ final class LabCluster {
       // Releases up to 1.0.0 need this package, but do not install it.
       runOnBothOrFail(installCommand("e2fsprogs"));
     }
-    Result result = run(OLDER_RELEASE.orElse(COMMAND), environment, words("apply", spec, "--yes"));
+    Path file = OLDER_RELEASE.isPresent() ? withoutNewerFields(spec) : spec;
+    Result result = run(OLDER_RELEASE.orElse(COMMAND), environment, words("apply", file, "--yes"));
     assertThat(result.status()).as(result.output()).isZero();
+  }
+
+  /// Writes a copy of a spec without the fields that 1.0.0 rejects.
+  static Path withoutNewerFields(Path spec) throws IOException {
+    var json = (ObjectNode) JsonMapper.shared().readTree(Files.readString(spec));
+    json.withObject("/drbd").remove("tunnel");
+    json.withObject("/postgresql").remove(List.of("otherSuperusers", "sortLanguage"));
+    return Files.writeString(spec.resolveSibling("older-release.json"), json.toPrettyString());
   }
 
   /// Returns the shell command that installs a package on a machine, unless it is installed.

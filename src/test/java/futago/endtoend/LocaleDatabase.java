@@ -3,8 +3,8 @@ package futago.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /// A database with a language locale in a [RecommendedCluster]. A system upgrade must rebuild its
-/// text index, and no other. That index is partial, because `amcheck` would prove a plain one to be
-/// in order, and the node would keep it.
+/// text index, but not its other one. That index is partial, because `amcheck` would prove a plain
+/// one to be in order, and the node would keep it.
 record LocaleDatabase(RecommendedCluster cluster) {
   private static final String NAME = "names";
   private static final String FILES =
@@ -22,7 +22,8 @@ record LocaleDatabase(RecommendedCluster cluster) {
     }
     LabMachines.inParallel(cluster.nodes(), this::generateLocale);
     cluster.asSuperuser(
-        "CREATE DATABASE %s OWNER app TEMPLATE template0 LOCALE 'de_DE.UTF-8'".formatted(NAME));
+        "CREATE DATABASE %s OWNER app TEMPLATE template0 LOCALE 'de_DE.UTF-8' LOCALE_PROVIDER libc"
+            .formatted(NAME));
     query(
         """
         ALTER DATABASE %s SET timezone = 'Japan';

@@ -1,5 +1,7 @@
 package futago.endtoend;
 
+import static futago.endtoend.RunningApplication.RECOVERY_TIMEOUT;
+
 import futago.practice.lab.Lab;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,16 +13,22 @@ record MachineFault(
     String name, String subject, VirtualMachine.Work begin, VirtualMachine.Work end) {
   private static final String WITNESS = "witness";
 
-  /// Returns every fault that this lab can have.
-  static List<MachineFault> allOf(Lab lab, LabMachines machines) {
+  /// Returns every fault that this cluster can have. Both nodes must be running.
+  static List<MachineFault> allOf(LabCluster cluster, LabMachines machines) throws Exception {
+    Lab lab = cluster.lab();
     var faults = new ArrayList<MachineFault>();
     for (String node : lab.settings().nodeNames()) {
       faults.add(powerCut(lab, node));
       faults.add(pause(lab, node));
+      if (machines.run(node, "ls /sys/class/net").lines().anyMatch("futago"::equals)) {
+        faults.add(tunnelFailure(machines, node));
+      }
     }
-    faults.add(cut(lab, "both links", true, true));
     faults.add(cut(lab, "the main link", true, false));
-    faults.add(cut(lab, "the replication link", false, true));
+    if (cluster.protection().contains(LabProtection.NETWORK)) {
+      faults.add(cut(lab, "both links", true, true));
+      faults.add(cut(lab, "the replication link", false, true));
+    }
     if (lab.isOn(WITNESS)) {
       faults.add(powerCut(lab, WITNESS));
       faults.add(pause(lab, WITNESS));
@@ -49,6 +57,27 @@ record MachineFault(
         "links",
         () -> lab.links().partition(main, replication),
         () -> lab.links().partition(false, false));
+  }
+
+  /// The node drops the tunnel's packets, while Corosync's still arrive. Its subject is the node,
+  /// which must not be off or paused. It can still reset itself, which also ends the fault.
+  private static MachineFault tunnelFailure(LabMachines machines, String node) {
+    String clear = "(%s) 2>/dev/null; ".formatted(PacketDrops.END);
+    String begin = clear + PacketDrops.begin("ip_proto udp dst_port 7788");
+    String end = clear + "! tc qdisc show | grep -q clsact";
+    return new MachineFault(
+        "failure of the tunnel to " + node,
+        node,
+        () -> runWhenUp(machines, node, begin),
+        () -> runWhenUp(machines, node, end));
+  }
+
+  private static void runWhenUp(LabMachines machines, String node, String command)
+      throws Exception {
+    LabCluster.await(
+        node + " has run: " + command,
+        RECOVERY_TIMEOUT,
+        () -> machines.tryRun(node, command).isPresent());
   }
 
   private static MachineFault cutFromWitness(Lab lab, LabMachines machines, int node) {

@@ -28,7 +28,7 @@ final class RandomFaults {
   RandomFaults(LabCluster cluster) throws Exception {
     this.cluster = cluster;
     this.machines = new LabMachines(cluster.lab());
-    this.faults = MachineFault.allOf(cluster.lab(), machines);
+    this.faults = MachineFault.allOf(cluster, machines);
   }
 
   /// Applies at least that many faults.

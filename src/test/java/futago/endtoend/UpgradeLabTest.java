@@ -70,7 +70,10 @@ class UpgradeLabTest {
   void firstNode() throws Exception {
     LocaleDatabase.IndexFiles before = NAMES.indexFiles();
 
-    assertThat(CLUSTER.upgradeSucceeds(SYSTEM)).contains("indexes: 1,", "Try your applications");
+    // With a sort language, the C library also affects the trigram index of the database "crm".
+    assertThat(CLUSTER.upgradeSucceeds(SYSTEM))
+        .containsPattern("indexes: [1-9],")
+        .contains("Try your applications");
 
     application.longestPauseSince(start);
     assertThat(client.servingHost()).isEqualTo(standby);
