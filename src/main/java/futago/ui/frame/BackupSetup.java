@@ -81,7 +81,7 @@ record BackupSetup(Frame frame, ConnectTask connectTask) implements BackupAssist
 
   private static TestResult describe(RepositoryCheck check, boolean onWitness) {
     return switch (check) {
-      case RepositoryCheck.Empty(Optional<Long> free) when onWitness && free.isPresent() ->
+      case RepositoryCheck.Empty(Optional<Long> free, _) when onWitness && free.isPresent() ->
           new TestResult(
               true,
               List.of(
