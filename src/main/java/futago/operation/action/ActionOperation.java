@@ -73,7 +73,8 @@ public record ActionOperation(ActionRequest request) implements Operation {
     };
   }
 
-  private boolean mightStartDatabase() {
+  /// Whether the action can bring up a stopped database, and with it the virtual IP.
+  public boolean mightStartDatabase() {
     return switch (request) {
       case ActionRequest.Switchover _, ActionRequest.Standby _ -> false;
       case ActionRequest.Maintenance maintenance -> !maintenance.on();

@@ -112,8 +112,15 @@ public final class ActionModel {
 
   /// @param confirmed whether the action starts without a confirmation
   void select(ActionOffer offer, boolean confirmed) {
-    String name = new ActionOperation(offer.request()).name();
-    operation.offer(offer.label(), name, () -> offerFactory.replan(offer).proposal(), confirmed);
+    var action = new ActionOperation(offer.request());
+    boolean isDown = model.status().flatMap(ClusterStatus::groupOn).isEmpty();
+    if (isDown && action.mightStartDatabase() && offerFactory.replan(offer).isPossible()) {
+      // The polled status does not say whether another machine has taken the virtual IP.
+      operation.propose(offer.label(), action, confirmed);
+    } else {
+      operation.offer(
+          offer.label(), action.name(), () -> offerFactory.replan(offer).proposal(), confirmed);
+    }
     awaitingNodeName.set(Optional.empty());
   }
 

@@ -69,7 +69,14 @@ public final class OperationModel {
 
   /// Asks an operation for its proposal, and shows it. Does nothing while busy.
   public void propose(Message title, Operation operation) {
-    ifIdle(() -> choose(choiceOf(title, operation), false));
+    propose(title, operation, false);
+  }
+
+  /// Like [#propose(Message, Operation)].
+  ///
+  /// @param confirmed whether the user has confirmed it elsewhere, so that it starts immediately
+  public void propose(Message title, Operation operation, boolean confirmed) {
+    ifIdle(() -> choose(choiceOf(title, operation), confirmed));
   }
 
   /// Like {@link #propose}, for a proposal that is derived from the polled status without delay.

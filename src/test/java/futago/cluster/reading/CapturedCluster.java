@@ -88,6 +88,13 @@ public final class CapturedCluster {
     return this;
   }
 
+  /// Lets another machine answer for the virtual IP.
+  public CapturedCluster findsAddressAt(String mac) {
+    alice.says("address-owner", mac);
+    bob.says("address-owner", mac);
+    return this;
+  }
+
   /// Sets the virtual IP in the CIB.
   public CapturedCluster hasAddress(String address) {
     String resources =

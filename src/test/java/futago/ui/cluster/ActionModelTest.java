@@ -66,6 +66,19 @@ class ActionModelTest {
   }
 
   @Test
+  void anActionThatStartsTheDatabaseChecksItsAddress() {
+    cluster.shows("failed-stopped").findsAddressAt("52:54:00:12:34:56");
+    model.update(CapturedCluster.status("failed-stopped"));
+
+    actions.choose(offer("cleanup"));
+    window.until(() -> !actions.isBusy());
+
+    assertThat(stateAs(OperationState.Confirming.class).proposal().warnings())
+        .extracting(Message::key)
+        .contains("address.taken");
+  }
+
+  @Test
   void theLabelsNameTheNodes() {
     model.update(CapturedCluster.status("healthy"));
 
