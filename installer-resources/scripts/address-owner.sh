@@ -7,7 +7,11 @@ peer=$3
 
 exit_if_own() {
   own=$(ip -o addr show to "$address") || exit 2
-  [ -z "$own" ] || { echo own; exit 1; }
+  case $own in
+    '') ;;
+    *' inet'*) echo own; exit 1 ;;
+    *) echo "$own" >&2; exit 2 ;;
+  esac
 }
 
 # Prints the MAC address that the kernel resolves an address to. Even a machine that drops all
