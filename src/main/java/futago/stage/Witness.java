@@ -37,7 +37,8 @@ public final class Witness {
   public static final Probe HAS_SYSTEMD =
       Probe.yesOrNo(
           "witness-systemd",
-          "command -v systemctl >/dev/null && [ \"$(systemctl is-system-running)\" != offline ] || exit 1");
+          "command -v systemctl >/dev/null && [ \"$(systemctl is-system-running)\" != offline ] ||"
+              + " exit 1");
 
   private Witness() {}
 

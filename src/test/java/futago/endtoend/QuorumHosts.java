@@ -90,12 +90,12 @@ final class QuorumHosts implements AutoCloseable {
     ClusterSpec spec =
         SpecReader.parse(
             """
-      {%s "name": "pgha",
-       "nodes": [{"name": "alice", "address": "10.77.0.11", "interface": "eth0"},
-                 {"name": "bob", "address": "10.77.0.12", "interface": "eth0"}],
-       "virtualIp": {"address": "10.77.0.200"},
-       "drbd": {"disk": {"device": "/dev/vdb"}}, "postgresql": {"version": "15"}}
-      """
+            {%s "name": "pgha",
+             "nodes": [{"name": "alice", "address": "10.77.0.11", "interface": "eth0"},
+                       {"name": "bob", "address": "10.77.0.12", "interface": "eth0"}],
+             "virtualIp": {"address": "10.77.0.200"},
+             "drbd": {"disk": {"device": "/dev/vdb"}}, "postgresql": {"version": "15"}}
+            """
                 .formatted(fields));
     String configuration = alice.sh("cat /etc/corosync/corosync.conf || :");
     var input =

@@ -118,7 +118,8 @@ class RealWitnessTest {
     awaitVote();
 
     hosts.alice.sh(
-        "rm -r /usr/local/sbin/corosync-cfgtool /var/lib/previous; cp /run/corosync.conf /etc/corosync");
+        "rm -r /usr/local/sbin/corosync-cfgtool /var/lib/previous; cp /run/corosync.conf"
+            + " /etc/corosync");
     assertThat(runOnAlice("witness-keep")).isZero();
     hosts.alice.sh("systemctl stop corosync-qdevice; rm -r /etc/corosync/qdevice/net/nssdb");
     assertThat(runOnAlice("witness-undo")).isZero();

@@ -34,8 +34,8 @@ record RecommendedPlan(Plan plan, NodeSpec host) {
   /// The commands in systemd units, Corosync's heuristics, DRBD's handlers and logrotate's files.
   private static final Pattern CONFIGURED_COMMAND =
       Pattern.compile(
-          "(?m)(?:^Exec\\w+=-?|^ +exec_\\w+: |^ +[a-z-]+ \"(?=(?:/usr/|touch ).*\";$)|postrotate\\n)"
-              + "(.+?)(?:\";)?$");
+          "(?m)(?:^Exec\\w+=-?|^ +exec_\\w+: |^ +[a-z-]+ \"(?=(?:/usr/|touch ).*\";$)|postrotate\\n"
+              + ")(.+?)(?:\";)?$");
 
   static RecommendedPlan ofNode() throws IOException, InvalidSpecException {
     Plan plan = installation();

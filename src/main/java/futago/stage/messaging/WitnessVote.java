@@ -50,8 +50,8 @@ final class WitnessVote {
       WaitFor.until(
           Message.of("qnetd.wait.members"),
           Run.script(
-              "seen=$(corosync-quorumtool -s 2>&1); echo \"$seen\" | grep '^Nodes:' || echo \"$seen\";"
-                  + " echo \"$seen\" | grep -q '^Nodes: *2$'"),
+              "seen=$(corosync-quorumtool -s 2>&1); echo \"$seen\" | grep '^Nodes:' || echo"
+                  + " \"$seen\"; echo \"$seen\" | grep -q '^Nodes: *2$'"),
           Duration.ofMinutes(1));
 
   /// Only the service's log says why the witness does not vote.

@@ -68,7 +68,8 @@ class ServerRepliesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "Webhook message delivery failed with error: Microsoft Teams endpoint returned HTTP error 400",
+        "Webhook message delivery failed with error: Microsoft Teams endpoint returned HTTP error"
+            + " 400",
         "\"Microsoft Teams endpoint returned HTTP error 429 with ContextId 1\"",
         "Error: no such room",
         "invalid_token\n",
@@ -205,7 +206,8 @@ class ServerRepliesTest {
   private String sendAlert(String field) throws Exception {
     return install(webChannel(field))
         .run(
-            "post_to_people 30 'The backup failed. error: {\"ok\":false} Webhook message delivery failed'; "
+            "post_to_people 30 'The backup failed. error: {\"ok\":false} Webhook message delivery"
+                + " failed'; "
                 + SEND
                 + "; ls outbox; print_state");
   }

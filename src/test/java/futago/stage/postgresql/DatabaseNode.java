@@ -100,12 +100,12 @@ final class DatabaseNode implements AutoCloseable {
     install(
         "/usr/local/bin/crm_resource",
         """
-      #!/bin/sh
-      case $* in *start_opt*) ;; *) exit 0 ;; esac
-      echo restart >>/run/restarts
-      export OCF_RESKEY_bindir=%s OCF_RESKEY_pgdata=%s
-      /usr/local/lib/ocf/resource.d/futago/pgsql stop && /usr/local/lib/ocf/resource.d/futago/pgsql start
-      """
+        #!/bin/sh
+        case $* in *start_opt*) ;; *) exit 0 ;; esac
+        echo restart >>/run/restarts
+        export OCF_RESKEY_bindir=%s OCF_RESKEY_pgdata=%s
+        /usr/local/lib/ocf/resource.d/futago/pgsql stop && /usr/local/lib/ocf/resource.d/futago/pgsql start
+        """
             .formatted(programs, DATA));
     for (WriteFile file : AgentFiles.files()) {
       install(file.path().replace("/usr/", "/usr/local/"), file.content().shown());
@@ -188,7 +188,8 @@ final class DatabaseNode implements AutoCloseable {
   void stopHealthService() {
     must(
         Run.script(
-            "[ ! -e /run/health.pid ] || { kill -KILL -$(cat /run/health.pid) && rm /run/health.pid; }"));
+            "[ ! -e /run/health.pid ] || { kill -KILL -$(cat /run/health.pid) && rm"
+                + " /run/health.pid; }"));
   }
 
   String healthLog() {
