@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
@@ -38,11 +39,17 @@ final class SshConnections {
   /// Opens a session on the first connection that grants one. No command has been sent yet, so it
   /// is safe to try several. A failure on a new connection is final.
   Session openSession() throws RemoteException, IOException {
+    return openSession(_ -> {});
+  }
+
+  /// Like [#openSession()], and reports the connection that has the session.
+  Session openSession(Consumer<SshConnection> carrier) throws RemoteException, IOException {
     List<SshConnection> older = List.copyOf(connections);
     var tried = new HashSet<SshConnection>();
     while (true) {
       SshConnection connection = responsiveOrNew(tried);
       tried.add(connection);
+      carrier.accept(connection);
       try {
         return connection.startSession();
       } catch (OpenFailException full) {
@@ -113,11 +120,6 @@ final class SshConnections {
 
   private IOException notConnected() {
     return new IOException("not connected to " + node);
-  }
-
-  /// Whether any connection is up, as far as the client knows.
-  boolean isAlive() {
-    return connections.stream().anyMatch(SshConnection::isAlive);
   }
 
   void close() {

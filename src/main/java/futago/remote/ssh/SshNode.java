@@ -16,7 +16,9 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /// A node reached over SSH, which runs several commands concurrently. A command that is slow, hangs
 /// or cannot be killed fails by itself, and leaves the connection to the others. A command that
@@ -94,8 +96,9 @@ final class SshNode implements RemoteNode {
     long start = System.nanoTime();
     String outcome = "no exit status";
     try {
-      execution.begin(connections::openSession);
-      CommandResult result = result(execution, run, id, as);
+      var carrier = new AtomicReference<SshConnection>();
+      execution.begin(() -> connections.openSession(carrier::set));
+      CommandResult result = result(execution, run, id, as, carrier::get);
       runsCommands = true;
       outcome = "exit status " + result.status();
       return result;
@@ -142,7 +145,8 @@ final class SshNode implements RemoteNode {
         first && !(as instanceof Privilege.SudoWithPassword));
   }
 
-  private CommandResult result(Execution execution, Run run, String id, Privilege as)
+  private CommandResult result(
+      Execution execution, Run run, String id, Privilege as, Supplier<SshConnection> carrier)
       throws RemoteException, InterruptedException, CommandNotStartedException {
     try {
       execution.awaitStart(START_TIMEOUT);
@@ -165,8 +169,9 @@ final class SshNode implements RemoteNode {
       kill(execution, id, as);
       throw timedOut(run, lastLine);
     } catch (IOException e) {
-      if (connections.isAlive()) {
-        kill(execution, id, as);
+      // A command must outlive its connection, so the kill uses no other one.
+      if (carrier.get().isAlive()) {
+        kill(execution, id, as, carrier.get()::startSession);
       }
       throw lost(execution, e);
     } catch (InterruptedException e) {
@@ -178,6 +183,11 @@ final class SshNode implements RemoteNode {
   /// Kills a command that the caller no longer waits for. If the node is too slow even for that,
   /// the command is abandoned.
   private void kill(Execution execution, String id, Privilege as) throws InterruptedException {
+    kill(execution, id, as, connections::openSession);
+  }
+
+  private void kill(Execution execution, String id, Privilege as, Execution.SessionOpener opener)
+      throws InterruptedException {
     if (execution.cancelIfNotSent()) {
       return;
     }
@@ -186,7 +196,7 @@ final class SshNode implements RemoteNode {
         execution(killCommand, UUID.randomUUID().toString(), as, OutputListener.NONE, false);
     kills.acquire();
     try {
-      killer.begin(connections::openSession);
+      killer.begin(opener);
       killer.awaitEnd(killCommand.timeout());
     } catch (RemoteException | IOException | TimeoutException | CommandNotStartedException e) {
       DebugLog.note(name + ": could not kill a command: " + e);
