@@ -52,10 +52,15 @@ public interface Firewall {
       return name.equals(CLUSTER) ? "ports" : name;
     }
 
-    /// Returns the ports that older versions opened to any source.
+    /// Returns the ports that older versions opened to any source. They had no tunnel, whose UDP
+    /// port is the only one without a source.
     List<String> legacyPorts() {
       return name.equals(CLUSTER)
-          ? ports.stream().map(Port::toString).distinct().toList()
+          ? ports.stream()
+              .filter(port -> !(port.protocol().equals("udp") && port.from().isEmpty()))
+              .map(Port::toString)
+              .distinct()
+              .toList()
           : List.of();
     }
   }
