@@ -42,7 +42,8 @@ case $?:$route in
   *) echo "$route" >&2; exit 2 ;;
 esac
 link=
-[ -z "$device" ] || link=$(ip -o link show dev "$device") || exit 2
+[ -z "$device" ] || link=$(ip -o link show dev "$device" 2>&1) ||
+  case $link in *'does not exist'*) ;; *) echo "$link" >&2; exit 2 ;; esac
 case $link in *LOWER_UP*) ;; *) exit_if_own; echo no-link; exit 1 ;; esac
 
 # A cached entry only shows who had the address earlier.

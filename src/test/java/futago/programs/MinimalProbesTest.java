@@ -55,6 +55,8 @@ class MinimalProbesTest {
   @Test
   void onTheThirdMachine() throws Exception {
     try (var host = MinimalHost.in(directory.resolve("third"))) {
+      // The running SSH server would have created it.
+      Files.createDirectories(host.file("/run/sshd"));
       ask(RecommendedPlan.ofThirdMachine(), host);
     }
 
