@@ -13,10 +13,10 @@ source /usr/local/lib/futago-tunnel/settings.sh || exit 2
 readonly UNIT=wg-quick@$INTERFACE.service KEEPALIVE_SECONDS=10 SILENT_ROUNDS=3
 
 print_configuration() {
-  local keys public
-  mapfile -t -O 1 keys <"$KEYS" && public=$(printf '%s\n' "${keys[PEER_KEY]}" | wg pubkey) || return
+  local lines public
+  mapfile -t -O 1 lines <"$KEYS" && public=$(printf '%s\n' "${lines[PEER_KEY]}" | wg pubkey) || return
   printf '%s\n' '# Written by futago-tunnel. To undo: futago remove.' \
-    '[Interface]' "PrivateKey = ${keys[OWN_KEY]}" "ListenPort = $PORT" "Address = $OWN/32" \
+    '[Interface]' "PrivateKey = ${lines[OWN_KEY]}" "ListenPort = $PORT" "Address = $OWN/32" \
     '[Peer]' "PublicKey = $public" "AllowedIPs = $PEER/32" "Endpoint = $ENDPOINT" \
     "PersistentKeepalive = $KEEPALIVE_SECONDS"
 }

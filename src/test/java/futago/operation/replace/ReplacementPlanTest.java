@@ -124,6 +124,7 @@ class ReplacementPlanTest {
     assertThat(omitted)
         .containsExactly(
             "install.changes",
+            "drbd.no-tunnel",
             "drbd.initial-sync",
             "drbd.primary",
             "drbd.file-system",
