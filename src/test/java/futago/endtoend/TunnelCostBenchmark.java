@@ -1,6 +1,7 @@
 package futago.endtoend;
 
 import static futago.endtoend.LabCluster.log;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,11 +32,13 @@ class TunnelCostBenchmark {
   @Test
   void withAndWithoutTheTunnel() throws Exception {
     CLUSTER.machines().run(CLUSTER.client().servingHost(), PGBENCH + "-i -q -s 2 postgres");
+    String serverStart = CLUSTER.client().serverStartTime();
     for (int run = 0; run < RUNS; run++) {
       for (String tunnel : List.of("never", "auto")) {
         CLUSTER.spec().withObject("/drbd").put("tunnel", tunnel);
         CLUSTER.succeeds("apply", "--yes");
         CLUSTER.application().awaitRedundancy();
+        assertThat(CLUSTER.client().serverStartTime()).isEqualTo(serverStart);
         measure(tunnel + ", transactions/s with 1 client", TRANSACTIONS.formatted(1));
         measure(tunnel + ", transactions/s with 8 clients", TRANSACTIONS.formatted(8));
         measure(tunnel + ", MiB/s in bulk", BULK_WRITE);
@@ -53,6 +56,7 @@ class TunnelCostBenchmark {
 
   private void measure(String name, String command) throws Exception {
     String figure = CLUSTER.machines().run(CLUSTER.client().servingHost(), command);
+    log(name + ": " + figure);
     results.computeIfAbsent(name, _ -> new ArrayList<>()).add(Double.valueOf(figure));
   }
 }
