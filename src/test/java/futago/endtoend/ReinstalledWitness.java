@@ -49,7 +49,9 @@ record ReinstalledWitness(
   }
 
   void run(Apply apply) throws Exception {
-    String active = client.servingHost();
+    boolean firstIsActive =
+        machines.tryRun(nodes.getFirst(), "mountpoint /mnt/pgsql-data").isPresent();
+    String active = firstIsActive ? nodes.getFirst() : nodes.getLast();
     String standby = nodes.get(1 - nodes.indexOf(active));
     String serverStart = client.serverStartTime();
     List<String> lost = backupsKnownTo(active);
