@@ -149,6 +149,8 @@ public final class OfficeWindow implements AutoCloseable {
 
   /// Opens the cluster from Home unless it is open, and waits until it needs no attention.
   public void awaitAllIsWell() throws Exception {
+    // Home reads its cards in the background.
+    journey.await(() -> window.has(".card-open") || window.frame().cluster().isPresent());
     if (window.has(".card-open")) {
       window.fire(".card-open");
       journey.await(() -> window.has("#node-alice") || window.isReady());
