@@ -46,7 +46,7 @@ report_progress() {
 run_with_progress() {
   local parent=$BASHPID
   do_pgbackrest --log-level-console=detail "$@" |
-    stdbuf -oL sed -n 's/.*, \([0-9]*\.[0-9]*\)%).*/\1/p' | stdbuf -oL uniq |
+    { grep --text --line-buffered --only-matching -E '[0-9]+\.[0-9]+%\)' || true; } |
     report_progress "$parent" "$TRANSFER_STALL_SECONDS"
 }
 
