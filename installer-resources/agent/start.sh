@@ -7,6 +7,7 @@ readonly START_SECONDS=3500
 # A start that fails within this time is repeated to learn the reason. After that, the server's own log has it.
 readonly EARLY_FAILURE_SECONDS=30
 readonly START_LOG=$SOCKET_DIRECTORY/futago-start.log
+readonly RECORD_PROGRAM=/usr/local/sbin/futago-record
 readonly WITHOUT_PAM=(setpriv --reuid=postgres --regid=postgres --init-groups)
 
 # As in PostgreSQL's packaged units, the OOM killer spares the postmaster, and each child gives up that protection.
@@ -74,11 +75,18 @@ disk_is_full() {
   read -r blocks size < <(stat -f -c '%a %S' "$DATA") && ((blocks * size / 1024 < FULL_DISK_KIB))
 }
 
+# Only a cluster with a witness has this program.
+require_current_copy() {
+  local reason
+  [ ! -x "$RECORD_PROGRAM" ] || reason=$("$RECORD_PROGRAM" admit) || fail "$OCF_ERR_GENERIC" "$reason"
+}
+
 start() {
   ! is_held || exit "$OCF_SUCCESS"
   break_hold
   # A job that was killed can leave a server on another port, which no client reaches.
   ! postmaster_is_alive || [ "${pid_file[3]:-}" = "$PRIVATE_PORT" ] || exit "$OCF_SUCCESS"
+  require_current_copy
   [ -d "$SOCKET_DIRECTORY" ] || install -d -o postgres -g postgres -m 2775 "$SOCKET_DIRECTORY"
   if start_or_undo_upgrade; then
     publish serving

@@ -7,7 +7,7 @@
 # - a file system that stays frozen is thawed;
 # - a promotion score that Pacemaker has lost is written again, and a promotion that cannot succeed is ended;
 # - a cancellation whose confirmation was lost is confirmed;
-# - with a witness, a node knows whether it may write alone, and a lone survivor resumes when the witness returns;
+# - with a witness, Corosync counts its vote, and does not wait for all votes;
 # - no failure expires while Pacemaker is still recovering from it.
 # Durations are counted in rounds, so neither a clock jump nor a paused virtual machine can trigger anything.
 # shellcheck source-path=SCRIPTDIR
@@ -22,8 +22,7 @@
 . "${0%/*}/failures.sh"
 . "${0%/*}/promotion.sh"
 . "${0%/*}/transition.sh"
-. "${0%/*}/vote.sh"
-. "${0%/*}/witness.sh"
+. "${0%/*}/quorum.sh"
 
 readonly ROUND_SECONDS=2
 # Pacemaker is queried in every fifth round.
@@ -43,7 +42,7 @@ write_status() {
   local uptime
   IFS=. read -r uptime _ </proc/uptime
   printf '%s\n' "uptime $uptime" "network $network" "interface $interface" "targets ${targets[*]}" \
-    "witness $witness" "pause $TOLERATED_PAUSE_SECONDS" \
+    "pause $TOLERATED_PAUSE_SECONDS" \
     "drbd $role $disk $connection $peer_role $peer_disk" >"$RUN_DIRECTORY/status.new" && mv "$RUN_DIRECTORY/status.new" "$RUN_DIRECTORY/status"
 }
 
@@ -61,20 +60,22 @@ for ((round = 0; ; round++)); do
   check_system_disk || continue
   keep_watching_freezes
   refresh_drbd_state
-  watch_witness
   if ((round % RARE_ROUNDS == 0)) || { ((round % SLOW_ROUNDS == 0)) && [ "$network" != reachable ]; }; then
     find_ping_targets
   fi
   check_network
   check_disk_responds
   decide_placement
-  ((round % SLOW_ROUNDS != 0)) || confirm_lost_cancellation
-  if ((round % SLOW_ROUNDS == 0)) || [ "$network $connection $witness" != "$last_state" ]; then
+  if ((round % SLOW_ROUNDS == 0)); then
+    confirm_lost_cancellation
+    correct_quorum_rules
+  fi
+  if ((round % SLOW_ROUNDS == 0)) || [ "$network $connection" != "$last_state" ]; then
     if ((round % RARE_ROUNDS == 0)) || [ "$network $connection" != "$published_state" ]; then
       published_state=
       ! publish_network || published_state="$network $connection"
     fi
-    last_state="$network $connection $witness"
+    last_state="$network $connection"
     write_status
     end_futile_promotion
     # One query is enough for a healthy cluster.

@@ -46,8 +46,7 @@ public record GuardFiles(ClusterSpec spec) {
           "failures",
           "promotion",
           "transition",
-          "vote",
-          "witness",
+          "quorum",
           SERVICE);
 
   /// Returns the paths of all files on a node.

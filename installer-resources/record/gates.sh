@@ -1,0 +1,116 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# Written by Futago, the same on both nodes. To undo: futago remove.
+# The two decisions that others wait for: DRBD before it writes alone, and Pacemaker before it starts PostgreSQL.
+
+# What DRBD does after these exit statuses of its handler: it goes on alone, it marks its own disk as outdated, or it
+# keeps waiting.
+readonly PEER_IS_OUTDATED=4 PEER_IS_NEWER=6 UNDECIDED=1
+readonly ROLLBACK_PROGRAM=/usr/local/sbin/futago-rollback
+# The witness or the peer might still be booting.
+readonly ADMISSION_SECONDS=60
+
+# Succeeds only if that is certain.
+lacks_quorum() {
+  [[ $(timeout -s KILL 5 corosync-quorumtool -s 2>/dev/null) =~ Quorate:\ *No ]]
+}
+
+# Argument: as for claim.
+claim_with_stamp_on_disk() {
+  standing=unreadable
+  read_stamp_on_disk && claim "$1"
+}
+
+# Succeeds if the active node, whose writes are suspended, may resume them. The witness is asked even if there is
+# leave, because a machine that was restored with its memory has an old one.
+active_node_may_continue() {
+  local allowed
+  if timeout -s KILL 5 "$ROLLBACK_PROGRAM" is-older; then
+    reboot_now "this disk is older than that of $PEER."
+    return 1
+  fi
+  until read_drbd_state; is_connected; do
+    if has_leave; then allowed='holder|behind'; else allowed=holder; fi
+    ! claim_with_stamp_on_disk "$allowed" || return 0
+    if [[ $standing =~ ^(older|behind)$ ]]; then
+      reboot_now "the witness records that $PEER has newer data."
+    elif has_leave; then
+      return 0
+    elif lacks_quorum; then
+      # The peer can take over, and this node must not return with the virtual IP.
+      reboot_now "$NODE reaches neither $PEER nor the witness."
+    fi
+    pause 1
+  done
+  return 1
+}
+
+# DRBD cannot connect while it waits for this answer, and Pacemaker repeats the promotion.
+decide_takeover() {
+  if is_forced; then
+    return "$PEER_IS_OUTDATED"
+  elif has_promised; then
+    log "Not taking over: $NODE has promised not to, so $PEER might have written alone."
+    return "$PEER_IS_NEWER"
+  elif claim_with_stamp_on_disk holder; then
+    note_event granted
+    return "$PEER_IS_OUTDATED"
+  fi
+  log "Not taking over: the witness has not granted the claim ($standing)."
+  [[ $standing =~ ^(older|behind)$ ]] && return "$PEER_IS_NEWER"
+  return "$UNDECIDED"
+}
+
+fence_peer() {
+  read_drbd_state
+  if [ "$role" != Primary ]; then
+    decide_takeover
+  elif active_node_may_continue; then
+    return "$PEER_IS_OUTDATED"
+  else
+    return "$UNDECIDED"
+  fi
+}
+
+# The new stamp outranks the abandoned copy for good. If this report fails, the service makes the next one.
+force_claim() {
+  local highest=$stamp
+  read_record
+  judge_copy
+  [ "$standing" != older ] || highest=$recorded_stamp
+  write_stamp $(((highest / FORCED_STEP + 1) * FORCED_STEP)) || return
+  log "The owner has chosen the copy of $NODE."
+  [ "$standing" = away ] || report
+  return 0
+}
+
+await_admission() {
+  local deadline
+  read_uptime
+  deadline=$((uptime + ADMISSION_SECONDS))
+  standing=away
+  while read_drbd_state; do
+    # A start that does not depend on the witness does not wait for one that is known to be away.
+    ! has_happened away || ! may_serve || return 0
+    read_record
+    judge_copy
+    ! may_serve || return 0
+    [ "$standing" != older ] && ! has_passed "$deadline" || return
+    pause 2
+  done
+}
+
+# Prints the reason for a refusal.
+admit() {
+  read_drbd_state
+  read_mounted_stamp
+  if is_forced; then
+    force_claim || { echo "Cannot write $MOUNT/$STAMP_FILE" && return 1; }
+  elif ! happened_within granted "$ADMISSION_SECONDS" && ! await_admission; then
+    case $standing in
+      older) echo 'The witness records newer data than this disk has' ;;
+      *) echo "Neither $PEER nor the witness confirms that this disk has the current data" ;;
+    esac
+    return 1
+  fi
+  note_event admitted
+}

@@ -1,0 +1,39 @@
+#!/bin/bash
+# Written by Futago. To undo: futago remove.
+# Keeps a cluster's record of which nodes hold the current data. sshd runs this as the forced command of the nodes'
+# keys, with the record's file as its argument. The requests are:
+#   read
+#   change EPOCH HOLDERS DATA STAMP    replaces the record and raises its epoch, if that is still EPOCH
+# The answer is "changed" or "unchanged", and then EPOCH HOLDERS DATA STAMP.
+set -eu
+umask 077
+export LC_ALL=C PATH=/usr/bin:/bin
+readonly FILE=$1 FORMAT_VERSION=1 BLANK='0 - - 0'
+readonly NUMBER='(0|[1-9][0-9]{0,17})'
+readonly RECORD_PATTERN="$NUMBER ([A-Za-z0-9._,-]{1,255} [0-9a-f]{16} $NUMBER)"
+# The file is one sector, which a power cut cannot tear. An overwrite in place also works on a full disk.
+readonly SECTOR_BYTES=512
+
+request=${SSH_ORIGINAL_COMMAND:-}
+if [[ $request =~ ^change\ $RECORD_PATTERN$ ]]; then
+  expected_epoch=${BASH_REMATCH[1]} wanted=${BASH_REMATCH[2]}
+elif [ "$request" = read ]; then
+  expected_epoch=
+else
+  echo 'The request must be "read", or "change EPOCH HOLDERS DATA STAMP".' >&2
+  exit 2
+fi
+
+exec 9<>"$FILE"
+flock --wait 5 9 || { echo "$FILE stays locked. The disk might be hung." >&2 && exit 1; }
+# Unlike the shell, cat tells an empty file from one that cannot be read.
+stored=$(cat "$FILE")
+record=$BLANK outcome=unchanged
+[[ ! $stored =~ ^$FORMAT_VERSION\ ($RECORD_PATTERN)\ *$ ]] || record=${BASH_REMATCH[1]}
+[ "$expected_epoch" != "${record%% *}" ] || record="$((expected_epoch + 1)) $wanted" outcome=changed
+
+# An unchanged record is written too, so that every answer proves that a claim could be stored.
+printf '%-*s\n' $((SECTOR_BYTES - 1)) "$FORMAT_VERSION $record" |
+  dd of="$FILE" bs="$SECTOR_BYTES" iflag=fullblock conv=notrunc,fsync status=none
+[ -n "$stored" ] || sync "${FILE%/*}"
+echo "$outcome $record"
