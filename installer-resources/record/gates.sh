@@ -14,27 +14,19 @@ lacks_quorum() {
   [[ $(timeout -s KILL 5 corosync-quorumtool -s 2>/dev/null) =~ Quorate:\ *No ]]
 }
 
-# Argument: as for claim.
-claim_with_stamp_on_disk() {
-  standing=unreadable
-  read_stamp_on_disk && claim "$1"
-}
-
 # Succeeds if the active node, whose writes are suspended, may resume them. The witness is asked even if there is
 # leave, because a machine that was restored with its memory has an old one.
 active_node_may_continue() {
-  local allowed
   if timeout -s KILL 5 "$ROLLBACK_PROGRAM" is-older; then
     reboot_now "this disk is older than that of $PEER."
     return 1
   fi
   until read_drbd_state; is_connected; do
-    if has_leave; then allowed='holder|behind'; else allowed=holder; fi
-    ! claim_with_stamp_on_disk "$allowed" || return 0
-    if [[ $standing =~ ^(older|behind)$ ]]; then
-      reboot_now "the witness records that $PEER has newer data."
-    elif has_leave; then
+    ! claim || return 0
+    if [ "$standing" != older ] && has_leave; then
       return 0
+    elif [[ $standing =~ ^(older|behind)$ ]]; then
+      reboot_now "the witness records that $PEER has newer data."
     elif lacks_quorum; then
       # The peer can take over, and this node must not return with the virtual IP.
       reboot_now "$NODE reaches neither $PEER nor the witness."
@@ -51,7 +43,7 @@ decide_takeover() {
   elif has_promised; then
     log "Not taking over: $NODE has promised not to, so $PEER might have written alone."
     return "$PEER_IS_NEWER"
-  elif claim_with_stamp_on_disk holder; then
+  elif claim; then
     note_event granted
     return "$PEER_IS_OUTDATED"
   fi

@@ -26,14 +26,14 @@ fi
 
 exec 9<>"$FILE"
 flock --wait 5 9 || { echo "$FILE stays locked. The disk might be hung." >&2 && exit 1; }
-# Unlike the shell, cat tells an empty file from one that cannot be read.
-stored=$(cat "$FILE")
+stored=$(head -c "$SECTOR_BYTES" "$FILE")
 record=$BLANK outcome=unchanged
 [[ ! $stored =~ ^$FORMAT_VERSION\ ($RECORD_PATTERN)\ *$ ]] || record=${BASH_REMATCH[1]}
 [ "$expected_epoch" != "${record%% *}" ] || record="$((expected_epoch + 1)) $wanted" outcome=changed
 
-# An unchanged record is written too, so that every answer proves that a claim could be stored.
+# An unchanged record is written too, so that every answer proves that a claim could be stored. A full fsync would
+# wait for the journal, and so for the data of a backup.
 printf '%-*s\n' $((SECTOR_BYTES - 1)) "$FORMAT_VERSION $record" |
-  dd of="$FILE" bs="$SECTOR_BYTES" iflag=fullblock conv=notrunc,fsync status=none
+  dd of="$FILE" bs="$SECTOR_BYTES" iflag=fullblock conv=notrunc,fdatasync status=none
 [ -n "$stored" ] || sync "${FILE%/*}"
 echo "$outcome $record"

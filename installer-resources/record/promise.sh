@@ -21,16 +21,17 @@ has_leave() {
   has_happened leave
 }
 
+# An earlier promise is overwritten in place, so that a failure cannot leave the file without a token.
 # Argument: the peer's token, or "-".
 store_promise() {
-  mkdir -p "$STATE_DIRECTORY" && echo "$1" >"$PROMISE_FILE" &&
+  mkdir -p "$STATE_DIRECTORY" && echo "$1" 1<>"$PROMISE_FILE" &&
     sync -d "$PROMISE_FILE" "$STATE_DIRECTORY" "${STATE_DIRECTORY%/*}" && promise=$1
 }
 
 restore_agreement() {
   { read -r token <"$RUN_DIRECTORY/token"; } 2>/dev/null || token=-
   has_promised || return 0
-  read -r promise <"$PROMISE_FILE" && store_promise "$promise" || promise=-
+  read -r promise <"$PROMISE_FILE" || promise=-
   intent=withdraw
 }
 
@@ -76,6 +77,9 @@ negotiate() {
     peer_token=${BASH_REMATCH[1]} peer_intent=${BASH_REMATCH[2]} peer_promise=${BASH_REMATCH[3]}
     follow_peer_promise
     decide_own_promise
+  elif [[ $peer_disk =~ ^(Outdated|Inconsistent)$ ]]; then
+    # DRBD needs no leave any more, and a new machine in the peer's place has promised nothing.
+    forget_event leave
   fi
   [ "$token/$intent/$promise" != "$published" ] || return 0
   pacemaker attrd_updater --private --name "$ATTRIBUTE" --update "$token/$intent/$promise" >/dev/null &&

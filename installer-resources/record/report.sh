@@ -9,9 +9,11 @@ readonly SLOW_REPORT_SECONDS=10
 readonly PEER_WAIT_SECONDS=10
 readonly PROMOTION_SCORE=master-drbd
 
-# An open file would delay the unmount that follows PostgreSQL's stop.
+# An open file would delay the unmount that follows PostgreSQL's stop. A forced claim writes the stamp itself, and a
+# crashed copy has a PID file by then.
 database_is_running() {
-  [ "$role" = Primary ] && data_is_mounted && [ -e "$MOUNT/data/postmaster.pid" ]
+  [ "$role" = Primary ] && data_is_mounted && [ -e "$MOUNT/data/postmaster.pid" ] &&
+    { has_happened admitted || ! is_forced; }
 }
 
 # The answer to the previous report serves as the reading for this one.

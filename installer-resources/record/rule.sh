@@ -32,14 +32,12 @@ judge_copy() {
   fi
 }
 
-# Makes this node the sole holder. It raises the epoch even if this node is that already, which voids every report that
-# is still on its way. Argument: the standings that allow it, as a pattern.
+# Makes a holder the sole holder. It raises the epoch even if this node is that already, which voids every report that
+# is still on its way. Otherwise it sets standing, which can also be "unreadable".
 claim() {
   read_record
-  judge_copy
-  while [[ $standing =~ ^($1)$ ]]; do
+  while standing=unreadable && read_stamp_on_disk && judge_copy && [ "$standing" = holder ]; do
     ! change_record "$NODE" "$data" "$recorded_stamp" || return 0
-    judge_copy
   done
   return 1
 }
@@ -55,15 +53,20 @@ report() {
   [ "$role" = Primary ] && [ -n "$current" ] && change_record "$current" "$data" "$stamp"
 }
 
-# For a Primary. DRBD has made it one only with its peer, after a claim, or because the peer's disk is marked as
-# outdated. That mark is on this node's own disk, and survives a rollback. So a copy that is alone needs the record's
-# word once after each promotion.
+# For a Primary. Without a claim, DRBD makes it one in two cases that prove nothing about its data. The peer's disk is
+# marked as outdated, but that mark survives a rollback. Or DRBD is connected, but has had only one disk to compare.
 may_serve() {
-  case $standing in
-    holder | behind) return 0 ;;
-    older) return 1 ;;
-    *) is_connected || has_happened admitted ;;
-  esac
+  if [ "$standing" = older ]; then
+    return 1
+  elif has_happened admitted; then
+    return 0
+  elif ! is_connected; then
+    [[ $standing =~ ^(holder|behind)$ ]]
+  elif is_attached && [[ $peer_disk =~ ^(UpToDate|Consistent|Outdated|Inconsistent)$ ]]; then
+    return 0
+  else
+    has_happened mirrored || { [ "$standing" = holder ] && is_attached && ! has_promised; }
+  fi
 }
 
 # Whatever only this node has must never be acknowledged. It returns as a copy of its peer. Argument: the reason.

@@ -31,6 +31,7 @@ watch() {
   while [ -e "/proc/$exchanger" ]; do
     read_drbd_state
     [ "$role" = Primary ] || forget_event admitted
+    if is_mirroring; then note_event mirrored; elif ! is_connected; then forget_event mirrored; fi
     [[ ! "$connection $last_disk $disk" =~ ^Connected\ UpToDate\ (Failed|Diskless)$ ]] || promise_for_failed_disk
     last_disk=$disk
     if has_passed "$next_publication"; then
