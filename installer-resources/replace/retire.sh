@@ -11,7 +11,7 @@ fi
 # The guard stops before Pacemaker, so that a slow stop does not reboot the node.
 for unit in futago-alert.service futago-backup.timer futago-reserve.timer futago-verify.timer futago-guard.service \
   futago-health.service futago-reconnect.service pacemaker.service futago-rollback.service \
-  futago-tunnel.service corosync-qdevice.service corosync.service; do
+  futago-record.service futago-tunnel.service corosync-qdevice.service corosync.service; do
   ! systemctl cat "$unit" >/dev/null 2>&1 || systemctl disable --now "$unit" || exit
 done
 # Without the password of its peer's fence device, this host cannot power off the peer.

@@ -4,12 +4,15 @@ import futago.command.Template;
 import futago.spec.ClusterSpec;
 import java.util.Map;
 
-/// The texts of the scripts that DRBD calls ahead of the drbd-utils handlers.
+/// The texts of the scripts that DRBD calls when it loses or regains its peer.
 public record DrbdHandlers(ClusterSpec spec, DrbdTools tools) {
   /// Returns the text of one of the scripts among [Platform#drbdScripts].
   public String text(String path) {
     return switch (path) {
-      case DrbdTools.FUTAGO_FENCE_PEER -> fencePeer();
+      case DrbdTools.FUTAGO_FENCE_PEER ->
+          spec.witness().isPresent()
+              ? Template.render("record/fence-peer.sh", Map.of())
+              : fencePeer();
       case DrbdTools.FUTAGO_UNFENCE_PEER ->
           Template.render(
               "common/unfence-peer.sh",

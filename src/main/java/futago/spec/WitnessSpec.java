@@ -12,6 +12,11 @@ public record WitnessSpec(String address, Optional<SshSpec> ssh) {
   /// The name of the witness where it is listed with the two nodes.
   public static final String NAME = "witness";
 
+  /// Whether this host is the witness's address, in any notation.
+  public boolean isAt(String host) {
+    return Ip.parse(host).isPresent() && Ip.parse(host).equals(Ip.parse(address));
+  }
+
   /// Returns the witness as a host to set up, if Futago manages it.
   public Optional<NodeSpec> host() {
     return ssh.map(login -> new NodeSpec(NAME, address, "", login, Optional.empty()));

@@ -15,6 +15,7 @@ import futago.platform.OsRelease;
 import futago.platform.Platform;
 import futago.platform.SystemAutomation;
 import futago.platform.program.AlertProgram;
+import futago.platform.program.RecordProgram;
 import futago.platform.program.VersionRecord;
 import futago.remote.ProbeRunner;
 import futago.remote.RemoteException;
@@ -63,6 +64,9 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
           [ -e /etc/corosync/corosync.conf ] || exit 1
           grep -q '^ *device {' /etc/corosync/corosync.conf
           """);
+
+  private static final Probe ENROLLED =
+      Probe.yesOrNo("record-enrolled", "[ -d " + RecordProgram.KEY_DIRECTORY + " ]");
 
   /// Prints the version of the loaded DRBD module, or else of the module that the kernel would
   /// load. There might be none yet.
@@ -140,7 +144,7 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
 
   private static List<Probe> probes(ClusterSpec spec, NodeSpec node) {
     return Stream.of(
-            Stream.of(ROOT, FENCED, WITNESSED, DRBD, AUTOMATION, BackupProbes.SET_UP),
+            Stream.of(ROOT, FENCED, WITNESSED, ENROLLED, DRBD, AUTOMATION, BackupProbes.SET_UP),
             Stream.of(Witness.isFirstOnTrial(spec)),
             Stream.of(AlertProgram.SET_UP, Exporters.SET_UP, VersionRecord.PROBE),
             Stream.of(BackupProbes.readOnly(spec), RehearsalMark.PROBE, Container.PROBE),
@@ -197,12 +201,13 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
     return CommonProbes.anyYes(facts, FENCED);
   }
 
-  /// Whether the existing cluster uses a witness. One that is still on trial counts only if the
-  /// spec no longer has it, because it must then be removed.
+  /// Whether the existing cluster uses a witness. One that is only partly set up, or partly
+  /// removed, counts only if the spec no longer has it, because it must then be removed.
   public boolean witnessed() {
-    boolean onTrial =
-        spec.witness().isPresent() && CommonProbes.anyYes(facts, Witness.isFirstOnTrial(spec));
-    return !onTrial && CommonProbes.anyYes(facts, WITNESSED);
+    boolean isConfigured = CommonProbes.anyYes(facts, WITNESSED);
+    return spec.witness().isPresent()
+        ? isConfigured && !CommonProbes.anyYes(facts, Witness.isFirstOnTrial(spec))
+        : isConfigured || CommonProbes.anyYes(facts, ENROLLED);
   }
 
   /// Whether the existing cluster has backups configured.

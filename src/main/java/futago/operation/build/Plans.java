@@ -26,6 +26,9 @@ import futago.stage.pacemaker.GuardSteps;
 import futago.stage.pacemaker.HealthSteps;
 import futago.stage.pacemaker.PacemakerSteps;
 import futago.stage.postgresql.PostgresqlSteps;
+import futago.stage.record.Enrollment;
+import futago.stage.record.Keeper;
+import futago.stage.record.RecordSteps;
 import futago.stage.verify.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,10 +76,14 @@ public final class Plans {
   private static List<Stage> coreStages(PlanInput input) {
     boolean corosync = input.platform().name().hasCorosync();
     var settings = new SettingsSteps(input);
-    List<Step> drbd = new DrbdSteps(input).inOrder();
+    var record = new RecordSteps(input);
+    var drbdSteps = new DrbdSteps(input);
+    List<Step> drbd = joined(drbdSteps.inOrder(), record.handlerAfterRepair());
     var install =
         new ArrayList<>(
             corosync ? new InstallSteps(input).inOrder(drbd) : new TalkPackages(input).inOrder());
+    // The first step only checks, and the enrollment precedes every other change.
+    install.addAll(1, new Enrollment(input).inOrder());
     new ChangeReview(input).step().ifPresent(install::addFirst);
     var pacemaker = new ArrayList<>(new PacemakerSteps(input).inOrder());
     var postgresql = new PostgresqlSteps(input);
@@ -86,12 +93,24 @@ public final class Plans {
         new Stage("install", install),
         new Stage("ossettings", corosync ? settings.inOrder() : settings.inOrderOfTalk()),
         corosync
-            ? new Stage("messaging", new CorosyncSteps(input).inOrder())
+            ? new Stage("messaging", messaging(input))
             : new Stage("heartbeat", new HeartbeatSteps(input).inOrder()),
-        new Stage("drbd", drbd),
+        new Stage("drbd", joined(drbd, record.retirement(drbdSteps.fencePeerIfDisconnected()))),
         new Stage("postgresql", postgresql.inOrder()),
         new Stage("pacemaker", pacemaker),
-        new Stage("verify", new VerifySteps(input).inOrder()));
+        new Stage("verify", joined(new VerifySteps(input).inOrder(), record.verification())));
+  }
+
+  /// A cluster that has a witness changes over to the record first, because the handler of Futago
+  /// 1.0 depends on that release's corosync.conf. A new witness must first prove that it votes.
+  private static List<Step> messaging(PlanInput input) {
+    List<Step> corosync = new CorosyncSteps(input).inOrder();
+    List<Step> record = new RecordSteps(input).activation();
+    return input.witnessed() ? joined(record, corosync) : joined(corosync, record);
+  }
+
+  private static List<Step> joined(List<Step> first, List<Step> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   /// Returns the uninstall plan. It keeps the packages, and keeps the data unless `eraseData` is
@@ -112,6 +131,8 @@ public final class Plans {
             pacemaker.stopActive(),
             new WatchdogSteps(input).removal(),
             pacemaker.deleteSecrets(),
+            new RecordSteps(input).removal(),
+            new Keeper(input).removal(),
             MembershipRemoval.leaveWitness(input),
             MembershipRemoval.removeFromWitness(input),
             pacemaker.deleteConfiguration(),

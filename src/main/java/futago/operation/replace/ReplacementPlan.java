@@ -43,6 +43,18 @@ final class ReplacementPlan {
           "backup.secrets",
           "backup.host-key");
 
+  /// These revoke the old node's key and give the survivor its new peer, so the old node must have
+  /// left.
+  private static final List<String> ENROLLMENT =
+      List.of(
+          "install.record-account",
+          "install.record-port",
+          "install.record",
+          "install.record-login");
+
+  private static final List<String> RECORD_ACTIVATION =
+      List.of("messaging.record-service", "messaging.record-handler");
+
   private final ClusterContext cluster;
   private final PlanInput input;
   private final Replacement replacement;
@@ -85,7 +97,7 @@ final class ReplacementPlan {
   private List<Step> prepare() {
     return joined(
         StepBuilder.inOrder(newNode.begin(), newNode.postgresUser(survivor.uid(), survivor.gid())),
-        stageWithout("install", List.of("install.changes")),
+        stageWithout("install", joined(List.of("install.changes"), ENROLLMENT)),
         only(CHECKS_BEFORE_LEAVING),
         input.backedUp() ? only(BACKUP_INSTALLATION) : List.of(),
         StepBuilder.inOrder(checkReadiness()));
@@ -121,7 +133,9 @@ final class ReplacementPlan {
   /// These steps close the survivor's firewall to the old node, so they come after its removal.
   private List<Step> settings() {
     return joined(
-        stageWithout("ossettings", CHECKS_BEFORE_LEAVING), only(List.of("postgresql.clients")));
+        stageWithout("ossettings", CHECKS_BEFORE_LEAVING),
+        only(List.of("postgresql.clients")),
+        only(ENROLLMENT));
   }
 
   /// The new shared secret locks the old node out. The survivor must use it before the new node
@@ -130,6 +144,8 @@ final class ReplacementPlan {
     return only(
         List.of(
             "drbd.handlers",
+            "messaging.record-service",
+            "messaging.record-handler",
             "drbd.rollback",
             "drbd.rollback-service",
             "drbd.usage-count",
@@ -152,7 +168,9 @@ final class ReplacementPlan {
     return joined(
         only(List.of("pacemaker.configuration")),
         List.of(newNode.addressInterface(), newNode.clearCib()),
-        stageWithout("messaging", List.of("messaging.start", "messaging.witness-vote")),
+        stageWithout(
+            "messaging",
+            joined(RECORD_ACTIVATION, List.of("messaging.start", "messaging.witness-vote"))),
         List.of(new CorosyncSteps(input).admitNewcomer(replacement.survivor())),
         only(List.of("messaging.start", "messaging.witness-vote")));
   }
@@ -165,6 +183,7 @@ final class ReplacementPlan {
             "pacemaker.watchdog-level",
             "pacemaker.guard",
             "pacemaker.guard-service",
+            "pacemaker.guard-leftovers",
             "pacemaker.health",
             "pacemaker.health-service"));
   }
@@ -204,11 +223,11 @@ final class ReplacementPlan {
   }
 
   @SafeVarargs
-  private static List<Step> joined(List<Step>... parts) {
-    var steps = new ArrayList<Step>();
-    for (List<Step> part : parts) {
-      steps.addAll(part);
+  private static <T> List<T> joined(List<T>... parts) {
+    var all = new ArrayList<T>();
+    for (List<T> part : parts) {
+      all.addAll(part);
     }
-    return steps;
+    return all;
   }
 }

@@ -202,7 +202,7 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
   /// Trusts the first answer of a server that Futago does not log in to.
   StepBuilder hostKey() {
     BackupRepository place = backup().repository();
-    String name = WitnessHostKeys.nameOf(place);
+    String name = WitnessAccount.knownAs(place);
     Probe known =
         Probe.yesOrNo(
             "backup-host",

@@ -8,6 +8,7 @@ import futago.engine.Step;
 import futago.engine.StepState;
 import futago.platform.program.BackupProgram;
 import futago.spec.ClusterSpec;
+import futago.spec.WitnessRepository;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
 import futago.stage.PlanInput;
@@ -34,11 +35,12 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
 
   public List<Step> inOrder() {
     var tools = new BackupSetupSteps(input, backupInput);
-    var hostKeys = new WitnessHostKeys(input.spec());
+    var account = new WitnessAccount(input.spec(), backupInput.secrets());
+    boolean isOnWitness = WitnessRepository.isUsedBy(input.spec());
     return StepBuilder.inOrder(
-        new WitnessAccount(input.spec(), backupInput.secrets()).step(input.platform()),
-        hostKeys.export(),
-        hostKeys.record(),
+        account.step(input.platform()),
+        account.hostKeys().export("backup.witness-key").plannedIf(isOnWitness),
+        account.hostKeys().record("backup.host-key").plannedIf(isOnWitness),
         tools.repository(),
         tools.pgbackrest(),
         tools.program(),

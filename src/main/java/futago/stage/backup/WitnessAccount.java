@@ -11,6 +11,7 @@ import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.PackageManager;
 import futago.platform.Platform;
+import futago.platform.program.BackupProgram;
 import futago.remote.CommandResult;
 import futago.remote.ProbeRunner;
 import futago.remote.RemoteException;
@@ -23,6 +24,7 @@ import futago.spec.WitnessRepository;
 import futago.spec.WitnessSpec;
 import futago.stage.CheckContext;
 import futago.stage.StepBuilder;
+import futago.stage.WitnessHostKeys;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,6 +40,18 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
 
   private boolean needsPgBackRest() {
     return spec.backup().orElseThrow().repository().kind() == BackupRepository.Kind.HOST;
+  }
+
+  /// Returns the name of an SSH repository in `known_hosts`.
+  static String knownAs(BackupRepository place) {
+    return place.port() == 22 ? place.host() : "[" + place.host() + "]:" + place.port();
+  }
+
+  WitnessHostKeys hostKeys() {
+    return new WitnessHostKeys(
+        spec,
+        BackupProgram.SETTINGS + "/known_hosts",
+        knownAs(spec.backup().orElseThrow().repository()));
   }
 
   /// A repository host reads the database through a forwarded port. A plan that is only displayed
@@ -74,7 +88,7 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
       if (!facts.yes(isReady())) {
         return true;
       }
-      var keys = new WitnessHostKeys(spec);
+      var keys = hostKeys();
       var all = new HashMap<String, Facts>();
       for (NodeSpec host : spec.hosts()) {
         all.put(

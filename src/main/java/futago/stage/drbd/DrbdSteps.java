@@ -73,13 +73,17 @@ public final class DrbdSteps {
   }
 
   /// Installs the wrappers that DRBD calls, ahead of its stock fence-peer handlers, when it loses
-  /// the peer.
+  /// the peer. With a witness, the fence-peer handler comes with the record instead.
   private StepBuilder handlers() {
     return StepBuilder.of("drbd.handlers")
         .plannedIf(!input.platform().drbdScripts().isEmpty())
         .runs(
             node ->
                 input.platform().drbdScripts().stream()
+                    .filter(
+                        file ->
+                            input.spec().witness().isEmpty()
+                                || !file.equals(DrbdTools.FUTAGO_FENCE_PEER))
                     .map(file -> handlerFile(file, node))
                     .toList());
   }
@@ -133,7 +137,7 @@ public final class DrbdSteps {
   ///
   /// Exit statuses 3 to 7 describe the peer's state (drbd.conf(5), `fence-peer`). Any other status
   /// is accepted if the nodes have reconnected in the meantime, as after an address change.
-  private OnlyIf fencePeerIfDisconnected() {
+  public OnlyIf fencePeerIfDisconnected() {
     return new OnlyIf(
         Message.of("stage.condition.writes-alone"),
         Run.script(

@@ -136,8 +136,7 @@ public final class CorosyncSteps {
   /// partition.
   ///
   /// The heuristic is repeated, or a node that has taken over would lose the vote to its waking
-  /// peer. It also passes while both nodes are members, because every failure is logged. A second
-  /// one only records a lack of quorum, for `guard/vote.sh`.
+  /// peer. It also passes while both nodes are members, because every failure is logged.
   private List<Map<String, String>> witness() {
     return input.spec().witness().stream()
         .map(

@@ -32,7 +32,7 @@ record SecondLink(PlanInput input) {
       new ServiceConfigDigest(
           "corosync",
           List.of(CorosyncSteps.FILE, CorosyncSteps.KEY),
-          "{ sed '/ring1_addr:/d; / consensus:/d; / token_retransmits/d; /^    interface {$/,/^    }$/d; s/ token: .*/ token: 3000/; /^    [#]/d; s/ wait_for_all:/ two_node:/; /^    device {$/,/^    }$/d' %s && cat %s; }"
+          "{ sed '/ring1_addr:/d; / consensus:/d; / token_retransmits/d; /^    interface {$/,/^    }$/d; s/ token: .*/ token: 3000/; /^    [#]/d; / wait_for_all:/d; / two_node:/d; s/ provider: corosync_votequorum$/&\\n    two_node: 1/; /^    device {$/,/^    }$/d' %s && cat %s; }"
               .formatted(CorosyncSteps.FILE, CorosyncSteps.KEY));
 
   /// Returns the nodes' replication addresses, one per line.

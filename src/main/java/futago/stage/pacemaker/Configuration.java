@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 /// Additional differences with Corosync:
 /// - `clone … promotable` instead of `ms`, which Pacemaker 3 rejects;
 /// - `no-quorum-policy="stop"` instead of `ignore`: Corosync's `two_node` keeps the survivor of a
-///   failure quorate, and a node that starts alone, possibly with stale data, waits for its peer;
+///   failure quorate, and a node that starts alone, possibly with stale data, waits for its peer.
+///   With a witness it is `freeze`, because the record decides whether the active node goes on;
 /// - monitoring detects more failures, and sooner;
 /// - `load-threshold`: by default, Pacemaker serializes its actions above 80% CPU load, which would
 ///   slow the failover of a busy database;
@@ -91,6 +92,7 @@ record Configuration(PlanInput input) {
             Map.entry("programs", input.platform().postgresqlPrograms(spec.postgresql().version())),
             Map.entry("data", input.dataDirectory()),
             Map.entry("port", spec.postgresql().port()),
+            Map.entry("noQuorumPolicy", spec.witness().isPresent() ? "freeze" : "stop"),
             Map.entry("fenced", spec.hasFenceDevices()),
             Map.entry(
                 "fencingDelay", spec.failover().effectiveFencingDelay(spec.witness().isPresent())),

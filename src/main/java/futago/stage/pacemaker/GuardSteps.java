@@ -1,6 +1,7 @@
 package futago.stage.pacemaker;
 
 import futago.command.Action;
+import futago.command.FileScripts;
 import futago.command.Run;
 import futago.stage.NodePaths;
 import futago.stage.NodeService;
@@ -11,6 +12,10 @@ import java.util.List;
 
 /// Installs and removes `futago-guard`.
 public record GuardSteps(PlanInput input) {
+  /// What the guard of Futago 1.0 shared with DRBD's handler.
+  private static final List<String> OBSOLETE_SCRIPTS =
+      List.of(GuardFiles.DIRECTORY + "/witness.sh", GuardFiles.DIRECTORY + "/vote.sh");
+
   StepBuilder program() {
     return StepBuilder.of("pacemaker.guard")
         .plannedIf(guard().isPlanned())
@@ -21,13 +26,33 @@ public record GuardSteps(PlanInput input) {
     return guard().start(StepBuilder.of("pacemaker.guard-service"), "guard-runs");
   }
 
+  /// Runs once neither the guard nor DRBD's handler is that of an earlier release.
+  StepBuilder leftovers() {
+    return StepBuilder.removal(
+            "pacemaker.guard-leftovers", "[ -e " + OBSOLETE_SCRIPTS.getLast() + " ]")
+        .plannedIf(guard().isPlanned() && input.hosts().hasDatabase())
+        .runs(deleteLeftovers());
+  }
+
+  private static List<Action> deleteLeftovers() {
+    var actions = new ArrayList<Action>();
+    actions.add(
+        Run.asRoot(
+            "rm",
+            "-f",
+            "/run/futago-witness",
+            "/run/futago-no-quorum",
+            NodePaths.STATE + "/waiting-survivor"));
+    OBSOLETE_SCRIPTS.forEach(script -> actions.add(FileScripts.restore(script)));
+    return actions;
+  }
+
   /// Removes the service. This must run before Pacemaker is stopped, so that a failed stop does not
   /// reboot the node.
   public StepBuilder removal() {
     var actions = new ArrayList<Action>();
     actions.add(guard().stop());
-    actions.add(
-        Run.asRoot("rm", "-f", "/run/futago-witness", NodePaths.STATE + "/waiting-survivor"));
+    actions.addAll(deleteLeftovers());
     actions.addAll(guard().removeFiles());
     for (String directory : List.of(GuardFiles.COROSYNC_SETTINGS, GuardFiles.PACEMAKER_SETTINGS)) {
       actions.add(

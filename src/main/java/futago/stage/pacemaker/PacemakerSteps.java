@@ -84,6 +84,7 @@ public final class PacemakerSteps {
         removeWrappers(),
         guard.program(),
         guard.service(),
+        guard.leftovers(),
         health.program(),
         health.service(),
         waitForGroup());

@@ -1,4 +1,4 @@
-package futago.stage.backup;
+package futago.stage;
 
 import futago.command.Content;
 import futago.command.Facts;
@@ -7,23 +7,19 @@ import futago.command.Run;
 import futago.command.Shell;
 import futago.command.Template;
 import futago.engine.Target;
-import futago.platform.program.BackupProgram;
-import futago.spec.BackupRepository;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
-import futago.spec.WitnessRepository;
 import futago.spec.WitnessSpec;
-import futago.stage.StepBuilder;
-import futago.stage.Witness;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Gives the nodes the SSH host keys of the repository on the witness. The keys come through
-/// Futago's own login, whose host key the user has verified.
-record WitnessHostKeys(ClusterSpec spec) {
-  private static final String KNOWN_HOSTS = BackupProgram.SETTINGS + "/known_hosts";
-
+/// Gives the nodes the witness's SSH host keys. The keys come through Futago's own login, whose
+/// host key the user has verified.
+///
+/// @param knownHosts the file on the nodes
+/// @param name the witness's name in that file
+public record WitnessHostKeys(ClusterSpec spec, String knownHosts, String name) {
   /// A key's type and its Base64 form.
   private static final String KEY = "\\S+ [A-Za-z0-9+/=]+";
 
@@ -33,34 +29,25 @@ record WitnessHostKeys(ClusterSpec spec) {
           "%1$s(\\n%1$s)*".formatted(KEY),
           Template.render("backup/witness-host-keys.sh", Map.of()));
 
-  /// Returns the name of an SSH repository in `known_hosts`.
-  static String nameOf(BackupRepository place) {
-    return place.port() == 22 ? place.host() : "[" + place.host() + "]:" + place.port();
-  }
-
-  private String name() {
-    return nameOf(spec.backup().orElseThrow().repository());
-  }
-
   private String exported() {
     return Witness.stateDirectory(spec) + "/host-keys";
   }
 
   /// Returns the probe for the keys that the witness has, or that a node has recorded for it.
-  Probe keysOn(NodeSpec host) {
+  public Probe keysOn(NodeSpec host) {
     return host.name().equals(WitnessSpec.NAME)
         ? OFFERED
         : Probe.text(
-            "recorded-host-keys",
+            "recorded-host-keys:" + knownHosts,
             "(?s).*",
             "[ ! -e %1$s ] || awk -v name=%2$s '$1 == name { print $2, $3 }' %1$s"
-                .formatted(KNOWN_HOSTS, Shell.quote(name())));
+                .formatted(knownHosts, Shell.quote(name)));
   }
 
   /// Whether both nodes have exactly the witness's keys.
   ///
   /// @param all the answers to [#keysOn], by host
-  boolean areRecorded(Map<String, Facts> all) {
+  public boolean areRecorded(Map<String, Facts> all) {
     Set<String> offered = lines(all.get(WitnessSpec.NAME).text(OFFERED));
     return spec.nodes().stream()
         .allMatch(node -> lines(all.get(node.name()).text(keysOn(node))).equals(offered));
@@ -72,7 +59,6 @@ record WitnessHostKeys(ClusterSpec spec) {
 
   private StepBuilder step(String id) {
     return StepBuilder.of(id)
-        .plannedIf(WitnessRepository.isUsedBy(spec))
         .probingWitness(true)
         .probing(host -> List.of(keysOn(host)))
         .doneWhen(context -> areRecorded(context.all()))
@@ -80,18 +66,18 @@ record WitnessHostKeys(ClusterSpec spec) {
   }
 
   /// Writes the keys to a file on the witness, from which [#record] fetches them.
-  StepBuilder export() {
-    return step("backup.witness-key")
+  public StepBuilder export(String id) {
+    return step(id)
         .on(Target.WITNESS)
         .runs(
             Run.script(
                 "mkdir -p \"${1%/*}\" && exec >\"$1\" || exit\n" + OFFERED.script(), exported()));
   }
 
-  StepBuilder record() {
-    return step("backup.host-key")
+  public StepBuilder record(String id) {
+    return step(id)
         .runs(
-            Run.script(Template.render("backup/known-hosts.sh", Map.of()), KNOWN_HOSTS, name())
+            Run.script(Template.render("backup/known-hosts.sh", Map.of()), knownHosts, name)
                 .withInput(new Content.HostFile(WitnessSpec.NAME, exported())));
   }
 }
