@@ -20,6 +20,7 @@ import futago.stage.AlertInput;
 import futago.stage.AppliedSpec;
 import futago.stage.HostFacts;
 import futago.stage.PlanInput;
+import futago.stage.record.Keeper;
 import futago.text.Texts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -86,39 +87,60 @@ final class QuorumHosts implements AutoCloseable {
     return describe(runner(fields).dryRun());
   }
 
+  /// Runs only the steps that give the nodes of this cluster access to the record.
+  String enroll(String cluster, String fields) throws Exception {
+    return describe(runner(input(cluster, fields), "install\\.record.*").run());
+  }
+
+  /// Runs only the step that takes this cluster's record off the witness.
+  String leave(String cluster) throws Exception {
+    PlanInput input = input(cluster, MANAGED);
+    return describe(runner(input, List.<Step>of(new Keeper(input).removal())).run());
+  }
+
   private Runner runner(String fields) throws Exception {
+    return runner(input("pgha", fields), "\\w+\\.witness|messaging\\.(?!watchdog|record).*");
+  }
+
+  private PlanInput input(String cluster, String fields) throws Exception {
     ClusterSpec spec =
         SpecReader.parse(
             """
-            {%s "name": "pgha",
+            {%s "name": "%s",
              "nodes": [{"name": "alice", "address": "10.77.0.11", "interface": "eth0"},
                        {"name": "bob", "address": "10.77.0.12", "interface": "eth0"}],
              "virtualIp": {"address": "10.77.0.200"},
              "drbd": {"disk": {"device": "/dev/vdb"}}, "postgresql": {"version": "15"}}
             """
-                .formatted(fields));
+                .formatted(fields, cluster));
     String configuration = alice.sh("cat /etc/corosync/corosync.conf || :");
-    var input =
-        new PlanInput(
-            spec,
-            spec.act(),
-            Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
-            secrets,
-            false,
-            configuration.contains("device {"),
-            false,
-            AlertInput.placeholder(spec),
-            new HostFacts(
-                Map.of(), Optional.empty(), configuration.contains("totem"), AppliedSpec.NONE));
-    List<Step> steps =
+    return new PlanInput(
+        spec,
+        spec.act(),
+        Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
+        secrets,
+        false,
+        configuration.contains("device {"),
+        false,
+        AlertInput.placeholder(spec),
+        new HostFacts(
+            Map.of(), Optional.empty(), configuration.contains("totem"), AppliedSpec.NONE));
+  }
+
+  private Runner runner(PlanInput input, String ids) throws Exception {
+    return runner(
+        input,
         Plans.installation(input).steps().stream()
-            .filter(step -> step.id().value().matches("\\w+\\.witness|messaging\\.(?!watchdog).*"))
-            .toList();
+            .filter(step -> step.id().value().matches(ids))
+            .toList());
+  }
+
+  private Runner runner(PlanInput input, List<Step> steps) throws Exception {
     var nodes = new HashMap<String, RemoteNode>();
     Map.of("alice", alice, "bob", bob, "witness", witness)
         .forEach((name, node) -> nodes.put(name, new Connection(name, node)));
     return new Runner(
-        new Plan(spec, List.of(new Stage("messaging", steps))),
+        new Plan(input.spec(), List.of(new Stage("messaging", steps))),
         nodes,
         _ -> {},
         RunOptions.defaults().withTexts(key -> key.equals("step.messaging.witness-vote.cure")),

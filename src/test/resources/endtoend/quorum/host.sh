@@ -3,7 +3,7 @@
 set -eu
 hostname "$1"
 ip link set lo up
-for directory in /run /var/lib /var/log /dev/shm /usr/local/sbin; do
+for directory in /run /var/lib /var/log /dev/shm /usr/local/sbin /usr/local/lib; do
   mount -t tmpfs -o mode=755 tmpfs "$directory"
 done
 mkdir /run/etc /run/work /run/units /var/lib/corosync
@@ -21,5 +21,6 @@ stand_in crm_mon 'corosync-quorumtool -s | grep -q "^Nodes: *2" && echo "Online:
 stand_in crm_resource :
 stand_in crmadmin 'echo Designated Controller is: alice S_IDLE'
 stand_in apt-get :
+stand_in firewall-cmd 'exit 252'
 echo ready
 exec cat
