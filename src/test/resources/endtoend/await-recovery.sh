@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # Prints "healthy", "split brain" or "recovering". It waits on the node, because frequent logins would slow the recovery.
+# Needs record-is-settled.sh.
 is_healthy() {
-  grep -qs 'Primary.*UpToDate/UpToDate' /proc/drbd && ! grep -q '^witness unconfirmed' /run/futago-guard/status &&
+  grep -qs 'Primary.*UpToDate/UpToDate' /proc/drbd && record_is_settled &&
     cib=$(cibadmin --query) && [[ $cib != *drbd-fence-by-handler* ]] &&
     [ "$(grep -c 'name="master-drbd"' <<<"$cib")" = 2 ] &&
     ! corosync-cfgtool -s | grep -q disconnected && ! corosync-quorumtool -s | grep -q '^ *0  *0  *Qdevice' &&

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,13 +174,15 @@ final class LabCluster {
 
   /// Returns the launch settings for a `futago` process that a test can observe and kill.
   FutagoRun.Launch launch() {
+    return launch(Map.of("FUTAGO_POSTGRES_PASSWORD", PASSWORD));
+  }
+
+  FutagoRun.Launch launch(Map<String, String> secrets) {
+    var environment = new HashMap<>(secrets);
+    environment.put("FUTAGO_KNOWN_HOSTS", lab.files().knownHosts().toString());
     return new FutagoRun.Launch(
         lab.insideCommand(List.of(COMMAND.toString())),
-        Map.of(
-            "FUTAGO_POSTGRES_PASSWORD",
-            PASSWORD,
-            "FUTAGO_KNOWN_HOSTS",
-            lab.files().knownHosts().toString()),
+        environment,
         KEPT.resolve("state-" + lab.settings().name()),
         "pgha");
   }

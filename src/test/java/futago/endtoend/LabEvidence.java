@@ -10,16 +10,33 @@ import java.util.List;
 ///
 /// @param shell runs the commands that read them
 record LabEvidence(Lab lab, NodeShell shell) {
+  private static final String RECORD_STATE = "tail /run/futago-record/{status,witness-error}";
+
+  /// Includes earlier boots, because a node can reset itself.
+  private static final String RECORD_JOURNAL = "journalctl --no-pager -t futago-record -n ";
+
   private static final List<String> COMMANDS =
       List.of(
           "crm_mon -1 -r -f -A",
           "cat /proc/drbd",
+          RECORD_STATE,
+          RECORD_JOURNAL + 500,
           "journalctl -b --no-pager -n 2000",
           "tail -n 2000 /var/log/ha-log");
 
   /// Runs a shell command on a node that might be off, and returns its output.
   interface NodeShell {
     String run(String node, String command) throws Exception;
+  }
+
+  /// Returns what the nodes know about who has the current data, for a failure message.
+  String summary(List<String> nodes) throws Exception {
+    var text = new StringBuilder();
+    for (String node : nodes) {
+      String command = "%s; cat /proc/drbd; %s".formatted(RECORD_STATE, RECORD_JOURNAL + 30);
+      text.append("%n--- %s%n%s".formatted(node, shell.run(node, command)));
+    }
+    return text.toString();
   }
 
   void save(List<String> nodes, Path directory) throws Exception {

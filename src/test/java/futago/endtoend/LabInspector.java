@@ -55,7 +55,15 @@ record LabInspector(LabCluster cluster) {
         && seen.contains("ds:UpToDate/UpToDate")
         && seen.contains("</constraints>")
         && !seen.contains("drbd-fence-by-handler")
-        && !seen.contains("Failed Resource Actions");
+        && !seen.contains("Failed Resource Actions")
+        && (!cluster.protection().contains(LabProtection.WITNESS)
+            || (recordIsSettledOn("alice") && recordIsSettledOn("bob")));
+  }
+
+  private boolean recordIsSettledOn(String node) throws Exception {
+    return cluster
+        .runIfUp(node, WitnessRecord.withSettledCheck("record_is_settled && echo yes"))
+        .equals("yes");
   }
 
   /// Runs SQL once in the database `app`, and returns the output. It fails if `psql` does.

@@ -75,6 +75,16 @@ final class LabMachines implements AutoCloseable {
     return ssh(machine, command, new File("/dev/null"), TIMEOUT).output();
   }
 
+  /// Waits until a shell command succeeds on a machine that might still be off. The loop runs on
+  /// the machine, because frequent logins would slow it down.
+  void awaitOn(String machine, String what, String command) throws Exception {
+    String loop = "until { %s\n}; do ((SECONDS < 15)) || exit; sleep 1; done".formatted(command);
+    await(
+        machine + " " + what,
+        RunningApplication.RECOVERY_TIMEOUT,
+        () -> tryRun(machine, loop).isPresent());
+  }
+
   /// Runs one of the scripts in the test resources.
   void runScript(String machine, String name, String... arguments) throws Exception {
     Stream<String> shell = Stream.of("sh", "-c", Files.readString(RESOURCES.resolve(name)), name);

@@ -3,6 +3,7 @@ package futago.endtoend;
 import static futago.endtoend.LabCluster.await;
 import static futago.endtoend.RunningApplication.RECOVERY_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import futago.practice.lab.SpareMachines;
 import java.time.Duration;
@@ -227,6 +228,16 @@ class LifecycleLabTest {
 
   @Test
   @Order(8)
+  void blackout() throws Exception {
+    assumeFalse(CLUSTER.hasFenceDevices(), "a fence device would boot the dead node");
+
+    new Blackout(CLUSTER, active).ofTheNodes();
+
+    application.assertStatusAgrees(true);
+  }
+
+  @Test
+  @Order(9)
   void tableRestore() throws Exception {
     String beforeTheMistake = client.query("app", "SELECT now()");
     CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
@@ -245,7 +256,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void reinstalledWitness() throws Exception {
     ReinstalledWitness.through(CLUSTER);
 
@@ -253,7 +264,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void rejectedSetting() throws Exception {
     String sharedBuffers = client.query("app", "SHOW shared_buffers");
     CLUSTER.spec().withObject("/postgresql/settings").put("shared_buffers", "900GB");
@@ -271,7 +282,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void update() throws Exception {
     String round = Long.toString(start.getEpochSecond());
     String postgresql = "postgresql-" + CLUSTER.spec().at("/postgresql/version").asString();
@@ -294,7 +305,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   void grow() throws Exception {
     long before = fileSystemMiB();
     for (String node : CLUSTER.nodes()) {
@@ -316,7 +327,7 @@ class LifecycleLabTest {
 
   /// The standby dies together with its fence device. The new node must then serve all data.
   @Test
-  @Order(13)
+  @Order(14)
   void replaceNode() throws Exception {
     // Adding a machine starts every fence device, so it must come first.
     SpareMachines.Addresses addresses = machines.addSpare("carol");
@@ -336,7 +347,7 @@ class LifecycleLabTest {
 
   /// The data must stay usable by a single PostgreSQL server.
   @Test
-  @Order(14)
+  @Order(15)
   void remove() throws Exception {
     CLUSTER.succeeds("remove", "--yes");
 
@@ -355,13 +366,6 @@ class LifecycleLabTest {
         runuser -u postgres -- /usr/lib/postgresql/*/bin/pg_ctl -D %1$s/data -l /tmp/single.log -w start
         """
             .formatted(MOUNT));
-    String address =
-        CLUSTER
-            .spec()
-            .withArray("nodes")
-            .get(CLUSTER.nodes().indexOf(active))
-            .path("address")
-            .asString();
-    application.assertComplete(new ApplicationClient(CLUSTER.lab()::insideCommand, address));
+    application.assertComplete(CLUSTER.clientOf(active));
   }
 }

@@ -81,7 +81,9 @@ final class RandomFaults {
   }
 
   private void awaitRecovery() throws Exception {
-    String script = Files.readString(LabMachines.RESOURCES.resolve("await-recovery.sh"));
+    String script =
+        WitnessRecord.withSettledCheck(
+            Files.readString(LabMachines.RESOURCES.resolve("await-recovery.sh")));
     await(
         "the cluster is healthy",
         RECOVERY_TIMEOUT,

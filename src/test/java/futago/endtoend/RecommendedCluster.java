@@ -31,21 +31,28 @@ final class RecommendedCluster extends LabFixture {
 
   private static final int SECTORS_PER_MIB = 2048;
 
+  private final boolean upgradesFutago;
   private LabMachines machines;
   private ObjectNode spec;
   private Optional<RunningApplication> application = Optional.empty();
 
   /// `-Dfutago.lab.fencing=true` adds fence devices and a replication network.
   RecommendedCluster() {
-    this(Boolean.getBoolean("futago.lab.fencing"));
+    this(Boolean.getBoolean("futago.lab.fencing"), true);
   }
 
-  private RecommendedCluster(boolean fencing) {
+  private RecommendedCluster(boolean fencing, boolean upgradesFutago) {
     super(fencing ? ClusterKind.RECOMMENDED_FENCED : ClusterKind.RECOMMENDED);
+    this.upgradesFutago = upgradesFutago;
   }
 
   static RecommendedCluster withFenceDevices() {
-    return new RecommendedCluster(true);
+    return new RecommendedCluster(true, true);
+  }
+
+  /// The cluster as the older release has left it.
+  static RecommendedCluster asBuilt() {
+    return new RecommendedCluster(Boolean.getBoolean("futago.lab.fencing"), false);
   }
 
   boolean hasFenceDevices() {
@@ -77,6 +84,11 @@ final class RecommendedCluster extends LabFixture {
     machines = new LabMachines(lab());
     spec = specOf(cluster());
     application = Optional.of(RunningApplication.start(this, cluster()));
+    if (!upgradesFutago) {
+      assertThat(LabCluster.OLDER_RELEASE).as("-Dfutago.lab.builtBy").isPresent();
+      application().assertRedundantAndComplete();
+      return;
+    }
     if (LabCluster.OLDER_RELEASE.isPresent()) {
       upgradeFutago();
     }
@@ -97,7 +109,13 @@ final class RecommendedCluster extends LabFixture {
     var nodes = new LabMachines(blank.lab());
     LabMachines.inParallel(
         blank.lab().settings().nodeNames(), node -> prepare(nodes, node, DISK_MIB));
-    blank.build(write(specOf(blank), blank.lab()), SECRETS);
+    Path file = write(specOf(blank), blank.lab());
+    if (LabCluster.OLDER_RELEASE.isEmpty()) {
+      // As in the README, the check comes first, when none of the cluster's packages is installed.
+      LabCluster.Result check = blank.futagoWith(SECRETS, LabCluster.words("check", file));
+      assertThat(check.status()).as(check.output()).isZero();
+    }
+    blank.build(file, SECRETS);
     var inspector = new LabInspector(blank);
     inspector.load("app", FilmDatabase.files());
     inspector.load("app", List.of(LabMachines.RESOURCES.resolve("application.sql")));
@@ -226,6 +244,11 @@ final class RecommendedCluster extends LabFixture {
     return cluster().futagoWith(SECRETS, LabCluster.words(command, specFile(), options));
   }
 
+  /// Starts a command that the test can observe and kill.
+  FutagoRun start(String command, String... options) throws Exception {
+    return cluster().launch(SECRETS).start(List.of(LabCluster.words(command, specFile(), options)));
+  }
+
   LabCluster.Result drill(String name) throws Exception {
     LabCluster.Result result = cluster().drill(specFile(), name);
     LabCluster.log(result.output());
@@ -298,6 +321,12 @@ final class RecommendedCluster extends LabFixture {
   /// A client of the virtual IP.
   ApplicationClient client() {
     return new ApplicationClient(lab()::insideCommand, lab().settings().network().virtualIp());
+  }
+
+  /// A client of a node's own address.
+  ApplicationClient clientOf(String node) {
+    JsonNode entry = spec.withArray("nodes").get(nodes().indexOf(node));
+    return new ApplicationClient(lab()::insideCommand, entry.path("address").asString());
   }
 
   RunningApplication application() {

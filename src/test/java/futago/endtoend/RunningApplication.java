@@ -25,6 +25,7 @@ final class RunningApplication implements AutoCloseable {
   private final RecommendedCluster cluster;
   private final List<String> rowHashes;
   private final ClientRun writer;
+  private final Set<Long> givenUp = new TreeSet<>();
 
   private RunningApplication(RecommendedCluster cluster, List<String> rowHashes, ClientRun writer) {
     this.cluster = cluster;
@@ -59,6 +60,21 @@ final class RunningApplication implements AutoCloseable {
     return pause;
   }
 
+  /// Waits until the application writes, and returns how long after that time it first did.
+  Duration timeToFirstWriteSince(Instant moment) throws Exception {
+    awaitWrites();
+    return Duration.between(moment, writer.servedSince(moment).orElseThrow());
+  }
+
+  Set<Long> acknowledgedSince(Instant moment) throws IOException {
+    return writer.acknowledgedSince(moment);
+  }
+
+  /// The owner gives up the rows that were acknowledged between that time and now.
+  void acceptLossSince(Instant moment) throws IOException {
+    givenUp.addAll(writer.acknowledgedSince(moment));
+  }
+
   /// Asserts that the client finds every table unchanged, and every acknowledged row.
   void assertComplete(ApplicationClient client) throws Exception {
     // The writer keeps going, so its acknowledgments are read before the table.
@@ -66,6 +82,7 @@ final class RunningApplication implements AutoCloseable {
     int acknowledged = lost.size();
     assertThat(acknowledged).isPositive();
     lost.removeAll(client.writtenRows());
+    lost.removeAll(givenUp);
     assertThat(lost).as("acknowledged rows that are missing").isEmpty();
     assertThat(client.rowHashes()).containsExactlyElementsOf(rowHashes);
     log("%d row hashes and %d written rows are intact".formatted(rowHashes.size(), acknowledged));
@@ -101,20 +118,29 @@ final class RunningApplication implements AutoCloseable {
     assertComplete(cluster.client());
   }
 
-  /// Waits until both disks are in sync, all links are up, and the standby may be promoted.
+  /// Like [#assertHealthyAndComplete], without the cost of `futago status`.
+  void assertRedundantAndComplete() throws Exception {
+    awaitRedundancy();
+    awaitWrites();
+    assertComplete(cluster.client());
+  }
+
+  /// Waits until both disks are in sync, all links are up, and the standby may be promoted. The
+  /// guard of 1.0.0, which has no record, reports a standby that the witness has not confirmed.
   void awaitRedundancy() throws Exception {
     String isRedundant =
         """
-        grep -q ds:UpToDate/UpToDate /proc/drbd && ! corosync-cfgtool -s | grep -q disconnected &&
+        grep -q ds:UpToDate/UpToDate /proc/drbd && record_is_settled &&
+        ! corosync-cfgtool -s | grep -q disconnected &&
+        ! corosync-quorumtool -s | grep -q '^ *0  *0  *Qdevice' &&
         ! grep -q '^witness unconfirmed' /run/futago-guard/status &&
         cib=$(cibadmin --query) && ! echo "$cib" | grep -q drbd-fence-by-handler &&
         [ "$(echo "$cib" | grep -c 'name="master-drbd" value="10000"')" = 2 ]
         """;
     for (String node : cluster.nodes()) {
-      await(
-          node + " is ready for a failover",
-          RECOVERY_TIMEOUT,
-          () -> cluster.machines().tryRun(node, isRedundant).isPresent());
+      cluster
+          .machines()
+          .awaitOn(node, "is ready for a failover", WitnessRecord.withSettledCheck(isRedundant));
     }
   }
 

@@ -1,7 +1,5 @@
 package futago.endtoend;
 
-import static futago.endtoend.LabCluster.await;
-import static futago.endtoend.RunningApplication.RECOVERY_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -43,10 +41,9 @@ record TunnelTrial(RecommendedCluster cluster) {
     Instant failure = Instant.now();
 
     machines.run(active, "pkill -STOP -f '[f]utago-tunnel watch' && ip link delete futago");
-    await(
-        "the standby may not take over",
-        RECOVERY_TIMEOUT,
-        () -> machines.run(standby, "cibadmin --query").contains("drbd-fence-by-handler"));
+    var witnessRecord = new WitnessRecord(machines);
+    witnessRecord.awaitSoleHolder(active);
+    witnessRecord.awaitStanding(standby, "behind|older");
     cluster.application().longestPauseSince(failure);
     cluster.application().assertStatusAgrees(false);
     assertThat(machines.outputOf(active, "ip route get 169.254.255.1; ip route get 169.254.255.2"))
