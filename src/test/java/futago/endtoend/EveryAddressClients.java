@@ -35,8 +35,12 @@ final class EveryAddressClients implements AutoCloseable {
   /// Waits until a row is acknowledged through the virtual IP.
   void awaitWrites() throws Exception {
     Instant now = Instant.now().plusSeconds(1);
-    await(
-        "a client writes", RECOVERY_TIMEOUT, () -> writers.getFirst().servedSince(now).isPresent());
+    await("a client writes", RECOVERY_TIMEOUT, () -> haveWrittenSince(now));
+  }
+
+  /// Whether a row has been acknowledged through the virtual IP since that time.
+  boolean haveWrittenSince(Instant moment) throws IOException {
+    return writers.getFirst().servedSince(moment).isPresent();
   }
 
   Set<Long> acknowledgedSince(Instant moment) throws IOException {

@@ -5,79 +5,114 @@ import static futago.endtoend.LabCluster.log;
 import static futago.endtoend.RunningApplication.RECOVERY_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.endtoend.FaultSchedule.NumberedRound;
+import futago.endtoend.FaultSchedule.Step;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Random;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 
-/// Applies random faults to a cluster, singly and in overlapping pairs. After each round, the
-/// cluster must become healthy by itself and have every acknowledged row. `-Dfutago.seed=N` chooses
-/// other faults.
+/// Applies a [FaultSchedule] to a cluster. During a round, the database must serve whenever
+/// [ServiceExpectation] says so. After it, the cluster must become healthy by itself and have every
+/// acknowledged row. `-Dfutago.seed=N` chooses other faults.
 final class RandomFaults {
-  /// From less than the failure timeout to about a failover in the lab.
-  private static final int LONGEST_STEP_MILLIS = 20_000;
-
-  private static final double SHARE_OF_PAIRS = 0.85;
+  /// Allows for a node that resets itself, and for a start after that.
+  private static final Duration SERVICE_TIMEOUT = Duration.ofMinutes(4);
 
   private final long seed = Long.getLong("futago.seed", 85);
-  private final Random random = new Random(seed);
   private final LabCluster cluster;
+  private final Optional<RecommendedCluster> recommended;
   private final LabMachines machines;
-  private final List<MachineFault> faults;
+  private final List<String> nodes;
 
-  RandomFaults(LabCluster cluster) throws Exception {
-    this.cluster = cluster;
-    this.machines = new LabMachines(cluster.lab());
-    this.faults = MachineFault.allOf(cluster, machines);
+  RandomFaults(RecommendedCluster cluster) throws Exception {
+    this(cluster.cluster(), Optional.of(cluster));
   }
 
-  /// Applies at least that many faults.
-  void apply(int count) throws Exception {
+  /// For a cluster without a witness, of which no service is expected during a round.
+  RandomFaults(LabCluster cluster) throws Exception {
+    this(cluster, Optional.empty());
+  }
+
+  private RandomFaults(LabCluster cluster, Optional<RecommendedCluster> recommended)
+      throws Exception {
+    this.cluster = cluster;
+    this.recommended = recommended;
+    this.machines = new LabMachines(cluster.lab());
+    this.nodes = cluster.lab().settings().nodeNames();
+  }
+
+  /// Applies the rounds that begin with one of `count` faults from the number `first` on.
+  void apply(int first, int count) throws Exception {
     try (var clients = new EveryAddressClients(cluster.lab())) {
       clients.awaitWrites();
-      int applied = 0;
-      while (applied < count) {
-        List<MachineFault> round = chooseRound();
-        applied += round.size();
-        log("seed %d, faults up to %d of %d".formatted(seed, applied, count));
-        overlap(round);
-        awaitRecovery();
-        clients.awaitWrites();
-        clients.assertNothingIsLost();
+      for (NumberedRound next :
+          FaultSchedule.share(seed, nodes, cluster.protection(), first, count)) {
+        String name = "seed %d, the round of fault %d".formatted(seed, next.number());
+        log("=== " + name);
+        Instant start = Instant.now();
+        try {
+          run(next.round(), clients);
+        } catch (AssertionError e) {
+          String evidence = new LabEvidence(cluster.lab(), this::outputIfUp).summary(nodes);
+          throw new AssertionError(
+              "%s: %s%n%s%s".formatted(name, e.getMessage(), next.round(), evidence), e);
+        }
+        log("measured: %s took %s".formatted(name, LabCluster.since(start)));
       }
     }
   }
 
-  private List<MachineFault> chooseRound() {
-    MachineFault first = oneOf(faults);
-    List<MachineFault> others =
-        faults.stream().filter(other -> !other.subject().equals(first.subject())).toList();
-    return random.nextDouble() < SHARE_OF_PAIRS ? List.of(first, oneOf(others)) : List.of(first);
+  private String outputIfUp(String node, String command) throws Exception {
+    return machines.tryRun(node, command + "; true").orElse("off or paused");
   }
 
-  private MachineFault oneOf(List<MachineFault> choices) {
-    return choices.get(random.nextInt(choices.size()));
-  }
-
-  /// Begins the faults one after the other, and ends them in either order.
-  private void overlap(List<MachineFault> round) throws Exception {
-    for (MachineFault fault : round) {
-      log("begin: " + fault.name());
-      fault.begin().run();
-      letTimePass();
+  private void run(FaultSchedule.Round round, EveryAddressClients clients) throws Exception {
+    switch (round) {
+      case FaultSchedule.Overlap overlap -> run(overlap.steps(), clients);
+      case FaultSchedule.Snapshot snapshot ->
+          new LoneSnapshot(recommended.orElseThrow()).assertRefused(snapshot.node());
     }
-    List<MachineFault> ending = random.nextBoolean() ? round : round.reversed();
-    for (MachineFault fault : ending) {
-      log("end: " + fault.name());
-      fault.end().run();
-      if (!fault.equals(ending.getLast())) {
-        letTimePass();
+    awaitRecovery();
+    clients.awaitWrites();
+    clients.assertNothingIsLost();
+  }
+
+  private void run(List<Step> steps, EveryAddressClients clients) throws Exception {
+    var faultSwitch = new FaultSwitch(cluster.lab(), machines);
+    var endings = new HashMap<RandomFault, VirtualMachine.Work>();
+    String active = new LabInspector(cluster).active();
+    String standby = TwoHosts.peerOf(active);
+    for (int done = 1; done <= steps.size(); done++) {
+      Step step = steps.get(done - 1);
+      log((step.begins() ? "begin: " : "end: ") + step.fault());
+      if (step.begins()) {
+        endings.put(step.fault(), faultSwitch.begin(step.fault()));
+      } else {
+        endings.remove(step.fault()).run();
+      }
+      Thread.sleep(step.delay());
+      if (step.checked() && recommended.isPresent()) {
+        awaitService(new ServiceExpectation(active, standby, steps.subList(0, done)), clients);
       }
     }
   }
 
-  private void letTimePass() throws InterruptedException {
-    TimeUnit.MILLISECONDS.sleep(random.nextInt(LONGEST_STEP_MILLIS));
+  /// The expectation is asked again and again, because the record can still change.
+  private void awaitService(ServiceExpectation expectation, EveryAddressClients clients)
+      throws Exception {
+    Instant now = Instant.now().plusSeconds(1);
+    var witnessRecord = new WitnessRecord(machines);
+    await(
+        "the database serves, unless it cannot",
+        SERVICE_TIMEOUT,
+        () -> {
+          Thread.sleep(Duration.ofSeconds(3));
+          return clients.haveWrittenSince(now) || !expectation.mustServe(witnessRecord::mayClaim);
+        });
+    log(clients.haveWrittenSince(now) ? "it serves" : "no service is expected");
   }
 
   private void awaitRecovery() throws Exception {
@@ -88,7 +123,7 @@ final class RandomFaults {
         "the cluster is healthy",
         RECOVERY_TIMEOUT,
         () -> {
-          for (String node : cluster.lab().settings().nodeNames()) {
+          for (String node : nodes) {
             String state = machines.tryRun(node, script).orElse("off");
             assertThat(state).as("the state of " + node).doesNotContain("split brain");
             if (!state.endsWith("healthy")) {

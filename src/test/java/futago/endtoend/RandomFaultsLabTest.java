@@ -5,15 +5,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The recommended cluster survives [RandomFaults]. `-Dfutago.randomFaults=N` sets their number.
+/// The recommended cluster survives [RandomFaults]. `-Dfutago.randomFaults=N` sets their number,
+/// and `-Dfutago.firstFault=N` where in the sequence they begin.
 @Tag("witness")
 @ExtendWith(StopAtFirstFailure.class)
 class RandomFaultsLabTest {
   @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
 
   @Test
-  void noRowIsLostAndTheClusterRecovers() throws Exception {
-    new RandomFaults(CLUSTER.cluster()).apply(Integer.getInteger("futago.randomFaults", 60));
+  void noRowIsLostAndTheDatabaseServesWheneverItCan() throws Exception {
+    new RandomFaults(CLUSTER)
+        .apply(
+            Integer.getInteger("futago.firstFault", 1),
+            Integer.getInteger("futago.randomFaults", 150));
 
     CLUSTER.application().assertHealthyAndComplete();
   }

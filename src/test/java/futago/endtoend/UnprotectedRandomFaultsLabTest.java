@@ -15,7 +15,7 @@ class UnprotectedRandomFaultsLabTest {
   void anUnprotectedClusterDoesNotSurvive() throws Exception {
     var faults = new RandomFaults(LAB.cluster());
 
-    assertThatThrownBy(() -> faults.apply(60))
+    assertThatThrownBy(() -> faults.apply(1, 60))
         .isInstanceOf(AssertionError.class)
         .hasMessageFindingMatch("split brain|rows that are lost");
   }

@@ -38,6 +38,16 @@ record WitnessRecord(LabMachines machines) {
     machines.awaitOn(node, what, "grep -qsE '^[0-9]+ %s' %s".formatted(pattern, STATUS));
   }
 
+  /// See [ServiceExpectation.Copies]. A machine that does not answer is no excuse.
+  boolean mayClaim(String node) throws Exception {
+    String isUnfit = "[ -e /var/lib/futago-record/promise ] || grep -q ds:Inconsistent/ /proc/drbd";
+    String namesOnlyThePeer =
+        "read -r _ _ holders _ <%s && [[ -n $holders && ,$holders, != *,%s,* && $holders != - ]]"
+            .formatted(FILE, node);
+    return machines.tryRun(node, isUnfit).isEmpty()
+        && machines.tryRun(WITNESS, namesOnlyThePeer).isEmpty();
+  }
+
   /// Returns the ID of the data that the record describes.
   String dataId(String node) throws Exception {
     String id = machines.run(node, PROGRAM + " show | sed -n 's/^data //p'");

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.practice.lab.Lab;
 import java.time.Instant;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -17,16 +16,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// The rule for writing alone, in both directions: a node that might be stale refuses, and a node
-/// that cannot be stale goes on.
+/// that cannot be stale goes on. [RecordLabTest] has more cases.
 @Tag("witness")
 @ExtendWith(StopAtFirstFailure.class)
 class WritingAloneLabTest {
   /// The lab's clocks run on during a pause, so Corosync misses its peer as soon as it wakes. A
   /// hypervisor that stops the clock leaves it time to reach the witness first, and so does this.
   private static final String NOTICE_LATE = "corosync-cmapctl -s totem.consensus u32 12000";
-
-  private static final String DRBD_IS_DOWN = "! grep -q ro: /proc/drbd";
-  private static final Pattern QUORATE = Pattern.compile("Quorate:\\s+Yes");
 
   /// One for each client: a transaction that was replicated just before the pause.
   private static final int ROWS_IN_FLIGHT = 3;
@@ -84,31 +80,11 @@ class WritingAloneLabTest {
               .as("rows written to stale data")
               .hasSizeLessThanOrEqualTo(ROWS_IN_FLIGHT);
           return machines.bootId(stale).filter(id -> !id.equals(boot)).isPresent()
-              || machines.tryRun(stale, "grep -q ds:Outdated/ /proc/drbd").isPresent()
-              || hasStoppedWithoutQuorum(stale);
+              || machines.tryRun(stale, "grep -q ds:Outdated/ /proc/drbd").isPresent();
         });
     log(CLUSTER.futago("status").output());
     machines.outputOf(stale, "corosync-cfgtool -R");
     lab.powerOn(current);
-    assertRecovery();
-  }
-
-  /// Corosync can notice the interruption of the witness's vote. Pacemaker then stops DRBD before
-  /// its handler is asked, and the node must stay without quorum although it has the vote again.
-  private boolean hasStoppedWithoutQuorum(String node) throws Exception {
-    return machines
-        .tryRun(node, DRBD_IS_DOWN + " && corosync-qdevice-tool -sv")
-        .filter(report -> report.contains("(cast vote)") && !QUORATE.matcher(report).find())
-        .isPresent();
-  }
-
-  @Test
-  void aLoneSurvivorResumesWhenTheWitnessReturns() throws Exception {
-    lab.powerOff(active);
-    clients.awaitWrites();
-    new VirtualMachine(lab, "witness").whilePaused(() -> awaitStopOf(standby));
-    clients.awaitWrites();
-    lab.powerOn(active);
     assertRecovery();
   }
 
@@ -144,13 +120,6 @@ class WritingAloneLabTest {
     clients.awaitWrites();
     lab.powerOn(active);
     assertRecovery();
-  }
-
-  private void awaitStopOf(String node) throws Exception {
-    await(
-        "the database has stopped",
-        RECOVERY_TIMEOUT,
-        () -> machines.tryRun(node, DRBD_IS_DOWN).isPresent());
   }
 
   private void assertRecovery() throws Exception {
