@@ -175,7 +175,8 @@ class RecordLabTest {
 
     Instant served = Instant.now();
     log(output);
-    assertThat(output).containsPattern("ANNOUNCEMENT");
+    assertThat(output.replaceAll("\\s+", " "))
+        .containsSubsequence("recovers the changes up to about", "archive was replayed to its end");
     application.awaitWrites();
     application.assertComplete(client);
     assertThat(timelineOf(backups.archiveWal(standby))).isGreaterThan(timelineOf(lastSegment));

@@ -12,7 +12,7 @@ record WitnessRecord(LabMachines machines) {
   static final String STATUS = "/run/futago-record/status";
 
   /// The record's file on the witness.
-  static final String FILE = "/var/lib/futago-record/pgha";
+  static final String FILE = "/var/lib/futago-keeper/records/pgha";
 
   /// Returns a shell command in which `record_is_settled` is defined.
   static String withSettledCheck(String command) throws IOException {
