@@ -83,7 +83,7 @@ restore_to_last_commit() {
 report_last_transaction() {
   local time
   time=$(last_transaction_time)
-  [ -z "$time" ] || result until "$(date -u -d "$time" +%FT%T.%6NZ)"
+  [ -z "$time" ] || result until "$time"
 }
 
 report_incomplete_archive() {

@@ -106,8 +106,9 @@ replay_failed() {
 }
 
 # The commit time of the last transaction that was replayed, if there was one.
+# Prints it in ISO 8601. The copy logs in UTC.
 last_transaction_time() {
-  sed -n 's/.*last completed transaction was at log time //p' "$into/log" | tail -n 1
+  sed -n 's/.*last completed transaction was at log time \(.*\) \(.*\)+00$/\1T\2Z/p' "$into/log" | tail -n 1
 }
 
 # Recovery to a time stops at the first commit after it, but DROP DATABASE removes the files before it commits.
