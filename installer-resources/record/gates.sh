@@ -8,15 +8,21 @@ readonly PEER_IS_OUTDATED=4 PEER_IS_NEWER=6 UNDECIDED=1
 readonly ROLLBACK_PROGRAM=/usr/local/sbin/futago-rollback
 # The witness or the peer might still be booting.
 readonly ADMISSION_SECONDS=60
+# After this many attempts to claim, the active node gives way to a peer that might reach the witness.
+readonly CLAIM_ATTEMPTS=15
 
-# Succeeds only if that is certain.
-lacks_quorum() {
-  [[ $(timeout -s KILL 5 corosync-quorumtool -s 2>/dev/null) =~ Quorate:\ *No ]]
+# Succeeds if this node has lost its quorum, or has waited long although its peer is a cluster member.
+# Argument: the number of attempts so far.
+must_give_way() {
+  local quorum
+  quorum=$(exec timeout -s KILL 5 corosync-quorumtool -s 2>/dev/null)
+  [[ $quorum =~ Quorate:\ *No ]] || { (($1 >= CLAIM_ATTEMPTS)) && [[ $quorum =~ Nodes:\ *2 ]]; }
 }
 
 # Succeeds if the active node, whose writes are suspended, may resume them. The witness is asked even if there is
 # leave, because a machine that was restored with its memory has an old one.
 active_node_may_continue() {
+  local attempts=0
   if timeout -s KILL 5 "$ROLLBACK_PROGRAM" is-older; then
     reboot_now "this disk is older than that of $PEER."
     return 1
@@ -27,16 +33,16 @@ active_node_may_continue() {
       return 0
     elif [[ $standing =~ ^(older|behind)$ ]]; then
       reboot_now "the witness records that $PEER has newer data."
-    elif lacks_quorum; then
-      # The peer can take over, and this node must not return with the virtual IP.
-      reboot_now "$NODE reaches neither $PEER nor the witness."
+    elif must_give_way $((++attempts)); then
+      # If the peer takes over, this node must not return with the virtual IP.
+      reboot_now "$NODE reaches neither the disk of $PEER nor the record on the witness."
     fi
     pause 1
   done
   return 1
 }
 
-# DRBD cannot connect while it waits for this answer, and Pacemaker repeats the promotion.
+# DRBD 8.4 cannot connect while it waits for this answer, and Pacemaker repeats the promotion.
 decide_takeover() {
   if is_forced; then
     return "$PEER_IS_OUTDATED"

@@ -3,7 +3,7 @@
 # Reads and changes the record. The other end is keeper.sh.
 
 readonly ANSWER_SECONDS=8
-readonly ANSWER_PATTERN='(changed|unchanged) ([0-9]+) ([A-Za-z0-9._,-]+) ([0-9a-f-]+) ([0-9]+)$'
+readonly ANSWER_PATTERN='(changed|unchanged) ([0-9]+) ([A-Za-z0-9._,-]+) ([0-9a-f-]+) ([0-9]+)'
 readonly WITNESS_ERROR=$RUN_DIRECTORY/witness-error
 # All processes share one connection, so a failover does not wait for a login.
 readonly SSH_OPTIONS=(
@@ -22,8 +22,13 @@ holders=-
 ask_witness() {
   local answer
   epoch=
-  answer=$(exec timeout -s KILL "$ANSWER_SECONDS" ssh "${SSH_OPTIONS[@]}" -- "$WITNESS" "$1" 2>"$WITNESS_ERROR")
-  [[ $answer =~ $ANSWER_PATTERN ]] || return
+  # Without --foreground, the timeout of rust-coreutils 0.0.30 kills nothing.
+  answer=$(exec timeout --foreground -s KILL "$ANSWER_SECONDS" ssh "${SSH_OPTIONS[@]}" -- "$WITNESS" "$1" 2>&1)
+  if [[ ! $answer =~ $ANSWER_PATTERN ]]; then
+    answer=${answer:-There was no answer within $ANSWER_SECONDS s.}
+    echo "${answer//$'\r'/}" >"$WITNESS_ERROR"
+    return 1
+  fi
   outcome=${BASH_REMATCH[1]} epoch=${BASH_REMATCH[2]} holders=${BASH_REMATCH[3]}
   recorded_data=${BASH_REMATCH[4]} recorded_stamp=${BASH_REMATCH[5]}
 }
