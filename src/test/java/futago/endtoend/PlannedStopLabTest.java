@@ -3,7 +3,6 @@ package futago.endtoend;
 import static futago.endtoend.LabCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.cli.context.ExitStatus;
 import futago.practice.lab.LabStatus;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
@@ -66,7 +65,7 @@ class PlannedStopLabTest {
 
   @Test
   @Order(2)
-  void afterAPowerCutTheClusterStartsAsSoonAsBothNodesHaveBooted() throws Exception {
+  void afterAPowerCutTheClusterStartsAsSoonAsOneNodeHasBooted() throws Exception {
     String first = CLUSTER.nodes().getFirst();
 
     succeeds("stop", "--power-off");
@@ -79,15 +78,10 @@ class PlannedStopLabTest {
                 .noneMatch(LabStatus.Node::on));
 
     CLUSTER.lab().powerOn(first);
-    await(
-        "the first node has started its services",
-        RunningApplication.RECOVERY_TIMEOUT,
-        () -> machines.tryRun(first, "systemctl is-active pacemaker").isPresent());
-    LabCluster.Result alone = CLUSTER.futago("start", "--wait", "0");
-    assertThat(alone.status()).as(alone.output()).isEqualTo(ExitStatus.REFUSED);
-    assertThat(alone.output()).contains("cannot start without " + CLUSTER.peerOf(first));
-
     String boot = machines.bootId(first).orElseThrow();
+
+    // The first node might fence its absent peer, which boots that one too.
+    application.awaitWrites();
     CLUSTER.lab().powerOn(CLUSTER.peerOf(first));
 
     application.assertHealthyAndComplete();

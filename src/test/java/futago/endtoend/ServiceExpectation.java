@@ -15,8 +15,9 @@ record ServiceExpectation(String active, String standby, List<Step> steps) {
 
   /// What depends on the faults' timing, and is therefore read from the machines.
   interface Copies {
-    /// Whether the record names the node, its disk is complete, and it has not promised to stay a
-    /// standby. This is asked only about a node that runs and reaches the witness.
+    /// Whether the record names the node, its disk is complete and not marked as outdated, and it
+    /// has not promised to stay a standby. This is asked only about a node that runs and reaches
+    /// the witness.
     boolean mayClaim(String node) throws Exception;
   }
 

@@ -40,7 +40,9 @@ record WitnessRecord(LabMachines machines) {
 
   /// See [ServiceExpectation.Copies]. A machine that does not answer is no excuse.
   boolean mayClaim(String node) throws Exception {
-    String isUnfit = "[ -e /var/lib/futago-record/promise ] || grep -q ds:Inconsistent/ /proc/drbd";
+    String isUnfit =
+        "[ -e /var/lib/futago-record/promise ] || grep -qE 'ds:(Inconsistent|Outdated)/'"
+            + " /proc/drbd";
     String namesOnlyThePeer =
         "read -r _ _ holders _ <%s && [[ -n $holders && ,$holders, != *,%s,* && $holders != - ]]"
             .formatted(FILE, node);
