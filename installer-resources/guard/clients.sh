@@ -6,9 +6,9 @@ readonly HEALTH_DIRECTORY=/run/futago-health
 
 # Whether this node's client check has succeeded within the last second or two.
 clients_are_served() {
-  local status uptime
+  local status
   { read -r status <"$HEALTH_DIRECTORY/status"; } 2>/dev/null || return 1
-  IFS=. read -r uptime _ </proc/uptime
+  read_uptime
   [[ $status =~ 'state ok '.*'checked '([0-9]+) ]] && ((uptime - BASH_REMATCH[1] <= 2))
 }
 

@@ -62,8 +62,8 @@ needs_thaw() {
 
 # For futago-health: the Unix time, the uptime and the mount points. Argument: a mount point.
 record_thaw() {
-  local file=$RUN_DIRECTORY/thawed uptime time began thawed
-  IFS=. read -r uptime _ </proc/uptime
+  local file=$RUN_DIRECTORY/thawed time began thawed
+  read_uptime
   {
     flock 9
     if [ -s "$file" ] && read -r time began thawed <"$file" && ((uptime - began < SAME_THAW_SECONDS)); then
@@ -94,16 +94,12 @@ might_be_frozen() {
 
 # Keeps the main loop from being restarted, and from taking a frozen disk image for a hung disk.
 tolerate_freeze() {
-  local uptime
-  IFS=. read -r uptime _ </proc/uptime
-  [ "$1" != "$image_file_system" ] || echo "$uptime" 1<>"$RUN_DIRECTORY/image-frozen"
+  [ "$1" != "$image_file_system" ] || note_event image-frozen
   if [ -n "${NOTIFY_SOCKET:-}" ]; then systemd-notify WATCHDOG=1 & fi
 }
 
 disk_image_is_frozen() {
-  local uptime seen
-  IFS=. read -r uptime _ </proc/uptime
-  { read -r seen <"$RUN_DIRECTORY/image-frozen"; } 2>/dev/null && ((uptime - seen <= 2 * FREEZE_ROUND_SECONDS))
+  happened_within image-frozen $((2 * FREEZE_ROUND_SECONDS + 1))
 }
 
 # Argument: the seconds since the last call. Each thaw has its own process, so one that hangs holds up no other.
@@ -128,12 +124,12 @@ check_freezes() {
 
 # The time that a virtual machine was paused for its snapshot hardly counts.
 watch_freezes() {
-  local uptime previous=0 longest=$((2 * FREEZE_ROUND_SECONDS))
+  local previous=0 elapsed longest=$((2 * FREEZE_ROUND_SECONDS))
   find_file_systems
   while true; do
-    IFS=. read -r uptime _ </proc/uptime
-    check_freezes $((uptime - previous < longest ? uptime - previous : longest))
-    previous=$uptime
+    read_uptime
+    elapsed=$((uptime - previous)) previous=$uptime
+    check_freezes $((elapsed < longest ? elapsed : longest))
     pause "$FREEZE_ROUND_SECONDS"
   done
 }

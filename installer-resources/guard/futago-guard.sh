@@ -11,6 +11,21 @@
 # - no failure expires while Pacemaker is still recovering from it.
 # Durations are counted in rounds, so neither a clock jump nor a paused virtual machine can trigger anything.
 # shellcheck source-path=SCRIPTDIR
+readonly ROUND_SECONDS=2
+# Pacemaker is queried in every fifth round.
+readonly SLOW_ROUNDS=5
+# What changes rarely is refreshed once a minute.
+readonly RARE_ROUNDS=30
+readonly WATCHDOG_SECONDS=20
+readonly RUN_DIRECTORY=/run/futago-guard
+export LC_ALL=C TMPDIR=$RUN_DIRECTORY
+
+# shellcheck source=../library/cluster.sh
+. "${0%/*}/cluster.sh"
+# shellcheck source=../library/clock.sh
+. "${0%/*}/clock.sh"
+# shellcheck source=../library/drbd.sh
+. "${0%/*}/drbd.sh"
 . "${0%/*}/settings.sh"
 . "${0%/*}/node.sh"
 . "${0%/*}/pacemaker.sh"
@@ -24,23 +39,9 @@
 . "${0%/*}/transition.sh"
 . "${0%/*}/quorum.sh"
 
-readonly ROUND_SECONDS=2
-# Pacemaker is queried in every fifth round.
-readonly SLOW_ROUNDS=5
-# What changes rarely is refreshed once a minute.
-readonly RARE_ROUNDS=30
-readonly WATCHDOG_SECONDS=20
-readonly RUN_DIRECTORY=/run/futago-guard
-export LC_ALL=C TMPDIR=$RUN_DIRECTORY
-
-{ read -r NODE </usr/local/lib/futago/node-name; } 2>/dev/null || NODE=$(uname -n)
-if [ "$NODE" = "$FIRST_NODE" ]; then PEER=$SECOND_NODE; else PEER=$FIRST_NODE; fi
-readonly NODE PEER
-
 # For "futago status". futago-alert looks at the cluster as soon as DRBD's state changes.
 write_status() {
-  local uptime
-  IFS=. read -r uptime _ </proc/uptime
+  read_uptime
   printf '%s\n' "uptime $uptime" "network $network" "interface $interface" "targets ${targets[*]}" \
     "pause $TOLERATED_PAUSE_SECONDS" \
     "drbd $role $disk $connection $peer_role $peer_disk" >"$RUN_DIRECTORY/status.new" && mv "$RUN_DIRECTORY/status.new" "$RUN_DIRECTORY/status"
@@ -86,7 +87,7 @@ for ((round = 0; ; round++)); do
     else
       forget_failures
     fi
-    if [ -n "${NOTIFY_SOCKET:-}" ] && IFS=. read -r uptime _ </proc/uptime && ((uptime >= next_watchdog)); then
+    if [ -n "${NOTIFY_SOCKET:-}" ] && has_passed "$next_watchdog"; then
       next_watchdog=$((uptime + WATCHDOG_SECONDS))
       systemd-notify WATCHDOG=1
     fi

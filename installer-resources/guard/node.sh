@@ -7,13 +7,6 @@ log() {
   echo "<4>$*"
 }
 
-# Nothing is ever written to this pipe. Waiting on it needs no program from the system disk.
-exec {timer}<> <(:)
-
-pause() {
-  read -r -t "$1" -u "$timer" _
-}
-
 # Argument: a file descriptor. Takes the lines that have arrived on it, and leaves the last one in last_line. Fails if
 # the writer has ended.
 drain() {

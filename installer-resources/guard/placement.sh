@@ -77,7 +77,7 @@ consider_takeover() {
 }
 
 takeover_is_over() {
-  [ "$connection" != Connected ] || ((round - ban_round >= TAKEOVER_ROUNDS)) ||
+  ! is_connected || ((round - ban_round >= TAKEOVER_ROUNDS)) ||
     { ((round - ban_round >= CONFIRMING_ROUNDS)) && cluster_is_idle; }
 }
 
@@ -114,7 +114,7 @@ reconcile_bans() {
     delete_leftover_ban "futago-guard-$NODE"
   fi
   ! flock --nonblock /run/futago-make-room.lock true || delete_leftover_ban "futago-room-$NODE"
-  if [ "$connection" != Connected ]; then
+  if ! is_connected; then
     delete_leftover_ban "futago-guard-$PEER"
     delete_leftover_ban "futago-room-$PEER"
   fi

@@ -1,7 +1,5 @@
 # shellcheck shell=bash disable=SC2034
 # Written by Futago, the same on both nodes. To undo: futago remove.
-readonly FIRST_NODE='{{firstNode}}' SECOND_NODE='{{secondNode}}'
-readonly DRBD_RESOURCE='{{resource}}' DRBD_DEVICE='{{device}}' MOUNT='{{mount}}'
 # Empty if DRBD is on a device.
 readonly DISK_IMAGE='{{image}}'
 readonly FULL_DISK_KIB='{{fullDiskKiB}}' TOLERATED_PAUSE_SECONDS='{{pause}}'

@@ -16,33 +16,30 @@ disk_reader=
 completed_io=
 stalled_rounds=0
 
-# Sets role, disk, connection, peer_role and peer_disk. DRBD 8.4 and 9 both print this format.
-read_drbd_state() {
-  local state
-  disk=Unknown connection=Unknown peer_role=Unknown peer_disk=Unknown
-  state=$(timeout -s KILL 5 drbdsetup events2 --now "$DRBD_RESOURCE" 2>/dev/null) || return 0
-  state=${state//$'\n'/ ;}
-  role=Unconfigured
-  [[ ! $state =~ 'exists resource '[^\;]*' role:'([A-Za-z]+) ]] || role=${BASH_REMATCH[1]}
-  [[ ! $state =~ 'exists device '[^\;]*' disk:'([A-Za-z]+) ]] || disk=${BASH_REMATCH[1]}
-  [[ ! $state =~ 'exists connection '[^\;]*' connection:'([A-Za-z]+) ]] || connection=${BASH_REMATCH[1]}
-  [[ ! $state =~ 'exists connection '[^\;]*' role:'([A-Za-z]+) ]] || peer_role=${BASH_REMATCH[1]}
-  [[ ! $state =~ 'exists peer-device '[^\;]*' peer-disk:'([A-Za-z]+) ]] || peer_disk=${BASH_REMATCH[1]}
+# A node whose DRBD does not answer keeps its role, so that a failed stop still reboots an active node.
+query_drbd_with_timeout() {
+  local last_role=$role
+  query_drbd timeout -s KILL 5 || role=$last_role
 }
 
-# Queries DRBD only after it has reported a change, because a query starts three processes.
+# DRBD 9 is queried only after it has reported a change, because a query starts several processes.
 refresh_drbd_state() {
-  if [ -n "$drbd_events" ] && drain "$drbd_events"; then
+  if read_proc_drbd; then
+    close_drbd_events
+    return
+  elif [ -n "$drbd_events" ] && drain "$drbd_events"; then
     [ -n "$last_line" ] || [ "$connection" = Unknown ] || ((round % RARE_ROUNDS == 0)) || return 0
   elif ((round % SLOW_ROUNDS == 0)); then
-    listen_to_drbd
+    close_drbd_events
+    exec {drbd_events}< <(follow_drbd_events 2>/dev/null)
   fi
-  read_drbd_state
+  query_drbd_with_timeout
 }
 
-listen_to_drbd() {
+# A listener that is still running ends at the next event.
+close_drbd_events() {
   [ -z "$drbd_events" ] || exec {drbd_events}<&-
-  exec {drbd_events}< <(exec drbdsetup events2 "$DRBD_RESOURCE" 2>/dev/null)
+  drbd_events=
 }
 
 peer_has_all_data() {
@@ -51,12 +48,6 @@ peer_has_all_data() {
 
 peer_has_lost_disk() {
   [ "$peer_disk" = Diskless ] || [ "$peer_disk" = Failed ]
-}
-
-data_is_mounted() {
-  local mounts
-  read -r -d '' mounts </proc/mounts
-  [[ $'\n'$mounts == *$'\n'"$DRBD_DEVICE $MOUNT "* ]]
 }
 
 # A full disk is urgent only once PostgreSQL has crashed, which the client check notices within a second.
@@ -73,7 +64,7 @@ data_disk_is_full() {
 
 # Reads one block past the page cache, in the background: a read from a hung disk cannot be interrupted.
 start_disk_read() {
-  [ -b "$backing_device" ] || backing_device=$(readlink -e "$(timeout 5 drbdadm sh-ll-dev "$DRBD_RESOURCE")")
+  [ -b "$backing_device" ] || backing_device=$(readlink -e "$(timeout 5 drbdadm sh-ll-dev "$RESOURCE")")
   # The dd of Ubuntu 26.04 rejects direct reads.
   {
     dd if="$backing_device" bs=4096 count=1 iflag=direct ||

@@ -3,12 +3,13 @@
 # Records what might explain an outage, while Pacemaker still shows it. "futago history" picks the cause.
 
 readonly FENCING_CHECK_SECONDS=30
+# The low priority leaves the CPU to the failover.
+readonly IN_BACKGROUND=(nice -n 19 timeout -s KILL 20)
 
 next_fencing_check=0
 
-# The low priority leaves the CPU to the failover.
 ask_cluster() {
-  nice -n 19 timeout -s KILL 20 "$@" 2>/dev/null
+  "${IN_BACKGROUND[@]}" "$@" 2>/dev/null
 }
 
 pacemaker_causes() {
@@ -62,7 +63,8 @@ list_causes() {
   local available
   [[ $(ask_cluster cibadmin --query --scope constraints) != *' id="cli-'* ]] || echo 'switchover -'
   pacemaker_causes
-  [[ ! $(ask_cluster drbdadm dstate "$DRBD_RESOURCE") =~ ^(Diskless|Failed)/ ]] || echo "disk-failed $NODE"
+  query_drbd "${IN_BACKGROUND[@]}"
+  [[ ! $disk =~ ^(Diskless|Failed)$ ]] || echo "disk-failed $NODE"
   if $active && available=$(ask_cluster stat -f -c '%a * %S' "$MOUNT") && ((available < FULL_BYTES)); then
     echo "disk-full $NODE"
   fi

@@ -4,10 +4,15 @@
 # It changes only its own role and the group of superusers.
 #   futago-health watch    the service
 #   futago-health forget   drops the service's database role
-# Durations are measured by the uptime, which never jumps.
 # shellcheck source-path=SCRIPTDIR
 set -u
 umask 077
+# shellcheck source=../library/cluster.sh
+. "${0%/*}/cluster.sh"
+# shellcheck source=../library/clock.sh
+. "${0%/*}/clock.sh"
+# shellcheck source=../library/drbd.sh
+. "${0%/*}/drbd.sh"
 . "${0%/*}/settings.sh"
 . "${0%/*}/node.sh"
 # shellcheck source=../postgresql/superuser.sh

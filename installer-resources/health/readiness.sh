@@ -104,7 +104,7 @@ count_intervals() {
 # Runs in the background, so that a hanging disk does not hold up the client check.
 watch_readiness() {
   local next_check=0 next_fetch=0 was_active='' fetched='' failures=0 intervals
-  while pause 1 || true; do
+  while pause 1; do
     observe_node
     if [ "$active" != "$was_active" ]; then
       # A failover needs the CPU.

@@ -4,10 +4,7 @@ readonly VIRTUAL_IP='{{virtualIp}}' PORT='{{port}}' PSQL='{{psql}}' ROLE='{{role
 readonly POSTGRESQL_VERSION='{{version}}'
 # Empty if cluster.json names none.
 readonly APPLICATION_DATABASE='{{database}}' APPLICATION_ROLE='{{owner}}'
-# Empty if superusers can log in over the network.
-readonly SUPERUSER_GROUP='{{superuserGroup}}'
-readonly DRBD_RESOURCE='{{resource}}' DRBD_DEVICE='{{device}}' MOUNT='{{mount}}' FULL_BYTES='{{fullBytes}}'
+readonly FULL_BYTES='{{fullBytes}}'
 readonly RUN_DIRECTORY='{{runDirectory}}' STATE_DIRECTORY='{{stateDirectory}}' AGENT_DIRECTORY='{{agentDirectory}}'
 readonly CLUSTER_KEY=/etc/corosync/authkey GUARD_STATUS=/run/futago-guard/status GUARD_THAWED=/run/futago-guard/thawed
 readonly ROLLBACK_DIRECTORY=/run/futago-rollback ROLLBACK_UNIT=/etc/systemd/system/futago-rollback.service
-{ read -r NODE </usr/local/lib/futago/node-name; } 2>/dev/null || NODE=$HOSTNAME

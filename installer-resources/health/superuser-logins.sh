@@ -2,6 +2,8 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # Keeps every superuser, and no other role, in the group that pg_hba.conf rejects from the network.
 
+# Empty if superusers can log in over the network.
+readonly SUPERUSER_GROUP='{{superuserGroup}}'
 readonly GROUP_CHECK_SECONDS=5
 readonly GROUP_IS_CURRENT="NOT EXISTS (SELECT FROM pg_roles WHERE rolname <> '$SUPERUSER_GROUP'
   AND rolsuper <> (oid IN (SELECT member FROM pg_auth_members WHERE roleid = to_regrole('$SUPERUSER_GROUP'))))"

@@ -2,14 +2,17 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # Small files in the root of the data disk, which a node can also read while the disk is not mounted. Needs drbd.sh.
 
-# Prints the file as the backing disk has it, or nothing if it is missing. Fails if that cannot be told.
-# Arguments: the file's name, the disk.
+# Prints the lines of two numbers that the file has on the backing disk, or nothing if the file is missing. Fails if that
+# cannot be told. Arguments: the file's name, the disk.
 read_data_file() {
-  local output
+  local output line status=1
   # -c skips the allocation bitmaps. -D bypasses the page cache, which does not see DRBD's writes.
   output=$(debugfs -c -D -R "cat /$1" "$2" 2>&1 | tr -d '\0')
   [[ $output != *'File not found by ext2_lookup'* ]] || return 0
-  grep -E '^ *[0-9a-f]+ +[0-9]+$' <<<"$output"
+  while IFS= read -r line; do
+    [[ ! $line =~ ^\ *[0-9a-f]+\ +[0-9]+$ ]] || { echo "$line" && status=0; }
+  done <<<"$output"
+  return "$status"
 }
 
 # Replaces the file with the text. debugfs does not read the journal, so the file must reach its final place.
@@ -21,7 +24,8 @@ create_data_file() (
 )
 
 # An overwrite in place needs neither free space nor the journal. DRBD does not wait for the peer to flush its disk
-# cache, but the next write does. The line break is that next write. Arguments: the file's name, the offset, the line.
+# cache, but the next write does. The line break is that next write.
+# Arguments: the file's name, the offset, the line, and "exec" to save a process at the end of a subshell.
 overwrite_data_file() {
-  dd of="$MOUNT/$1" seek="$2" bs="${#3}" conv=nocreat,notrunc oflag=dsync,nofollow,seek_bytes status=none <<<"$3"
+  ${4:+exec} dd of="$MOUNT/$1" seek="$2" bs="${#3}" conv=nocreat,notrunc oflag=dsync,nofollow,seek_bytes status=none <<<"$3"
 }

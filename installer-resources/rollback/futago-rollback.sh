@@ -9,11 +9,18 @@
 #   futago-rollback before-resync-target
 #   futago-rollback is-older                called by DRBD's fence-peer handler
 #   futago-rollback keep|discard|connect    called by "futago repair"
-# Durations are measured by the uptime, which never jumps.
 # shellcheck source-path=SCRIPTDIR
 set -u -o pipefail
 umask 077
 readonly PARTS=/usr/local/lib/futago-rollback
+# shellcheck source=../library/cluster.sh
+. "$PARTS/cluster.sh"
+# shellcheck source=../library/clock.sh
+. "$PARTS/clock.sh"
+# shellcheck source=../library/drbd.sh
+. "$PARTS/drbd.sh"
+# shellcheck source=../library/data-file.sh
+. "$PARTS/data-file.sh"
 . "$PARTS/settings.sh"
 . "$PARTS/node.sh"
 . "$PARTS/stamp.sh"

@@ -21,8 +21,9 @@ can_attach_without_answer() {
   ! has_stamp "$own_copy" || [[ $own_copy == changed:* ]] || peer_runs_no_pacemaker
 }
 
-# A node that has booted cannot serve before it has attached its disk. If the peer is absent, Corosync waits for it,
-# and the peer compares the copies when it returns. Argument: the disk.
+# A node that has booted cannot serve before it has attached its disk. If the peer is absent, the witness's record
+# guards a lone start; without a witness, Corosync waits for the peer. The peer compares the copies when it returns.
+# Argument: the disk.
 before_attach() {
   local attaching_disk=$1 deadline
   [ -z "${FUTAGO_COPY_IS_DECIDED:-}" ] && ! is_blank "$1" || return 0

@@ -24,11 +24,10 @@ parse_stamp() {
 # Prints "CONFIRMED LATEST" as the backing disk has them, mounted or not. Prints nothing if the disk has no stamp, and
 # fails if that cannot be told. Argument: the disk.
 stamp_on_disk() {
-  local output
-  # -c skips the allocation bitmaps. -D bypasses the page cache, which does not see DRBD's writes.
-  output=$(debugfs -c -D -R "cat /$STAMP_FILE" "$1" 2>&1 | tr -d '\0')
-  if ! parse_stamp <<<"$output"; then
-    [[ $output == *'File not found by ext2_lookup'* ]]
+  local slots
+  slots=$(read_data_file "$STAMP_FILE" "$1") || return
+  if ! parse_stamp <<<"$slots"; then
+    [ -z "$slots" ]
   elif ((confirmed[newer_slot] == latest[older_slot])); then
     echo "${confirmed[newer_slot]} ${latest[newer_slot]}"
   else
@@ -37,31 +36,21 @@ stamp_on_disk() {
   fi
 }
 
-data_is_mounted() {
-  local mounts
-  read -r -d '' mounts </proc/mounts
-  [[ $'\n'$mounts == *$'\n'"$DEVICE $MOUNT "* ]]
-}
-
-# Arguments: the slot, CONFIRMED, LATEST. An overwrite in place needs neither free space nor the journal.
-# DRBD does not wait for the peer to flush its disk cache, but the next write does. The line break is that next write.
+# Replaces the subshell that calls it. Arguments: the slot, CONFIRMED, LATEST.
 overwrite_slot() {
   local text
   # shellcheck disable=SC2059 # The format is a constant.
   printf -v text "$SLOT_FORMAT" "$2" "$3"
-  exec dd of="$MOUNT/$STAMP_FILE" seek=$(($1 * SLOT_DISTANCE)) bs="$SLOT_CHARACTERS" conv=nocreat,notrunc \
-    oflag=dsync,nofollow,seek_bytes status=none <<<"$text"
+  overwrite_data_file "$STAMP_FILE" $(($1 * SLOT_DISTANCE)) "$text" exec
 }
 
-# debugfs does not read the journal, so the new file must reach its final place before it counts.
-# Working inside the mount keeps an unmount from redirecting the file to the system disk.
-create_stamp() (
-  cd "$MOUNT" && [ "$(stat -c %d .)" != "$(stat -c %d ..)" ] && rm -f "$STAMP_FILE" || exit
-  set -o noclobber
-  printf "$SLOT_FORMAT\n%-*s\n$SLOT_FORMAT\n" 0 0 $((SLOT_DISTANCE - SLOT_CHARACTERS - 2)) \
-    'Do not change or delete this file. Futago uses it to detect a disk that has gone back in time.' 0 0 >"$STAMP_FILE" &&
-    sync --file-system . && [ "$(stamp_on_disk "$(backing_disk)")" = '0 0' ]
-)
+# The new file counts only once debugfs finds it.
+create_stamp() {
+  local text
+  printf -v text "$SLOT_FORMAT\n%-*s\n$SLOT_FORMAT" 0 0 $((SLOT_DISTANCE - SLOT_CHARACTERS - 2)) \
+    'Do not change or delete this file. Futago uses it to detect a disk that has gone back in time.' 0 0
+  create_data_file "$STAMP_FILE" "$text" && [ "$(stamp_on_disk "$(backing_disk)")" = '0 0' ]
+}
 
 read_mounted_stamp() {
   [ -f "$MOUNT/$STAMP_FILE" ] && parse_stamp <"$MOUNT/$STAMP_FILE"

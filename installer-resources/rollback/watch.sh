@@ -52,7 +52,7 @@ allow_connection() {
 guard_against_restored_primary() {
   if [ "$connection $peer_role" = 'Connected Primary' ]; then
     primary_seen_at=$uptime
-  elif [ "$role" != Secondary ] || [ "$connection" = Connected ]; then
+  elif [ "$role" != Secondary ] || is_connected; then
     primary_seen_at=
     [ "$verdict" != absent ] || allow_connection
   elif [ -n "$primary_seen_at" ] && [ "$verdict $disk $connection" = 'absent UpToDate Connecting' ] &&
@@ -83,7 +83,7 @@ note_state_change() {
   [ "$connection $disk $peer_disk" != "$last_state" ] || return 0
   if is_mirroring || [ "$older_node" != - ]; then
     next_comparison=0
-  elif [ "$connection" = Connected ] || ! is_attached; then
+  elif is_connected || ! is_attached; then
     next_comparison=$((uptime + SLOW_COMPARE_SECONDS))
   elif [[ $last_state == Connected* ]]; then
     verdict=postponed next_comparison=$((uptime + PROMOTION_SECONDS - 1))
@@ -138,7 +138,7 @@ compare_and_act() {
       ;;
     older)
       act_on_rollback
-      # A peer that has discarded its copy connects by itself.
+      # A peer that has discarded its copy reconnects automatically.
       [ "$older_node $connection" != "$PEER Connecting" ] || next_comparison=$((uptime + SLOW_COMPARE_SECONDS))
       ;;
     conflict) act_on_rollback && lift_ban ;;

@@ -54,7 +54,7 @@ bad_pages() {
 # A page that is being written can look bad once. A page is damaged if two scans find it bad.
 do_check_checksums() {
   local enabled pass pages suspects=
-  is_mounted || fail not-active
+  data_is_mounted || fail not-active
   enabled=$(query 30 postgres 'SHOW data_checksums' 2>&1) || fail not-checked "$enabled"
   if [ "$enabled" = off ]; then
     emit checksums off

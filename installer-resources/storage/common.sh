@@ -14,19 +14,10 @@ fail() {
   exit 1
 }
 
-# Unlike SECONDS and date, the uptime never jumps.
-uptime_seconds() {
-  cut -d . -f 1 /proc/uptime
-}
-
-is_mounted() {
-  [[ $'\n'$(</proc/mounts) == *$'\n'"$DEVICE $MOUNT "* ]]
-}
-
 # Enters the data disk, so that an unmount cannot redirect a write to the root file system.
 # This keeps the mount busy: call it in a subshell that ends quickly.
 enter_data_disk() {
-  is_mounted && cd "$MOUNT" && [ "$(stat -c %d .)" != "$(stat -c %d ..)" ]
+  data_is_mounted && cd "$MOUNT" && [ "$(stat -c %d .)" != "$(stat -c %d ..)" ]
 }
 
 # Prints the bytes that postgres can still write.

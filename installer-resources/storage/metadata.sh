@@ -1,10 +1,9 @@
-# shellcheck shell=bash disable=SC1083
+# shellcheck shell=bash
 # Written by Futago. Protects the data when the backing disk has grown while DRBD was down.
 # DRBD keeps its metadata at the end of the disk, and drbdmeta moves it to the new end when DRBD starts. The move
 # shifts the bitmap of the blocks that the peer lacks (drbd-utils 9.34 and earlier). DRBD would then copy the wrong
 # blocks and report both disks as UpToDate. Therefore, every block is marked after a move.
 
-MINOR={{minor}}
 # Exists from before the move until all blocks are marked, so that a power loss in between cannot skip the marking.
 # It contains "unmarked" if no block was marked before the move.
 MOVE_MARKER=/var/lib/drbd/futago-minor-$MINOR.moving
@@ -105,11 +104,10 @@ do_drbdmeta() {
 # command. The other node would not find its metadata after its disk has grown again.
 # DRBD records the end of the disk as the location, which is wrong for a disk that has grown but was not resized yet.
 do_record_metadata_location() {
-  local disk
-  [[ $(drbdsetup events2 --now "$RESOURCE" 2>/dev/null) =~ \ disk:(UpToDate|Consistent|Outdated|Inconsistent) ]] ||
-    return 0
-  disk=$(drbdadm sh-ll-dev "$RESOURCE") || return
-  metadata_is_at_end "$disk"
+  local path
+  query_drbd && [[ $disk =~ ^(UpToDate|Consistent|Outdated|Inconsistent)$ ]] || return 0
+  path=$(drbdadm sh-ll-dev "$RESOURCE") || return
+  metadata_is_at_end "$path"
   case $? in
   0) drbdsetup check-resize "$MINOR" ;;
   1) ;;

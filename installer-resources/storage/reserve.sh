@@ -41,7 +41,7 @@ bytes_needed_to_restore() {
 
 # Creates or restores the reserve if there is ample space.
 do_keep_reserve() (
-  is_mounted && [ "$(reserve_state)" != held ] || exit 0
+  data_is_mounted && [ "$(reserve_state)" != held ] || exit 0
   needed=$(bytes_needed_to_restore) && available=$(available_bytes) || exit
   ((available >= needed)) && enter_data_disk || exit 0
   if [ -L "$ROOT_BLOCKS_NOTE" ]; then

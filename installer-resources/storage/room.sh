@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 # Written by Futago. The way out of a full data disk: release space and start PostgreSQL on this node.
 
 GROUP=group_pgsql
@@ -22,7 +22,7 @@ lift_ban() {
 # Without the ban, each failed start would move the file system to the other node. If this program or its node dies,
 # futago-guard deletes the ban as soon as the lock is free. On a cluster without futago-guard, the ban expires.
 ban_peer() {
-  ban=futago-room-$(cat /usr/local/lib/futago/node-name 2>/dev/null || uname -n)
+  ban=futago-room-$NODE
   exec 9>/run/futago-make-room.lock && flock --shared 9 || return
   trap lift_ban EXIT
   trap 'exit 1' HUP INT TERM PIPE
@@ -42,10 +42,11 @@ clear_failures() {
 }
 
 await_mount() {
-  local deadline=$(($(uptime_seconds) + MOUNT_SECONDS))
-  is_mounted || clear_failures
-  until is_mounted; do
-    (($(uptime_seconds) < deadline)) || return
+  read_uptime
+  local deadline=$((uptime + MOUNT_SECONDS))
+  data_is_mounted || clear_failures
+  until data_is_mounted; do
+    ! has_passed "$deadline" || return
     sleep 1
   done
 }
@@ -56,11 +57,12 @@ pacemaker_reports_started() {
 
 # Fails as soon as Pacemaker has nothing left to try.
 start_postgresql() {
-  local deadline=$(($(uptime_seconds) + START_SECONDS)) idle=0
+  read_uptime
+  local deadline=$((uptime + START_SECONDS)) idle=0
   clear_failures
   until pacemaker_reports_started && accepts_queries; do
     if crm_resource --wait --timeout=10s >/dev/null 2>&1; then ((++idle)); else idle=0; fi
-    ((idle < 10 && $(uptime_seconds) < deadline)) || return
+    ((idle < 10)) && ! has_passed "$deadline" || return
     sleep 1
   done
 }

@@ -1,8 +1,5 @@
 # shellcheck shell=bash disable=SC1083,SC2034
 # Written by Futago, from cluster.json. To undo: futago remove.
-RESOURCE={{resource}}
-DEVICE={{device}}
-MOUNT={{mount}}
 PG_BIN={{programs}}
 PG_PORT={{port}}
 # The data disk counts as full when fewer bytes than this are available to postgres.

@@ -15,7 +15,7 @@ replay_bytes() {
 
 do_state() {
   local bytes file
-  is_mounted || return 0
+  data_is_mounted || return 0
   emit reserve "$(reserve_state)"
   last_verification | grep '^verified'
   for file in "$MOUNT"/futago-upgrade/{previous,discarded}/PG_VERSION; do

@@ -56,7 +56,7 @@ limit_log() {
 # Called by the timer every minute.
 do_tidy() {
   limit_log
-  if is_mounted && is_wal_size_raised "$MOUNT/data" && ! is_importing; then
+  if data_is_mounted && is_wal_size_raised "$MOUNT/data" && ! is_importing; then
     as_postgres /usr/local/sbin/futago-storage reset-wal-size
   fi
   delete_copies

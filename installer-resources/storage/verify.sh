@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 # Written by Futago. Compares the two disks with DRBD's online verification, from the active node.
 # DRBD limits the verification to the resource's resync-rate.
 
@@ -29,11 +29,7 @@ last_verification_time() {
 
 # Succeeds if both disks are up to date and neither a resync nor a verification is running.
 is_at_rest() {
-  [[ $(drbdsetup events2 --now "$RESOURCE") == *' disk:UpToDate'*' replication:Established peer-disk:UpToDate'* ]]
-}
-
-out_of_sync_kib() {
-  [[ $(drbdsetup events2 --now --statistics "$RESOURCE") =~ out-of-sync:([0-9]+) ]] && echo "${BASH_REMATCH[1]}"
+  query_drbd && is_mirroring && [ "$replication" = Established ]
 }
 
 # differing_ranges SINCE. DRBD names the areas only in the kernel log.
@@ -45,7 +41,7 @@ differing_ranges() {
 # verify_slice SECTOR. Follows DRBD's events instead of polling: a brief disconnection also ends a verification,
 # and must not look like a completed one.
 verify_slice() (
-  exec {events}< <(exec drbdsetup events2 "$RESOURCE")
+  exec {events}< <(follow_drbd_events)
   listener=$!
   trap 'kill "$listener"' EXIT
   while read -r -u "$events" event && [ "$event" != 'exists -' ]; do :; done
@@ -81,9 +77,10 @@ device_sectors() {
 verify_slices() {
   local sector=$1 size began
   size=$(device_sectors) || fail not-active
-  began=$(uptime_seconds)
+  read_uptime
+  began=$uptime
   while :; do
-    is_mounted || fail interrupted
+    data_is_mounted || fail interrupted
     verify_slice "$sector" 7>&- || exit
     sector=$((sector + SLICE_SECTORS))
     ((sector < size)) || return 0
@@ -91,7 +88,7 @@ verify_slices() {
     # A difference that is not on record yet must be found again after an interruption.
     [ "$(out_of_sync_kib)" != 0 ] || record "$POSITION_FILE" "$sector $size"
     flock --shared --nonblock "$YIELD_LOCK" true || return 1
-    (($# == 1 || $(uptime_seconds) - began < ${2:-0})) || return 1
+    (($# == 1)) || ! has_passed $((began + $2)) || return 1
   done
 }
 
@@ -102,8 +99,8 @@ pause_verification() {
 }
 
 disk_size() {
-  local disk
-  disk=$(drbdadm sh-ll-dev "$RESOURCE") && blockdev --getsize64 "$disk"
+  local path
+  path=$(drbdadm sh-ll-dev "$RESOURCE") && blockdev --getsize64 "$path"
 }
 
 record_disk_size() {
@@ -140,7 +137,7 @@ conclude_verification() {
 # Verifies the whole device now. A repair relies on this result, so nothing is taken over from earlier nights.
 do_verify() {
   local began
-  is_mounted || fail not-active
+  data_is_mounted || fail not-active
   pause_verification
   began=$(date +%s)
   is_at_rest || fail not-at-rest
@@ -161,7 +158,7 @@ is_verification_due() {
 do_verify_if_due() {
   local began
   [ -s "$VERIFIED_SIZE_FILE" ] || record_disk_size
-  is_mounted && [ -e "$MOUNT/data/PG_VERSION" ] && is_at_rest && is_verification_due || return 0
+  data_is_mounted && [ -e "$MOUNT/data/PG_VERSION" ] && is_at_rest && is_verification_due || return 0
   exec 7>"$VERIFY_LOCK" && flock --nonblock 7 || return 0
   began=$(date +%s)
   # The owner learns of a difference at once. The repair then verifies the whole device.
@@ -173,7 +170,7 @@ do_verify_if_due() {
 # For the alerts: prints the KiB that are known to differ. Prints nothing on the standby node.
 do_differences() {
   local recorded marked=0
-  is_mounted || return 0
+  data_is_mounted || return 0
   read -r _ _ recorded < <(last_verification)
   if is_at_rest; then marked=$(out_of_sync_kib); fi
   echo $((marked > 0 ? marked : ${recorded:-0}))

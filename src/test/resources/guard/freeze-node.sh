@@ -4,8 +4,8 @@
 # shellcheck disable=SC1090,SC2034,SC2154,SC2317
 export LC_ALL=C
 RUN_DIRECTORY=$1 HOST=$1/host MOUNT=$1/data PEER=bob ROUND_SECONDS=2 SLOW_ROUNDS=5
-for part in node storage freeze; do
-  . "installer-resources/guard/$part.sh"
+for part in library/{clock,drbd} guard/{node,storage,freeze}; do
+  . "installer-resources/$part.sh"
 done
 
 mount_image() {
@@ -59,6 +59,6 @@ thawed() {
 
 trap clean_up EXIT
 mount_image "$1/host.img" 64M "$HOST" && mount_image "$HOST/data.img" 16M "$MOUNT" || exit
-DRBD_DEVICE=$(findmnt -no SOURCE "$MOUNT")
+DEVICE=$(findmnt -no SOURCE "$MOUNT")
 file_systems=("$HOST" "$MOUNT") image_file_system=$HOST
 eval "$2"

@@ -7,6 +7,10 @@ own_network=reachable other_network=reachable virtual_ip_answers=true scheduler_
 promoting=false peer_answers=true port_answers=false ready=true traffic=false
 round=0 interface=eth0
 
+# The library replaces its subshell with the query, and prefers the kernel's file.
+exec() { "$@"; }
+read_proc_drbd() { false; }
+
 timeout() {
   while [[ $1 =~ ^(-s|KILL|[0-9]+)$ ]]; do shift; done
   "$@"
@@ -38,7 +42,7 @@ log() { :; }
 rounds() {
   local last=$((round + $1))
   for (( ; round < last; round++)); do
-    read_drbd_state
+    query_drbd_with_timeout
     network=$own_network
     decide_placement
   done

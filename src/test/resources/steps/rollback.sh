@@ -22,7 +22,7 @@ stub() {
 }
 
 # shellcheck disable=SC2016 # The stub expands them.
-stub call 'for part in /usr/local/lib/futago-rollback/{settings,node,stamp,metadata,copy}.sh; do . $part; done; "$@"'
+stub call 'for part in /usr/local/lib/futago-rollback/{cluster,clock,drbd,data-file,settings,node,stamp,metadata,copy}.sh; do . $part; done; "$@"'
 stub pgrep true
 stub logger true
 stub cibadmin true

@@ -20,7 +20,7 @@ class ReserveProgramTest {
   private static final String STAND_INS =
       """
       MOUNT=$PWD
-      is_mounted() { :; }
+      data_is_mounted() { :; }
       enter_data_disk() { cd "$MOUNT"; }
       fallocate() { truncate -s "$2" "$3"; }
       dumpe2fs() { echo 'Reserved block count:     50'; }
@@ -40,7 +40,8 @@ class ReserveProgramTest {
   private String run(long sizeMib, long availableMib, String commands) throws Exception {
     var program = new StorageProgram(Example.SPEC, Example.PLATFORM);
     String script =
-        program.text("settings.sh")
+        program.text("cluster.sh")
+            + program.text("settings.sh")
             + Template.render("library/space.sh", Map.of())
             + program.text("common.sh")
             + program.text("reserve.sh")

@@ -7,6 +7,7 @@ import futago.platform.program.RollbackProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,7 +44,8 @@ class RollbackProgramTest {
     Path work = Files.createTempDirectory(directory, format);
     Path parts = Files.createDirectory(work.resolve("parts"));
     var program = new RollbackProgram(Example.SPEC);
-    for (String part : RollbackProgram.PARTS) {
+    for (String part :
+        Stream.concat(RollbackProgram.LIBRARY.stream(), RollbackProgram.PARTS.stream()).toList()) {
       Files.writeString(parts.resolve(part), program.text(part));
     }
     Files.writeString(work.resolve("futago-rollback"), program.text("futago-rollback.sh"));

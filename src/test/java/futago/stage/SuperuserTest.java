@@ -81,7 +81,8 @@ class SuperuserTest {
     assertThat(serverScript("query \"$1\"", query)).isEqualTo(answer);
 
     var storage = new StorageProgram(input.spec(), input.platform());
-    String functions = storage.text("settings.sh") + storage.text("common.sh");
+    String functions =
+        storage.text("cluster.sh") + storage.text("settings.sh") + storage.text("common.sh");
     assertThat(bash(functions + "query 60 postgres \"$1\"", query)).isEqualTo(answer);
 
     for (WriteFile file : new HealthFiles(input.spec(), PROGRAMS + "/psql").files()) {

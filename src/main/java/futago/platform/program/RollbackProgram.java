@@ -1,8 +1,6 @@
 package futago.platform.program;
 
 import futago.command.Run;
-import futago.command.Template;
-import futago.platform.DiskProgram;
 import futago.spec.ClusterSpec;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,11 @@ public record RollbackProgram(ClusterSpec spec) {
   public static final String RUN_DIRECTORY = "/run/" + SERVICE;
   public static final String STATE_DIRECTORY = "/var/lib/" + SERVICE;
 
-  /// The files that the main script loads.
+  /// The library's files, which the main script loads first.
+  public static final List<String> LIBRARY =
+      List.of("cluster.sh", "clock.sh", "drbd.sh", "data-file.sh");
+
+  /// The program's own files, which the main script loads next.
   public static final List<String> PARTS =
       List.of(
           "settings.sh",
@@ -31,23 +33,7 @@ public record RollbackProgram(ClusterSpec spec) {
 
   /// The text of one of the program's files.
   public String text(String file) {
-    return Template.render(
-        "rollback/" + file,
-        Map.of(
-            "diskProgram",
-            DiskProgram.PATH,
-            "firstNode",
-            spec.act().name(),
-            "secondNode",
-            spec.sby().name(),
-            "resource",
-            spec.drbd().resource(),
-            "device",
-            spec.drbd().device(),
-            "minor",
-            spec.drbd().minor(),
-            "mount",
-            spec.drbd().mount()));
+    return NodeLibrary.render("rollback", file, spec, Map.of());
   }
 
   /// Lets Pacemaker promote a copy that a conflict has left Outdated.

@@ -3,7 +3,6 @@ package futago.platform.program;
 import futago.command.Content;
 import futago.command.Run;
 import futago.command.Shell;
-import futago.command.Template;
 import futago.platform.Platform;
 import futago.platform.Superuser;
 import futago.spec.ClusterSpec;
@@ -24,10 +23,11 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
   /// differences.
   public static final String DRBDMETA_WRAPPER = "/usr/local/sbin/drbdmeta";
 
-  /// The files that the main script loads.
+  /// The files that the main script loads, in the order of writing. `common.sh` comes last, because
+  /// the parts that are being replaced might still need its earlier functions.
   public static final List<String> PARTS =
       Stream.of(
-              "settings space scratch job wal-size common reserve tidy room usage state verify checksums repair metadata"
+              "cluster clock drbd space scratch job wal-size settings reserve tidy room usage state verify checksums repair metadata common"
                   .split(" "))
           .map(part -> part + ".sh")
           .toList();
@@ -38,13 +38,11 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
 
   /// The text of one of the program's files.
   public String text(String file) {
-    return Template.render(
-        NodeLibrary.resource("storage", file),
+    return NodeLibrary.render(
+        "storage",
+        file,
+        spec,
         Map.of(
-            "resource", Shell.quote(spec.drbd().resource()),
-            "device", Shell.quote(spec.drbd().device()),
-            "minor", spec.drbd().minor(),
-            "mount", Shell.quote(spec.drbd().mount()),
             "programs", Shell.quote(platform.postgresqlPrograms(spec.postgresql().version())),
             "port", spec.postgresql().port(),
             "version", Shell.quote(spec.postgresql().version()),

@@ -37,18 +37,22 @@ public record RollbackSteps(PlanInput input) {
     return nodeService().removal("remove.rollback", actions);
   }
 
-  /// The program comes after its parts, so that it never starts without them.
+  /// `NodeLibrary` explains the order. On a new node, nothing calls the program before this step
+  /// has finished.
   private List<WriteFile> files() {
     var program = new RollbackProgram(input.spec());
     var files = new ArrayList<WriteFile>();
-    for (String part : RollbackProgram.PARTS) {
-      files.add(WriteFile.text(RollbackProgram.PARTS_DIRECTORY + "/" + part, program.text(part)));
-    }
+    RollbackProgram.LIBRARY.forEach(name -> files.add(part(program, name)));
     files.add(
         WriteFile.text(RollbackProgram.PATH, program.text(RollbackProgram.SERVICE + ".sh"))
             .with(FileMode.EXECUTABLE));
+    RollbackProgram.PARTS.forEach(name -> files.add(part(program, name)));
     files.add(WriteFile.text("/etc/systemd/system/" + UNIT, program.text(UNIT)));
     return files;
+  }
+
+  private static WriteFile part(RollbackProgram program, String name) {
+    return WriteFile.text(RollbackProgram.PARTS_DIRECTORY + "/" + name, program.text(name));
   }
 
   private NodeService nodeService() {

@@ -2,6 +2,7 @@ package futago.stage.pacemaker;
 
 import futago.command.Template;
 import futago.command.WriteFile;
+import futago.platform.program.NodeLibrary;
 import futago.spec.BackupRepository;
 import futago.spec.ClusterSpec;
 import futago.spec.DiskSpec;
@@ -32,10 +33,15 @@ public record GuardFiles(ClusterSpec spec) {
   /// With less than two WAL segments available, PostgreSQL might crash or fail to start.
   static final int FULL_DISK_KIB = 32 * 1024;
 
-  /// The program comes last, so that it never starts without its parts.
+  /// `NodeLibrary` explains the order. The settings come last, because the parts that are being
+  /// replaced might still need earlier ones. Nothing starts the program before its launcher exists.
   private static final List<String> SCRIPTS =
       List.of(
-          "settings",
+          "cluster",
+          "clock",
+          "drbd",
+          "quorum",
+          SERVICE,
           "node",
           "pacemaker",
           "clients",
@@ -46,8 +52,7 @@ public record GuardFiles(ClusterSpec spec) {
           "failures",
           "promotion",
           "transition",
-          "quorum",
-          SERVICE);
+          "settings");
 
   /// Returns the paths of all files on a node.
   static List<String> paths() {
@@ -75,14 +80,11 @@ public record GuardFiles(ClusterSpec spec) {
 
   /// The text of one of the scripts.
   String script(String name) {
-    return Template.render(
-        "guard/" + name + ".sh",
+    return NodeLibrary.render(
+        "guard",
+        name + ".sh",
+        spec,
         Map.ofEntries(
-            Map.entry("firstNode", spec.act().name()),
-            Map.entry("secondNode", spec.sby().name()),
-            Map.entry("resource", spec.drbd().resource()),
-            Map.entry("device", spec.drbd().device()),
-            Map.entry("mount", spec.drbd().mount()),
             Map.entry(
                 "image", spec.drbd().disk() instanceof DiskSpec.Image file ? file.image() : ""),
             Map.entry("fullDiskKiB", FULL_DISK_KIB),

@@ -1,11 +1,11 @@
 package futago.stage.pacemaker;
 
-import futago.command.Template;
 import futago.command.WriteFile;
 import futago.platform.PostgresqlScripts;
 import futago.platform.ResourceAgent;
 import futago.platform.SuperuserGroup;
 import futago.platform.program.HealthProgram;
+import futago.platform.program.NodeLibrary;
 import futago.platform.program.StorageProgram;
 import futago.spec.ClusterSpec;
 import futago.stage.NodeService;
@@ -23,16 +23,19 @@ public record HealthFiles(ClusterSpec spec, String psql) {
   /// The scripts that releases up to 147d0327 installed.
   static final List<String> OBSOLETE = List.of(path("configuration"), path("configuration-errors"));
 
-  /// The program comes last, so that it never starts without its parts.
+  /// The order follows the same rules as in [GuardFiles].
   private static final List<String> SCRIPTS =
       List.of(
-          "settings",
+          "cluster",
+          "clock",
+          "drbd",
+          "superuser-logins",
+          HealthProgram.SERVICE,
           "node",
           "superuser",
           "role",
           "session",
           "client",
-          "superuser-logins",
           "peer",
           "warnings",
           "server",
@@ -44,7 +47,7 @@ public record HealthFiles(ClusterSpec spec, String psql) {
           "events",
           "rollback",
           "status",
-          HealthProgram.SERVICE);
+          "settings");
 
   static final String PROGRAM = path(HealthProgram.SERVICE);
   private static final WriteFile LAUNCHER = NodeService.launcher(HealthProgram.SERVICE, PROGRAM);
@@ -75,9 +78,6 @@ public record HealthFiles(ClusterSpec spec, String psql) {
                 spec.postgresql().access().allSuperusersAreLocal() ? SuperuserGroup.ROLE : ""),
             Map.entry("synchronization", SuperuserGroup.synchronization()),
             Map.entry("agentDirectory", ResourceAgent.RUN_DIRECTORY),
-            Map.entry("resource", spec.drbd().resource()),
-            Map.entry("device", spec.drbd().device()),
-            Map.entry("mount", spec.drbd().mount()),
             Map.entry("fullBytes", StorageProgram.FULL_BYTES),
             Map.entry("runDirectory", HealthProgram.RUN_DIRECTORY),
             Map.entry("stateDirectory", HealthProgram.STATE_DIRECTORY));
@@ -89,13 +89,13 @@ public record HealthFiles(ClusterSpec spec, String psql) {
   }
 
   /// Futago's commands check the configuration and the standby with the same scripts.
-  private static String text(String path, Map<String, Object> values) {
+  private String text(String path, Map<String, Object> values) {
     String name = path.substring(path.lastIndexOf('/') + 1);
     return switch (name) {
       case "superuser.sh" -> PostgresqlScripts.part("superuser");
       case "list-requirements.sh" -> HEADER + PostgresqlScripts.listRequirements();
       case "unmet-requirements.sh" -> HEADER + PostgresqlScripts.unmetRequirements();
-      default -> Template.render("health/" + name, values);
+      default -> NodeLibrary.render("health", name, spec, values);
     };
   }
 }

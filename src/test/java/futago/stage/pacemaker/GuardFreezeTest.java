@@ -75,7 +75,7 @@ class GuardFreezeTest {
   void aFrozenImageIsNotAHungDisk() throws Exception {
     String commands =
         """
-        role=Primary disk=UpToDate backing_device=$DRBD_DEVICE disk_reader=$$
+        role=Primary disk=UpToDate backing_device=$DEVICE disk_reader=$$
         rounds() { for _ in {1..50}; do check_disk_responds; done | uniq; }
         rounds
         fsfreeze -f $HOST && echo frozen; after 0 5

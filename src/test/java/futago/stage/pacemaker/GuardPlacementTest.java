@@ -30,6 +30,9 @@ class GuardPlacementTest {
     var guard = new GuardFiles(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
     String script =
         Stream.of(
+                    "cluster",
+                    "clock",
+                    "drbd",
                     "settings",
                     "pacemaker",
                     "clients",
