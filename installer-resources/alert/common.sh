@@ -8,16 +8,18 @@ readonly NO_ACTION=0 THIS_WEEK=20 TODAY=30 URGENT=40
 readonly TAB=$'\t'
 readonly SAVED_STATE=$STATE_DIRECTORY/kept
 
-{ read -r own_name </usr/local/lib/futago/node-name; } 2>/dev/null || own_name=$HOSTNAME
-if [ "$own_name" = "${NODES[0]}" ]; then
-  readonly NODE=${NODES[0]} PEER=${NODES[1]} NODE_ADDRESS=${NODE_ADDRESSES[0]}
-else
-  readonly NODE=${NODES[1]} PEER=${NODES[0]} NODE_ADDRESS=${NODE_ADDRESSES[1]}
-fi
+# The library is part of this file, so that a test alert can be sent before anything is installed.
+# shellcheck disable=SC2034
+readonly FIRST_NODE=${NODES[0]} SECOND_NODE=${NODES[1]} RESOURCE=$DRBD_RESOURCE DEVICE={{device}} MINOR={{minor}}
+NODE='' PEER='' uptime=0
+{{library}}
+
+if [ "$NODE" = "$FIRST_NODE" ]; then NODE_ADDRESS=${NODE_ADDRESSES[0]}; else NODE_ADDRESS=${NODE_ADDRESSES[1]}; fi
+readonly NODE PEER NODE_ADDRESS
 
 read_clock() {
   printf -v now '%(%s)T' -1
-  IFS=. read -r uptime _ </proc/uptime
+  read_uptime
 }
 
 format_time() {
@@ -62,10 +64,6 @@ save_state() {
     # Status 1 means that a file changed meanwhile. Whatever changed it saves again.
     (($? <= 1)) && sync -d "$SAVED_STATE.new" && mv "$SAVED_STATE.new" "$SAVED_STATE"
   } 9>save.lock 8>&- 2>/dev/null &
-}
-
-data_is_mounted() {
-  [[ $(</proc/mounts) == *" $MOUNT "* ]]
 }
 
 # Arguments: a text's key, the values for its placeholders. A value stays as it is, unless it names a cause.

@@ -29,10 +29,6 @@ read_job() {
   eval "$job"
 }
 
-is_mounted() {
-  [[ $(</proc/mounts) == *" $mount "* ]]
-}
-
 # sql STATEMENTS [OPTION...]: gives up after sql_timeout seconds, if that is set.
 sql() {
   ${sql_timeout:+timeout "$sql_timeout"} psql -XAtqw -F $'\t' -v ON_ERROR_STOP=1 "${@:2}" <<<"$1"

@@ -13,7 +13,8 @@ work={{work}}
 # In memory, so that a full system disk cannot keep a job from noting its failure.
 status=${self%/*}/status
 mount={{mount}}
-resource={{resource}}
+# shellcheck disable=SC2034 # The library uses them.
+RESOURCE={{resource}} MINOR={{minor}}
 port={{port}}
 version={{version}}
 data=$mount/data

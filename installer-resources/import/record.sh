@@ -98,10 +98,11 @@ undo_recorded_move() {
   drop_unfinished && rm -rf "$current"
 }
 
-# Unlike drbdadm, drbdsetup needs no access to the resource file. The lines about the peer are indented.
-is_peer_primary() {
-  [[ $(drbdsetup status "$resource") == *$'\n '*role:Primary* ]]
-}
+# The subshell keeps DRBD's state apart from this program's variables.
+# shellcheck disable=SC2154
+is_peer_primary() (
+  query_drbd && [ "$peer_role" = Primary ]
+)
 
 # Whether the database runs here, or comes here because the other node is gone.
 await_database() {

@@ -7,7 +7,9 @@ set -u -o pipefail
 umask 077
 export LC_ALL=C
 
-readonly RESOURCE={{resource}} MOUNT={{mount}} PROGRAMS={{programs}} DIRECTORY={{directory}}
+# shellcheck disable=SC2034 # The library uses them.
+readonly RESOURCE={{resource}} DEVICE={{device}} MINOR={{minor}} MOUNT={{mount}}
+readonly PROGRAMS={{programs}} DIRECTORY={{directory}}
 # The discarded node, and its DRBD endpoint.
 readonly NODE={{node}} ADDRESS={{address}} ENDPOINT={{endpoint}}
 readonly RUN_DIRECTORY=/run/futago-save

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 # Reads the disk of a disconnected DRBD Secondary through a copy-on-write snapshot. The disk is never written, and only
 # the blocks that PostgreSQL changes need space.
 
@@ -9,7 +9,7 @@ fail() {
 
 # Prints what changes if DRBD connects or is promoted.
 drbd_state() {
-  drbdadm role "$RESOURCE" && drbdadm get-gi "$RESOURCE"
+  query_drbd && echo "$role $connection" && drbdadm get-gi "$RESOURCE"
 }
 
 # Its devices vanish with the mount, however the script ends. A snapshot that exceeds the room fails.

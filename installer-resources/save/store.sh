@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 # Stores the dump on a disk that has room. The discarded node's data disk is about to be overwritten, so a large dump
 # goes to the peer's. The nodes cannot log in to each other, but DRBD's port is free, and they share DRBD's secret.
 
@@ -35,7 +35,8 @@ end_offer() {
 
 do_save() {
   local bytes
-  [[ $(drbdadm role "$RESOURCE") == Secondary* && $(drbdadm cstate "$RESOURCE") == StandAlone ]] ||
+  query_drbd
+  [ "$role $connection" = 'Secondary StandAlone' ] ||
     fail "DRBD is not a disconnected Secondary, so its disk might change while it is read."
   end_offer && rm -rf "$RUN_DIRECTORY" && mkdir -p "$RUN_DIRECTORY" "$DIRECTORY" && drbd_state >"$RUN_DIRECTORY/state" &&
     printf '%s\n' "$BASH_EXECUTION_STRING" >"$RUN_DIRECTORY/program" && bytes=$(isolated measure) || exit
@@ -83,7 +84,7 @@ do_receive() {
   local answer path
   request dump 2>/dev/null && read -r -t 60 -u 5 answer && [ "$answer" = offered ] || return 0
   echo "Receiving the dump of $NODE"
-  if [[ $(</proc/mounts) != *" $MOUNT "* ]]; then
+  if ! data_is_mounted; then
     echo "The data disk is not mounted on this node. Mount more space at $DIRECTORY on $NODE." >&2
   elif path=$(store "$MOUNT/futago-split-brain" <&5); then
     request saved "$path on $(uname -n)" && timeout 60 cat <&5

@@ -16,15 +16,6 @@ step() {
   { errors=$("${@:2}" 2>&1 >&3); } 3>&1 || fail_with "$1" "$(tail -n 8 <<<"$errors" | cut -b 1-400)" >&2
 }
 
-is_mounted() {
-  [[ $(</proc/mounts) == *" $mount "* ]]
-}
-
-# Unlike SECONDS and date, the uptime never jumps.
-uptime_seconds() {
-  cut -d . -f 1 /proc/uptime
-}
-
 milliseconds() {
   date +%s%3N
 }

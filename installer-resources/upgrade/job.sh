@@ -64,11 +64,12 @@ stop_live_server() {
 }
 
 resume_live_server() {
-  local end=$(($(uptime_seconds) + START_SECONDS))
+  read_uptime
+  local end=$((uptime + START_SECONDS))
   exec 8>&-
   until [ ! -e "$hold" ] && grep -qs '^ready' "$data/postmaster.pid"; do
     is_mounted || fail_with not-resumed
-    (($(uptime_seconds) < end)) || fail_with not-resumed
+    ! has_passed "$end" || fail_with not-resumed
     sleep 0.2
   done
   result resumed "$(version_of "$data")" $((($(milliseconds) - stopped_at + 500) / 1000))

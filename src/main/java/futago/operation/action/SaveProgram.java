@@ -44,21 +44,33 @@ record SaveProgram(ClusterSpec spec, String programs, NodeSpec discarded) {
     String address = spec.drbdAddress(discarded);
     String parts =
         Superuser.functions()
-            + NodeLibrary.text("space", "job", "private-server")
+            + NodeLibrary.text("drbd", "space", "job", "private-server")
             + Template.render("save/snapshot.sh", Map.of())
             + Template.render("save/store.sh", Map.of());
     String script =
         Template.render(
             "save/futago-save.sh",
             Map.of(
-                "resource", Shell.quote(spec.drbd().resource()),
-                "mount", Shell.quote(spec.drbd().mount()),
-                "programs", Shell.quote(programs),
-                "directory", DIRECTORY,
-                "node", Shell.quote(discarded.name()),
-                "address", Shell.quote(address),
-                "endpoint", Shell.quote(IpFamily.bracketIfIpv6(address) + ":" + spec.drbd().port()),
-                "parts", parts));
+                "resource",
+                Shell.quote(spec.drbd().resource()),
+                "device",
+                Shell.quote(spec.drbd().device()),
+                "minor",
+                spec.drbd().minor(),
+                "mount",
+                Shell.quote(spec.drbd().mount()),
+                "programs",
+                Shell.quote(programs),
+                "directory",
+                DIRECTORY,
+                "node",
+                Shell.quote(discarded.name()),
+                "address",
+                Shell.quote(address),
+                "endpoint",
+                Shell.quote(IpFamily.bracketIfIpv6(address) + ":" + spec.drbd().port()),
+                "parts",
+                parts));
     return Run.asRoot("bash", "-c", script, "futago", verb).within(Run.NO_DEADLINE);
   }
 }

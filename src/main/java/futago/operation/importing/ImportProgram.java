@@ -106,6 +106,8 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
             .append(
                 NodeLibrary.text(
                     "result",
+                    "drbd",
+                    "mount",
                     "space",
                     "scratch",
                     "job",
@@ -132,6 +134,8 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
             Shell.quote(spec.drbd().mount()),
             "resource",
             Shell.quote(spec.drbd().resource()),
+            "minor",
+            spec.drbd().minor(),
             "port",
             spec.postgresql().port(),
             "version",

@@ -87,7 +87,8 @@ public record UpgradeProgram(ClusterSpec spec, Platform platform) {
   private String text() {
     var parts = new StringBuilder(Superuser.functions());
     parts.append(
-        NodeLibrary.text("result", "space", "scratch", "job", "private-server", "behavior"));
+        NodeLibrary.text(
+            "result", "clock", "mount", "space", "scratch", "job", "private-server", "behavior"));
     parts.append(NodeLibrary.constants(CONSTANTS));
     PARTS.forEach(
         part ->

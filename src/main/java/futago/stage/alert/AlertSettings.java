@@ -7,6 +7,7 @@ import futago.platform.program.BackupCause;
 import futago.platform.program.BackupProgram;
 import futago.platform.program.HealthProgram;
 import futago.platform.program.MailLoginCause;
+import futago.platform.program.NodeLibrary;
 import futago.platform.program.StorageProgram;
 import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
@@ -35,6 +36,9 @@ record AlertSettings(ClusterSpec spec) {
             (name, list) ->
                 values.put(name, list.stream().map(Shell::quote).collect(Collectors.joining(" "))));
     values.put("directory", AlertFiles.PARTS);
+    values.put("library", NodeLibrary.text("node", "clock", "drbd").strip());
+    values.put("device", Shell.quote(spec.drbd().device()));
+    values.put("minor", spec.drbd().minor());
     values.put("full", StorageProgram.FULL_BYTES);
     values.put("old", BackupProgram.MAX_BACKUP_AGE.toSeconds());
     values.put("slow", BackupProgram.MAX_ARCHIVE_DELAY.toSeconds());
