@@ -2,9 +2,11 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # DRBD's state, for versions 8.4 and 9, and its mount. Needs RESOURCE, MINOR, DEVICE and MOUNT; backing_disk also needs
 # DISK_PROGRAM. The state is role, disk, connection, replication, peer_role and peer_disk.
+# For messages, shown_connection has the word that this version of DRBD uses.
 
 forget_drbd_state() {
   role=Unknown disk=Unknown connection=Unknown replication=Unknown peer_role=Unknown peer_disk=Unknown
+  shown_connection=Unknown
 }
 
 # DRBD 8.4 shows its state in a file, which saves a process. Fails if the device is not listed.
@@ -13,7 +15,7 @@ read_proc_drbd() {
   { read -r -d '' text </proc/drbd; } 2>/dev/null
   [[ ${text:-} =~ $pattern ]] || return
   role=${BASH_REMATCH[2]} peer_role=${BASH_REMATCH[3]} disk=${BASH_REMATCH[4]} peer_disk=${BASH_REMATCH[5]}
-  connection=${BASH_REMATCH[1]/WFConnection/Connecting} replication=Off
+  connection=${BASH_REMATCH[1]/WFConnection/Connecting} shown_connection=${BASH_REMATCH[1]} replication=Off
   [ "$peer_role" = Unknown ] || connection=Connected replication=${BASH_REMATCH[1]/Connected/Established}
 }
 
@@ -33,6 +35,7 @@ query_drbd() {
   [[ ! $state =~ 'exists connection '[^\;]*' role:'([A-Za-z]+) ]] || peer_role=${BASH_REMATCH[1]}
   [[ ! $state =~ 'exists peer-device '[^\;]*' replication:'([A-Za-z]+) ]] || replication=${BASH_REMATCH[1]}
   [[ ! $state =~ 'exists peer-device '[^\;]*' peer-disk:'([A-Za-z]+) ]] || peer_disk=${BASH_REMATCH[1]}
+  shown_connection=$connection
 }
 
 # Sets the state, and always succeeds. Unlike drbdsetup, it does not load the kernel module.

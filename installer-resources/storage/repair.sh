@@ -53,7 +53,7 @@ do_resync() {
   until is_at_rest && [ "$(out_of_sync_kib)" = 0 ]; do
     read_uptime
     [ "$replication" != SyncSource ] || deadline=$((uptime + RECONNECT_SECONDS))
-    ! has_passed "$deadline" || fail not-resynced "$connection/$replication"
+    ! has_passed "$deadline" || fail not-resynced "$shown_connection"
     sleep 1
   done
   emit resynced
