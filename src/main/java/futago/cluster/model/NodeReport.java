@@ -18,6 +18,7 @@ import java.util.Optional;
 /// @param links the Corosync links, if the cluster has two networks and Corosync is running
 /// @param dataDisk the replicated file system, if this node has mounted it
 /// @param guard what `futago-guard` reports, if the node has it
+/// @param record what `futago-record` reports, if the node has it
 /// @param health what `futago-health` reports, if the node has it
 /// @param drbdSurvey suspended I/O and further DRBD devices
 /// @param resources what runs on the node according to its own Pacemaker
@@ -33,6 +34,7 @@ public record NodeReport(
     List<NetworkLink> links,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DataDisk> dataDisk,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<GuardReport> guard,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<RecordReport> record,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<HealthReport> health,
     DrbdSurvey drbdSurvey,
     @JsonIgnore List<ClusterResource.Primitive> resources,
@@ -60,6 +62,21 @@ public record NodeReport(
     return health.stream()
         .flatMap(report -> report.warnings().stream())
         .anyMatch(warning -> warning.hasKey(HealthReport.Warning.ROLLBACK_CONFLICT));
+  }
+
+  /// Whether the node reports this standing in the witness's record.
+  public boolean hasStanding(RecordReport.Standing standing) {
+    return record.filter(report -> report.standing() == standing).isPresent();
+  }
+
+  /// Whether the node reports this part in the agreement to go on without the witness.
+  public boolean hasAgreement(RecordReport.Agreement agreement) {
+    return record.filter(report -> report.agreement() == agreement).isPresent();
+  }
+
+  /// Whether the witness's record, if there is one, would let the node take over.
+  public boolean mayClaimRecord() {
+    return record.map(report -> report.allowsTakeoverBy(node)).orElse(true);
   }
 
   /// Whether the node has begun to answer, but has not finished in time.
@@ -92,6 +109,7 @@ public record NodeReport(
         PacemakerService.UNKNOWN,
         Optional.empty(),
         List.of(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

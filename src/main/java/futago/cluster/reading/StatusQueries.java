@@ -61,6 +61,7 @@ final class StatusQueries {
   private final DrbdStatusQueries drbd;
   private final Probe dataDisk;
   private final List<Probe> witness;
+  private final List<Probe> record;
 
   /// The probes for backups and alerts, if the spec enables them.
   private final List<Probe> backupAndAlertProbes;
@@ -81,6 +82,7 @@ final class StatusQueries {
     this.dataDisk = DataDiskQuery.probe(spec.drbd());
     this.links = spec.hasReplicationNetwork() ? List.of(LinkStatus.PROBE) : List.of();
     this.witness = WitnessVoteQuery.of(spec);
+    this.record = RecordStatusQuery.of(spec);
     this.backupAndAlertProbes =
         Stream.concat(BackupStatusQuery.of(spec).stream(), AlertStatusQuery.of(spec).stream())
             .toList();
@@ -95,6 +97,7 @@ final class StatusQueries {
             drbd.allProbes().stream(),
             links.stream(),
             witness.stream(),
+            record.stream(),
             backupAndAlertProbes.stream(),
             Detection.probes().stream())
         .flatMap(each -> each)
@@ -105,7 +108,7 @@ final class StatusQueries {
   List<Probe> volatileProbes(Capabilities known) {
     return Stream.concat(
             known.xml()
-                ? Stream.of(XML, HealthStatusQuery.STATUS)
+                ? Stream.concat(Stream.of(XML, HealthStatusQuery.STATUS), record.stream())
                 : Stream.of(TEXT_WITH_ATTRIBUTES),
             drbd.volatileProbes().stream())
         .toList();
@@ -213,6 +216,7 @@ final class StatusQueries {
             links.isEmpty() ? List.of() : LinkStatus.of(facts),
             DataDiskQuery.parse(facts.of(dataDisk).output()),
             GuardStatusQuery.parse(facts.of(GuardStatusQuery.PROBE).output()),
+            RecordStatusQuery.parse(facts),
             HealthStatusQuery.parse(
                 facts.node(),
                 facts.of(HealthStatusQuery.STATUS).output(),
