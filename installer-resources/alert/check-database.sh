@@ -164,6 +164,10 @@ report_access() {
   [[ -z $own_check || ${ACCESS_BY_RESULT[${own_check%% *}]:-} != "$access" ]] || detail=$check_detail
   local finding=(database:access "$URGENT" 0)
   [ "$access" = writable ] || finding[2]=$(failure_start)
+  if [[ $access =~ ^(down|stalled)$ ]] && writes_await_record; then
+    report_since "${finding[@]}" "cluster.finding.record-awaited" "$NODE" "$PEER"
+    return
+  fi
   case $access in
     down)
       if is_isolated; then

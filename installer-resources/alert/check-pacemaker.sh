@@ -111,7 +111,8 @@ check_fence_device() {
 check_management() {
   if $has_quorum; then
     report_ok cluster:quorum
-  else
+  # A node that keeps serving has a finding about the witness instead.
+  elif ! serves_without_quorum; then
     report cluster:quorum "$TODAY" "cluster.finding.no-quorum"
   fi
   if $maintenance; then
@@ -220,7 +221,7 @@ check_cluster() {
     fi
     return
   fi
-  if $has_quorum; then write_membership member; else write_membership outsider; fi
+  if $has_quorum || serves_without_quorum; then write_membership member; else write_membership outsider; fi
   read_drbd_state
   write_file node.found "$(node_findings)"
   collect_news

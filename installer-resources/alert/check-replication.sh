@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# What each node knows best itself: its DRBD disk, its witness vote and its Corosync links.
+# What each node knows best itself: its DRBD disk and its Corosync links.
 
 readonly DRBDADM_FAILED=20
 
@@ -43,21 +43,6 @@ check_drbd_connection() {
         report replication:link "$TODAY" "cluster.finding.drbd-not-connected" "$NODE" "$connection"
       ;;
   esac
-}
-
-check_witness() {
-  local votes
-  [ -n "$WITNESS" ] || return 0
-  # The exit status also says whether there is a quorum.
-  votes=$(timeout "$QUERY_SECONDS" corosync-quorumtool -s 2>/dev/null)
-  [[ $votes =~ Expected\ votes:\ +3 ]] || return 0
-  if [[ ! $votes =~ \ 0\ +1\ +Qdevice ]]; then
-    report witness:vote "$TODAY" "cluster.finding.witness-missed" "$WITNESS" "$NODE"
-  elif [ "$connection" = Connected ] && grep -qsx 'witness unconfirmed' "$GUARD_STATUS"; then
-    report witness:vote "$TODAY" "cluster.finding.witness-unconfirmed" "$NODE"
-  else
-    report_ok witness:vote
-  fi
 }
 
 check_links() {

@@ -18,6 +18,7 @@ readonly PARTS='{{directory}}'
 . "$PARTS/common.sh"
 . "$PARTS/check-pacemaker.sh"
 . "$PARTS/check-replication.sh"
+. "$PARTS/check-witness.sh"
 . "$PARTS/check-database.sh"
 . "$PARTS/check-disks.sh"
 . "$PARTS/check-backups.sh"

@@ -46,7 +46,7 @@ heat_up() {
 # Pacemaker passes through these states whenever a node joins or the database moves, so an occurrence counts toward
 # flapping only once it is reported.
 is_normal_if_brief() {
-  [[ $problem =~ ^cluster:(constraint|quorum|takeover)$ ]]
+  [[ $problem =~ ^(cluster:(constraint|quorum|takeover)$|witness:standing-) ]]
 }
 
 # Every outage of the database is reported, however frequent.

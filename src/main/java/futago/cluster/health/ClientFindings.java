@@ -19,6 +19,11 @@ public final class ClientFindings {
 
   /// Present if clients cannot write.
   public static Optional<Finding> ofAccess(ClusterStatus status) {
+    // While DRBD waits, logins can hang as well as commits.
+    return ofSymptom(status).map(symptom -> RecordFindings.ofWaitingWrites(status).orElse(symptom));
+  }
+
+  private static Optional<Finding> ofSymptom(ClusterStatus status) {
     return switch (status.clientAccess()) {
       case WRITABLE, ANSWERING, UNKNOWN -> Optional.empty();
       case DOWN -> Optional.of(outage(status));

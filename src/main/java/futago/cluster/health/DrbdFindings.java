@@ -52,7 +52,9 @@ final class DrbdFindings {
     // A finding about a split brain already explains the connection state. So does one about stale
     // data, unless the node is StandAlone.
     boolean explained =
-        StaleDataFindings.explains(status) || SurvivorNotServing.of(status).isPresent();
+        StaleDataFindings.explains(status)
+            || SurvivorNotServing.of(status).isPresent()
+            || SurvivorNotServing.startingAlone(status).isPresent();
     if (device.connection() == DrbdConnection.STAND_ALONE && !status.splitBrain()) {
       findings.add(Finding.of("cluster.finding.drbd-stand-alone", node, status.drbdResource()));
     } else if (!device.connection().established()

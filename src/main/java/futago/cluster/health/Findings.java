@@ -63,6 +63,7 @@ public final class Findings {
     TakeoverFindings.ofNodeNames(status).ifPresent(findings::add);
     Optional<SurvivorNotServing> left = SurvivorNotServing.of(status);
     left.ifPresent(each -> findings.add(each.finding(status)));
+    SurvivorNotServing.startingAlone(status).ifPresent(findings::add);
     for (NodeReport report : status.nodes()) {
       report.trouble().filter(_ -> !isOff(report, status)).ifPresent(findings::add);
       switch (report.pacemaker()) {
@@ -93,6 +94,7 @@ public final class Findings {
     findings.addAll(RollbackFindings.ofResynchronization(status));
     findings.addAll(StaleDataFindings.of(status));
     findings.addAll(DrbdFindings.of(status));
+    findings.addAll(RecordFindings.of(status));
     findings.addAll(TakeoverFindings.of(status));
     ClientFindings.warnings(status)
         .filter(warning -> !RollbackFindings.isObstacle(warning))
@@ -125,7 +127,7 @@ public final class Findings {
         SurvivorNotServing.of(status).map(SurvivorNotServing::unavailablePeer);
     if (!view.quorum()
         && unavailablePeer.isEmpty()
-        && !WitnessFindings.startsWithout(status, view)) {
+        && !WitnessFindings.explainsQuorum(status, view)) {
       findings.add(Finding.of("cluster.finding.no-quorum"));
     }
     WitnessFindings.of(status, view).ifPresent(findings::add);

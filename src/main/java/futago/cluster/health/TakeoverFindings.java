@@ -72,6 +72,8 @@ public final class TakeoverFindings {
   /// Whether it is known that the node could not serve the database after a failover.
   static boolean isUnready(String node, ClusterStatus status) {
     return ofConfiguration(status).isPresent()
+        || (!status.groupOn().equals(Optional.of(node))
+            && status.report(node).filter(report -> !report.mayClaimRecord()).isPresent())
         || status.report(node).flatMap(NodeReport::health).stream()
             .flatMap(health -> health.warnings().stream())
             .map(HealthReport.Warning::finding)

@@ -232,6 +232,10 @@ record TransientState(ClusterStatus status, PollMemory past) {
           ? rejoining(survivor, offline)
           : Optional.of(alone(offline, survivor));
     }
+    Optional<Finding> loneStart = SurvivorNotServing.startingAlone(status);
+    if (loneStart.isPresent()) {
+      return loneStart.map(each -> new Finding(each.what(), each.remedy(), Finding.Kind.OUTAGE));
+    }
     return takesOver(offline, survivor)
         ? Optional.of(
             Finding.of(Finding.Kind.OUTAGE, "cluster.now.takes-over", missing(offline), survivor))

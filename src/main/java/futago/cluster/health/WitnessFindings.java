@@ -2,46 +2,88 @@ package futago.cluster.health;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
-import futago.cluster.model.GuardReport;
+import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
+import futago.cluster.model.RecordReport;
+import futago.cluster.model.RecordReport.Agreement;
 import futago.cluster.model.WitnessVote;
+import futago.text.Message;
+import java.util.List;
 import java.util.Optional;
 
-/// Findings about the witness (quorum device). A missing vote has no effect until a node fails, so
-/// it must be reported in advance.
+/// The finding about a witness (quorum device) whose vote or record is missing. Neither has an
+/// effect until a node fails, so they must be reported in advance.
 final class WitnessFindings {
   private WitnessFindings() {}
 
   static Optional<Finding> of(ClusterStatus status, PacemakerView view) {
-    Optional<WitnessVote> missed =
-        status.witness().filter(witness -> !witness.missedBy().isEmpty());
-    if (missed.isEmpty()) {
-      return unconfirmed(status);
+    return status
+        .witness()
+        .filter(
+            _ -> SurvivorNotServing.of(status).filter(left -> left.awaitsWitness(status)).isEmpty())
+        .flatMap(witness -> of(witness, status, view));
+  }
+
+  private static Optional<Finding> of(
+      WitnessVote witness, ClusterStatus status, PacemakerView view) {
+    String address = witness.address();
+    if (servesWithoutQuorum(status, view)) {
+      return Optional.of(
+          Finding.of("cluster.finding.witness-alone", address, status.groupOn().orElseThrow()));
     }
-    String address = missed.get().address();
+    List<NodeReport> cutOff =
+        status.nodes().stream()
+            .filter(report -> report.record().filter(RecordReport::unreachable).isPresent())
+            .toList();
+    if (witness.missedBy().isEmpty()) {
+      return cutOff.stream().findFirst().map(report -> ofSilentRecord(address, report));
+    }
     if (startsWithout(status, view)) {
       return Optional.of(Finding.of("cluster.finding.witness-awaited", address));
     }
-    String nodes = String.join(", ", missed.get().missedBy());
+    String nodes = String.join(", ", witness.missedBy());
+    if (!view.quorum()) {
+      return Optional.of(Finding.of("cluster.finding.witness-needed", address, nodes));
+    }
+    if (cutOff.isEmpty()) {
+      return Optional.of(Finding.of("cluster.finding.witness-missed", address, nodes));
+    }
+    boolean hasLeave =
+        status
+            .groupOn()
+            .flatMap(status::report)
+            .filter(active -> active.hasAgreement(Agreement.LEAVE))
+            .isPresent();
     return Optional.of(
-        view.quorum()
-            ? Finding.of("cluster.finding.witness-missed", address, nodes)
-            : Finding.of("cluster.finding.witness-needed", address, nodes));
+        Finding.of(
+            hasLeave ? "cluster.finding.witness-down-leave" : "cluster.finding.witness-down",
+            address));
   }
 
-  /// While the disks differ, other findings explain why a node cannot take over.
-  private static Optional<Finding> unconfirmed(ClusterStatus status) {
-    return status.nodes().stream()
-        .filter(_ -> status.hasFullRedundancy())
-        .filter(node -> node.guard().filter(GuardReport::unconfirmed).isPresent())
-        .findFirst()
-        .map(node -> Finding.of("cluster.finding.witness-unconfirmed", node.node()));
+  private static Finding ofSilentRecord(String address, NodeReport report) {
+    String error = report.record().orElseThrow().error();
+    return Finding.of(
+        "cluster.finding.record-silent",
+        address,
+        report.node(),
+        error.isEmpty() ? Message.of("cluster.text.record-timeout") : error);
   }
 
-  /// Whether both nodes are online but lack quorum. After a start, Corosync waits until it has seen
-  /// all votes once, including the witness's (votequorum(5), `wait_for_all`).
-  static boolean startsWithout(ClusterStatus status, PacemakerView view) {
+  /// Whether a finding about the witness explains the lack of quorum.
+  static boolean explainsQuorum(ClusterStatus status, PacemakerView view) {
+    return servesWithoutQuorum(status, view) || startsWithout(status, view);
+  }
+
+  /// With a witness, Pacemaker keeps the database running without quorum, but starts nothing.
+  private static boolean servesWithoutQuorum(ClusterStatus status, PacemakerView view) {
+    return !view.quorum()
+        && status.groupOn().flatMap(status::report).flatMap(NodeReport::record).isPresent();
+  }
+
+  /// Whether both nodes are online but lack quorum. A Corosync that was started with `wait_for_all`
+  /// waits until it has seen all votes once, including the witness's.
+  private static boolean startsWithout(ClusterStatus status, PacemakerView view) {
     return !view.quorum()
         && status.witness().filter(witness -> !witness.missedBy().isEmpty()).isPresent()
         && view.nodes().stream().allMatch(NodeState::online);

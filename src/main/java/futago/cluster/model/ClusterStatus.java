@@ -99,7 +99,15 @@ public record ClusterStatus(
     boolean hasSoleVote =
         groupOn.isPresent()
             && witness.filter(vote -> vote.givenTo().equals(List.of(groupOn.get()))).isPresent();
-    if (groupOn.isEmpty() || splitBrain || !service().builtByFutago() || !(fences || hasSoleVote)) {
+    boolean hasLeave =
+        groupOn
+            .flatMap(this::report)
+            .filter(active -> active.hasAgreement(RecordReport.Agreement.LEAVE))
+            .isPresent();
+    if (groupOn.isEmpty()
+        || splitBrain
+        || !service().builtByFutago()
+        || !(fences || hasSoleVote || hasLeave)) {
       return Optional.empty();
     }
     return nodes.stream()
@@ -195,7 +203,8 @@ public record ClusterStatus(
 
   /// Whether the cluster is fully redundant: both nodes are online and promotable, both disks are
   /// UpToDate, and the whole group is running. The promotion score is checked too, because a node
-  /// that has just rejoined gets it slightly after its disk becomes UpToDate.
+  /// that has just rejoined gets it slightly after its disk becomes UpToDate. The same holds for
+  /// the standby's place in the witness's record.
   public boolean hasFullRedundancy() {
     return groupOn.isPresent()
         && currentView()
@@ -209,7 +218,9 @@ public record ClusterStatus(
                                     && !view.cannotPromote(node.name())))
             .isPresent()
         && nodes.stream()
-            .allMatch(report -> report.drbd().filter(DrbdDevice::isSameOnBoth).isPresent());
+            .allMatch(report -> report.drbd().filter(DrbdDevice::isSameOnBoth).isPresent())
+        && nodes.stream()
+            .allMatch(report -> report.node().equals(groupOn.get()) || report.mayClaimRecord());
   }
 
   /// Whether DRBD on the node reports UpToDate although the peer has newer data.

@@ -11,7 +11,6 @@ import java.util.Optional;
 /// @param clientInterface the interface for clients; empty if unknown
 /// @param targets the addresses that the service pings
 /// @param toleratedPauseSeconds how long a node can be silent before it counts as failed
-/// @param unconfirmed whether the node has yet to confirm its witness connection with its peer
 /// @param watchdog whether the node has a watchdog as the second fencing level
 /// @param lastFencing with a watchdog, when a fence device last confirmed a fencing by this node
 public record GuardReport(
@@ -20,7 +19,6 @@ public record GuardReport(
     String clientInterface,
     List<String> targets,
     int toleratedPauseSeconds,
-    boolean unconfirmed,
     boolean watchdog,
     Optional<Instant> lastFencing) {
   public GuardReport {

@@ -61,6 +61,19 @@ public record RecordReport(
     return agreement != Agreement.PROMISED && (standing == Standing.HOLDER || isRetrying);
   }
 
+  /// Whether the record asks for data that no disk has, because every holder's disk is older.
+  public static boolean outranksBothDisks(List<NodeReport> nodes) {
+    List<String> older =
+        nodes.stream()
+            .filter(node -> node.hasStanding(Standing.OLDER))
+            .map(NodeReport::node)
+            .toList();
+    return nodes.stream()
+        .flatMap(node -> node.record().stream())
+        .anyMatch(
+            report -> report.standing() == Standing.OLDER && older.containsAll(report.holders()));
+  }
+
   /// Whether the record has just answered, and is about this node's database.
   @JsonIgnore
   public boolean isConclusive() {

@@ -45,7 +45,6 @@ final class GuardStatusQuery {
             number(values, "pause")
                 .map(Long::intValue)
                 .orElse(FailureTimeouts.DEFAULT.pauseSeconds()),
-            "unconfirmed".equals(current.get("witness")),
             values.containsKey("watchdog"),
             number(values, "watchdog").map(Instant::ofEpochSecond)));
   }

@@ -1,6 +1,7 @@
 package futago.operation.action;
 
 import futago.cluster.health.PromotionFindings;
+import futago.cluster.health.RecordFindings;
 import futago.cluster.health.StaleDataFindings;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.health.TakeoverFindings;
@@ -247,7 +248,7 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
       // The DRBD resource agent sets the promotion score at its next monitor operation.
       return Optional.of(new Proposal.Refused(PromotionFindings.of(name, status), true));
     }
-    return Optional.empty();
+    return RecordFindings.ofStandby(name, status).map(why -> new Proposal.Refused(why, true));
   }
 
   /// A switchover bans the current node. If the target is banned too, the database would stop and

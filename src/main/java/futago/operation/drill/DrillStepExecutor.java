@@ -2,7 +2,7 @@ package futago.operation.drill;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
-import futago.cluster.model.PacemakerView;
+import futago.cluster.model.StaleData;
 import futago.engine.Plan;
 import futago.engine.RunOutcome;
 import futago.engine.Stage;
@@ -163,12 +163,7 @@ final class DrillStepExecutor {
   }
 
   private boolean isNewest(String node) throws InterruptedException {
-    return observer
-        .poll()
-        .pacemaker()
-        .flatMap(PacemakerView::fence)
-        .filter(fence -> fence.newestOn().equals(node))
-        .isPresent();
+    return observer.poll().oldData().flatMap(StaleData::newestOn).filter(node::equals).isPresent();
   }
 
   private Optional<Finding> await(Check check, Message late) throws InterruptedException {

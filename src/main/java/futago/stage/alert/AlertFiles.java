@@ -36,6 +36,7 @@ public record AlertFiles(ClusterSpec spec) {
                   "common",
                   "check-pacemaker",
                   "check-replication",
+                  "check-witness",
                   "check-database",
                   "check-disks",
                   "check-backups",

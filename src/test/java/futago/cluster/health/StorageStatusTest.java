@@ -76,14 +76,6 @@ class StorageStatusTest {
   }
 
   @Test
-  void anUnconfirmedWitnessConnectionIsReported() {
-    assertThat(findings(status("healthy", "bob: guard = unit active\nwitness unconfirmed")))
-        .containsExactly("cluster.finding.witness-unconfirmed");
-    assertThat(findings(status("healthy", "bob: guard = unit active\nwitness confirmed")))
-        .isEmpty();
-  }
-
-  @Test
   void thereIsNoEstimateWithoutAnAnswerOrAStandby() {
     assertThat(FailoverEstimate.of(status("healthy", ROOMY))).isEmpty();
     assertThat(FailoverEstimate.of(status("offline-bob", ROOMY + "replay\t0"))).isEmpty();

@@ -43,7 +43,7 @@ public record AlertNode(Path cluster, String name, List<String> commandPrefix) {
           file.content()
               .shown()
               .replaceAll(
-                  "/(usr/local/\\w+|run|var/lib|etc)/futago-|/run/reboot|/boot/|/proc/drbd",
+                  "/(usr/local/\\w+|run|var/lib|etc|etc/systemd/system)/futago-|/run/reboot|/boot/|/proc/drbd",
                   file("") + "$0")
               .replace("/mnt/pgsql-data", file("data").toString()));
     }
