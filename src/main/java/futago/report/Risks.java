@@ -27,7 +27,10 @@ final class Risks {
         new Risk(
             advice.isSafe() ? Emphasis.GOOD : Emphasis.DANGER, advice.survives(), advice.next()));
     risks.addAll(ofPlatform(spec, platform));
-    risks.add(Risk.warning("report.risk.alone", "report.risk.alone.cure"));
+    risks.add(
+        spec.witness().isPresent()
+            ? Risk.warning("cluster.risk.witness", "cluster.risk.witness.cure")
+            : Risk.warning("report.risk.alone", "report.risk.alone.cure"));
     risks.add(
         spec.backup().isPresent()
             ? Risk.warning("report.risk.key", "report.risk.key.cure")

@@ -102,10 +102,11 @@ public final class StartCluster extends PowerOperation {
     return all;
   }
 
-  /// Present if a node is off and its peer has no quorum without it.
+  /// Present if a node is off and its peer has no quorum to start the database without it.
   private static Optional<Finding> waitsForPeer(ClusterStatus status) {
     return status.nodes().stream()
         .filter(NodeReport::gone)
+        .filter(_ -> status.groupOn().isEmpty())
         .filter(_ -> status.currentView().filter(PacemakerView::quorum).isEmpty())
         .findFirst()
         .map(report -> Finding.of("power.refused.waits-for-peer", report.node()));

@@ -105,7 +105,8 @@ public final class StopCluster extends PowerOperation {
     if (!alerting.isEmpty()) {
       all.add(steps.stopAlerts(alerting));
     }
-    // Without quorum nothing runs, and the node's configuration must not overtake its peer's.
+    // Without quorum, the node's configuration must not overtake its peer's. Pacemaker's own stop
+    // ends a database that still runs.
     if (!members.isEmpty() && status.currentView().filter(PacemakerView::quorum).isPresent()) {
       all.add(steps.stopDatabase(members.stream().sorted(activeLast(status)).toList()));
     }
