@@ -91,12 +91,13 @@ exchange_with_witness() {
   printf '%-299s\n' "$standing $holders" 1<>"$RUN_DIRECTORY/standing"
 }
 
-# Sets next_exchange. One request that fails does not yet mean that the witness is away.
+# Sets next_exchange. One request that fails does not yet mean that the witness is away, and the active node
+# reports the end of a resynchronization within moments.
 schedule_exchange() {
   local seconds=$REPORT_SECONDS
-  if happened_within away "$AWAY_SECONDS"; then
+  if happened_within away "$AWAY_SECONDS" || { [ "$standing" = behind ] && happened_within changed "$REPORT_SECONDS"; }; then
     seconds=1
-  elif has_happened away || { [ "$role" = Secondary ] && is_mirroring; }; then
+  elif has_happened away || { [ "$role $standing" = 'Secondary holder' ] && is_mirroring; }; then
     seconds=$SLOW_REPORT_SECONDS
   fi
   read_uptime
