@@ -17,6 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class Drbd {
   final Machine machine;
   final Timeline timeline;
+  final FutagoRecord record;
   private final DrbdWire wire;
   private DrbdFlavour flavour;
   private final Map<Integer, Replica> replicas = new TreeMap<>();
@@ -27,6 +28,7 @@ public final class Drbd {
     this.timeline = timeline;
     this.wire = wire;
     this.flavour = flavour;
+    this.record = new FutagoRecord(this);
     wire.join(this);
     machine.onPower(
         on -> {

@@ -19,6 +19,7 @@ public final class DrbdPrograms {
   public static void prepare(
       Machine machine, Timeline timeline, DrbdWire wire, DrbdFlavour flavour) {
     machine.give(Drbd.class, new Drbd(machine, timeline, wire, flavour));
+    machine.install(FutagoRecord.PATH, machine.part(Drbd.class).record::run);
     machine.part(Kernel.class).provide("wireguard", () -> {});
     machine.lacks("wireguard-go");
   }

@@ -82,15 +82,16 @@ public final class DrbdResource {
   ///
   /// @return 0 if the node must not be promoted
   public int promotionScore() {
-    return seen(DrbdResource::score, 0);
+    return seen(this::score, 0);
   }
 
-  private static int score(Replica replica) {
+  private int score(Replica replica) {
     return switch (replica.disk) {
       case UP_TO_DATE ->
           replica.peerDisk() != Dstate.UNKNOWN || replica.role == DiskRole.PRIMARY ? 10000 : 1000;
       case INCONSISTENT, DISKLESS -> replica.peerDisk() == Dstate.UP_TO_DATE ? 10 : 0;
-      case CONSISTENT, OUTDATED, UNKNOWN -> 0;
+      case CONSISTENT -> drbd.record.offersLoneStart() ? 5 : 0;
+      case OUTDATED, UNKNOWN -> 0;
     };
   }
 }

@@ -100,7 +100,8 @@ final class Expander {
     if (what.equals("+")) {
       return;
     }
-    if (what.equals("?") && !usable) {
+    boolean mustBeSet = environment.has('u') && !"@*".contains(parameter.name());
+    if (!usable && (what.equals("?") || mustBeSet)) {
       String said = text(parameter.operand());
       throw new ShellException(
           parameter.name() + ": " + (said.isEmpty() ? "parameter not set" : said));

@@ -118,13 +118,15 @@ final class SpecialBuiltins {
     int at = 0;
     for (; at < words.size() && words.get(at).matches("[-+][^-].*"); at++) {
       String option = words.get(at);
-      if (!option.matches("[-+][efx]")) {
+      if (!option.matches("[-+][efux]+")) {
         throw new NotModelledException("set " + option);
       }
-      if (option.startsWith("-")) {
-        environment.options.add(option.charAt(1));
-      } else {
-        environment.options.remove(option.charAt(1));
+      for (int i = 1; i < option.length(); i++) {
+        if (option.startsWith("-")) {
+          environment.options.add(option.charAt(i));
+        } else {
+          environment.options.remove(option.charAt(i));
+        }
       }
     }
     if (at < words.size()) {

@@ -2,6 +2,7 @@ package futago.simulator.tool;
 
 import static java.util.Map.entry;
 
+import java.util.ArrayList;
 import futago.simulator.machine.Account;
 import futago.simulator.machine.Call;
 import futago.simulator.machine.FileEntry;
@@ -33,6 +34,7 @@ final class FileTools {
           entry("mktemp", FileTools::mktemp),
           entry("cp", FileTools::cp),
           entry("mv", FileTools::mv),
+          entry("install", FileTools::installDirectories),
           entry("chmod", FileTools::chmod),
           entry("chown", FileTools::chown));
 
@@ -225,15 +227,38 @@ final class FileTools {
         });
   }
 
+  /// `install -d -m MODE [-o OWNER -g GROUP] DIRECTORY...`
+  private static int installDirectories(Call call) throws InterruptedException {
+    Options options = Options.of(call, "dm:o:g:");
+    String mode = options.value('m').filter(_ -> options.has('d')).orElseThrow(NotModelledException::new);
+    String script = "mkdir -p \"$@\" && chmod " + mode + " \"$@\"";
+    if (options.has('o')) {
+      script += " && chown %s:%s \"$@\"".formatted(options.value('o').orElseThrow(), options.value('g').orElse(""));
+    }
+    var argv = new ArrayList<>(List.of("sh", "-c", script, "install"));
+    argv.addAll(options.words(1));
+    return call.exec(call.user(), argv);
+  }
+
   private static int chmod(Call call) {
     List<String> words = Options.of(call, "").words(2);
     int mode = octal(words.getFirst());
     return change(call, words, entry -> entry.withMode(mode));
   }
 
-  private static int chown(Call call) {
-    List<String> words = Options.of(call, "").words(2);
+  private static int chown(Call call) throws IOException {
+    Options options = Options.of(call, "hR");
+    var words = new ArrayList<>(options.words(2));
+    for (int i = 1; options.has('R') && i < words.size(); i++) {
+      String path = words.get(i);
+      if (new Disk(call).isDirectory(path)) {
+        call.machine().files().list(call.path(path)).forEach(name -> words.add(path + "/" + name));
+      }
+    }
     String[] said = words.getFirst().split(":", 2);
+    if (said.length == 2 && said[1].isEmpty()) {
+      said[1] = Account.of(call.machine(), said[0]).group(call.machine());
+    }
     if (!said[0].isEmpty() && Account.find(call.machine(), said[0]).isEmpty()) {
       throw new UsageException(1, "invalid user: '" + words.getFirst() + "'");
     }

@@ -2,6 +2,7 @@ package futago.simulator.tool;
 
 import static java.util.Map.entry;
 
+import futago.simulator.machine.Machine;
 import futago.simulator.machine.Call;
 import futago.simulator.machine.Kernel;
 import futago.simulator.machine.NotModelledException;
@@ -33,6 +34,8 @@ final class SystemTools {
           entry("kill", SystemTools::kill),
           // `nohup` only runs its command, because simulated processes have no terminal.
           entry("nohup", call -> call.become(call.launch().calling(call.arguments()))),
+          // No two simulated runs change the same file at once.
+          entry("flock", call -> call.arguments().size() == 1 ? 0 : Machine.notModelled(call)),
           entry("sync", _ -> 0));
 
   private static final int TIMED_OUT = 124;

@@ -28,6 +28,7 @@ final class TextTools {
           entry("head", TextTools::head),
           entry("tail", TextTools::tail),
           entry("wc", TextTools::wc),
+          entry("awk", Awk::run),
           entry("cut", TextTools::cut),
           entry("sort", TextTools::sort),
           entry("seq", TextTools::seq),
@@ -38,7 +39,7 @@ final class TextTools {
           entry("base64", SumTools::base64));
 
   private static final Pattern LINE = Pattern.compile("[^\n]*\n|[^\n]+");
-  private static final Pattern FIELDS = Pattern.compile("([1-9])(-?)");
+  private static final Pattern FIELDS = Pattern.compile("([1-9])(-?)|1,2");
 
   private TextTools() {}
 
@@ -132,8 +133,9 @@ final class TextTools {
     if (!wanted.matches()) {
       throw new NotModelledException();
     }
-    int first = Integer.parseInt(wanted.group(1)) - 1;
-    long most = wanted.group(2).isEmpty() ? 1 : Long.MAX_VALUE;
+    boolean firstTwo = wanted.group(1) == null;
+    int first = firstTwo ? 0 : Integer.parseInt(wanted.group(1)) - 1;
+    long most = firstTwo ? 2 : wanted.group(2).isEmpty() ? 1 : Long.MAX_VALUE;
     String delimiter = options.value('d').orElse("\t");
     var disk = new Disk(call);
     return disk.eachInput(

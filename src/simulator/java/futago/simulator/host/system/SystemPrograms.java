@@ -41,6 +41,8 @@ public final class SystemPrograms {
     Request.install(machine, "modprobe", "", request -> load(request, kernel, release));
     Request.install(machine, "modinfo", "F:k:", request -> show(request, kernel));
     Request.install(machine, "openssl", "-", Openssl::run);
+    OpenSsh.install(machine);
+    SystemAccounts.install(machine);
     machine.files().install("/proc/sys/kernel/sysrq", "438\n");
     machine.files().install(TRIGGER, "");
     machine.files().react(TRIGGER, text -> sysRq(machine, text.strip()));
@@ -48,7 +50,7 @@ public final class SystemPrograms {
     if (release.hasRpm()) {
       SeLinux.install(machine);
     } else {
-      machine.lacks("getenforce", "setenforce", "selinuxenabled", "semanage", "semodule");
+      machine.lacks("getenforce", "setenforce", "selinuxenabled", "semanage", "semodule", "restorecon");
     }
   }
 

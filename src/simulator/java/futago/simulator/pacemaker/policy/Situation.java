@@ -17,9 +17,12 @@ public record Situation(Model model, List<NodeView> nodes, boolean quorum, Insta
     nodes = List.copyOf(nodes);
   }
 
-  /// Whether resources may run at all.
-  boolean mayRun() {
-    return quorum || !model.property("no-quorum-policy", "stop").equals("stop");
+  /// Whether `no-quorum-policy` allows a role on a node.
+  ///
+  /// @param hasIt whether the resource already has that role there
+  private boolean quorumAllows(boolean hasIt) {
+    String policy = model.property("no-quorum-policy", "stop");
+    return quorum || policy.equals("ignore") || (policy.equals("freeze") && hasIt);
   }
 
   /// The fail count of a primitive on a node, or 0 if it has expired.
@@ -47,7 +50,8 @@ public record Situation(Model model, List<NodeView> nodes, boolean quorum, Insta
   /// The location score of a resource on a node. A constraint on a group or clone applies to its
   /// members.
   int locationScore(Model.Resource resource, NodeView node) {
-    int score = node.mayRun() && mayRun() ? 0 : -Scores.INFINITY;
+    boolean active = resource.primitives().stream().anyMatch(each -> node.state(each).active());
+    int score = node.mayRun() && quorumAllows(active) ? 0 : -Scores.INFINITY;
     for (Model.Location location : model.locations()) {
       boolean ours =
           location.resource().equals(resource.id())
@@ -60,9 +64,9 @@ public record Situation(Model model, List<NodeView> nodes, boolean quorum, Insta
     return score;
   }
 
-  /// Whether a constraint forbids promoting the clone on a node.
+  /// Whether a constraint or the lack of quorum forbids promoting the clone on a node.
   boolean mustNotPromote(Model.Clone clone, NodeView node) {
-    return model.locations().stream()
+    return !quorumAllows(node.state(clone.child()).role() == ResourceRole.MASTER) || model.locations().stream()
         .filter(each -> each.master() && each.resource().equals(clone.id()))
         .anyMatch(each -> each.isAbout(node.name()) && each.score() <= -Scores.INFINITY);
   }
