@@ -5,6 +5,7 @@ if [ ! -s '{{status}}' ]; then
   exit 1
 fi
 read -r _ standing holders _ <'{{status}}' || exit 2
+# shellcheck disable=SC2221,SC2222 # The two names differ.
 case "$standing $holders" in
   'holder {{one}},{{two}}' | 'holder {{two}},{{one}}') exit 0 ;;
   'holder '* | 'behind '* | 'incomplete '*) ({{isMirroring}}) || exit 0 ;;

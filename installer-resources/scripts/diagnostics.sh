@@ -29,6 +29,7 @@ part_drbd() {
 part_corosync() {
   corosync-quorumtool -s
   corosync-cfgtool -s
+  [ ! -d /run/futago-record ] || tail /run/futago-record/status /run/futago-record/witness-error
 }
 
 part_services() {
@@ -46,7 +47,7 @@ part_kernel() {
 # After its result, an entry of Pacemaker can quote PostgreSQL.
 part_cluster_log() {
   journalctl -q -o short-iso --no-hostname -n 300 -t corosync -t corosync-qdevice -t corosync-qnetd -t sbd \
-    -t futago-guard -t futago-rollback -t futago-tunnel -t futago-fence-peer -t futago-disk
+    -t futago-guard -t futago-record -t futago-rollback -t futago-tunnel -t futago-fence-peer -t futago-disk
   topics='Result of|Node|Cluster node|Peer|Quorum|Requesting|Operation .(reboot|off).|We were allegedly'
   journalctl -q -o short-iso --no-hostname -n 5000 -t pacemaker-controld -t pacemaker-fenced -t pacemaker-schedulerd |
     grep -oE "^[0-9][^ ]* [^ ]* +[a-z]+: ($topics) [^:]*(: [A-Za-z0-9 ]*)?" | tail -n 200

@@ -152,8 +152,8 @@ record PowerSteps(ClusterContext cluster) {
                         "--delete")));
   }
 
-  /// `wait_for_all` also waits for the witness. Its purpose is met as soon as the nodes
-  /// communicate.
+  /// Two nodes are a quorum. Until its next `apply`, a cluster of Futago 1.0 has `wait_for_all`,
+  /// which also waits for the witness.
   Step awaitQuorum() {
     return StepBuilder.of("start.quorum")
         .on(Target.ACT)

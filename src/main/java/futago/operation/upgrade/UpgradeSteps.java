@@ -31,8 +31,21 @@ record UpgradeSteps(UpgradeSite site, PlanInput input) {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   /// The steps whose files name the major version, or take part in an upgrade.
+  /// The record is among them, because the handler that it replaces needs the previous guard.
   private static final Set<String> NODE_PROGRAMS =
       Set.of(
+          "install.record-client",
+          "install.record-key",
+          "install.record-account",
+          "install.record-port",
+          "install.record-witness-key",
+          "install.record-host-key",
+          "install.record-script",
+          "install.record",
+          "install.record-login",
+          "messaging.record-service",
+          "messaging.record-handler",
+          "drbd.record-handler",
           "drbd.storage",
           "pacemaker.configuration",
           "pacemaker.load",
