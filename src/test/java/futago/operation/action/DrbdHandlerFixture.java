@@ -97,22 +97,18 @@ abstract class DrbdHandlerFixture {
 
   /// Stubs `drbdsetup events2 --now` for a node whose disk is UpToDate.
   void drbd(String role, String connection, String peerDisk) throws IOException {
-    drbd(role, connection, "UpToDate", peerDisk);
-  }
-
-  void drbd(String role, String connection, String disk, String peerDisk) throws IOException {
     program(
         "drbdsetup",
         """
         cat <<X
         exists resource name:pgsql role:%s suspended:no
         exists connection name:pgsql peer-node-id:1 conn-name:bob %s
-        exists device name:pgsql volume:0 minor:0 disk:%s
+        exists device name:pgsql volume:0 minor:0 disk:UpToDate
         exists peer-device name:pgsql peer-node-id:1 conn-name:bob volume:0 peer-disk:%s
         exists -
         X\
         """
-            .formatted(role, connection, disk, peerDisk));
+            .formatted(role, connection, peerDisk));
   }
 
   int run(List<String> argv, Map<String, String> environment) throws Exception {
@@ -168,15 +164,6 @@ abstract class DrbdHandlerFixture {
     return Files.readString(file("log"));
   }
 
-  void witnessSays(String verdicts) throws IOException {
-    Files.createFile(file("calls"));
-    Files.writeString(file("confirmation"), verdicts.replace(' ', '\n') + "\n");
-    Files.writeString(
-        file("vote.sh"),
-        "print_verdict() { head -n 1 %1$s; sed -i '1{$!d}' %1$s; }"
-            .formatted(file("confirmation")));
-  }
-
   /// Runs Futago's handler, which DRBD calls before the drbd-utils handler.
   int before(String host) throws Exception {
     return before(host, HANDLERS.resolve(DrbdSeries.NINE.handler("crm-fence-peer")));
@@ -198,8 +185,6 @@ abstract class DrbdHandlerFixture {
         new DrbdHandlers(spec, tools)
             .text(handler)
             .replace(tools.fencePeer(), fencePeer.toString())
-            .replace("/run/futago-witness", file("confirmation").toString())
-            .replace("/usr/local/lib/futago-guard", directory.toString())
             .replace("/dev/tcp/", directory + "/")
             .replace(DrbdTools.NODE_NAME_FILE, file("node-name").toString())
             .replace("/proc/drbd", file("proc-drbd").toString())

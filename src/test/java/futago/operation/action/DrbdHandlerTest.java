@@ -8,7 +8,6 @@ import futago.platform.Platforms;
 import futago.spec.ClusterSpec;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,9 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs DRBD 9's real fencing handler, alone and behind Futago's.
+/// Runs DRBD 9's real fencing handler, alone and behind Futago's for a cluster without a witness.
 @Timeout(60)
 @Tag("tools")
 class DrbdHandlerTest extends DrbdHandlerFixture {
@@ -107,101 +105,6 @@ class DrbdHandlerTest extends DrbdHandlerFixture {
     assertThat(before("bob", file("handler"))).isEqualTo(7);
 
     assertThat(Files.exists(file("pinged"))).isEqualTo(waits);
-  }
-
-  /// Each verdict is given once, and the last one stays.
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({
-    "the active node has the vote, Primary, granted, 5, 1, false",
-    "the standby has the vote, Secondary, granted, 5, 1, false",
-    "the witness is still deciding, Primary, together unknown granted, 5, 1, false",
-    "a stale active node, Primary, together refused, 1, 0, true",
-    "a stale standby, Secondary, refused, 6, 0, false",
-    "a pause after the vote, Primary, granted refused, 1, 1, true"
-  })
-  void withAWitnessOnlyAGrantLetsANodeWriteAlone(
-      String situation, String role, String verdicts, int status, int calls, boolean reboots)
-      throws Exception {
-    witnessSays(verdicts);
-    drbd(role, "connection:Connecting", "DUnknown");
-    program(
-        "handler",
-        "echo >>%s; exec %s/crm-fence-peer.9.sh \"$@\"".formatted(file("calls"), HANDLERS));
-    bobIsLost();
-
-    assertThat(before("alice", file("handler"))).as(situation).isEqualTo(status);
-
-    assertThat(Files.readAllLines(file("calls"))).hasSize(calls);
-    assertThat(Files.readString(file("sysrq"))).isEqualTo(reboots ? "b\n" : "");
-    assertThat(cib()).contains("admin_epoch=\"%d\"".formatted(status == 5 ? 1 : 0));
-  }
-
-  /// The stock handler returns 5 for such a disk too, but places no constraint. The CIB of this
-  /// node must not win the next merge, and the witness has no say, so the disk is not marked as
-  /// outdated.
-  @ParameterizedTest
-  @ValueSource(strings = {"granted", "refused"})
-  void aDiskThatIsOnlyConsistentIsLeftToDrbd(String verdict) throws Exception {
-    witnessSays(verdict + " next");
-    bobIsLost();
-    drbd("Secondary", "connection:Connecting", "Consistent", "DUnknown");
-    program("crm_attribute", "echo true");
-
-    assertThat(before("alice", impatientHandler())).as(log()).isEqualTo(5);
-
-    assertThat(cib()).contains("admin_epoch=\"0\"").doesNotContain("drbd-fence-by-handler");
-    assertThat(file("confirmation")).content().startsWith(verdict);
-  }
-
-  @Test
-  void theEpochStaysIfNoConstraintWasPlaced() throws Exception {
-    witnessSays("granted");
-    drbd("Secondary", "connection:Connecting", "DUnknown");
-    program("handler", "exit 5");
-
-    assertThat(before("alice", file("handler"))).isEqualTo(5);
-
-    assertThat(cib()).contains("admin_epoch=\"0\"");
-  }
-
-  private void bobIsLost() throws IOException {
-    program("crmadmin", "exit 1");
-    Files.writeString(
-        file("cib.xml"),
-        CIB.replace(
-            "\"bob\" in_ccm=\"true\" crmd=\"online\" join=\"member\"",
-            "\"bob\" in_ccm=\"false\" crmd=\"offline\" join=\"down\""));
-  }
-
-  private Path impatientHandler() throws IOException {
-    program("handler", "exec %s/crm-fence-peer.9.sh --timeout=1".formatted(HANDLERS));
-    return file("handler");
-  }
-
-  @Test
-  void aCutReplicationLinkNeedsNoVote() throws Exception {
-    witnessSays("together");
-
-    assertThat(before("alice")).as(log()).isEqualTo(4);
-
-    assertThat(file("sysrq")).isEmptyFile();
-  }
-
-  @Test
-  void theActiveNodeRepeatsAFailedChangeOfTheCib() throws Exception {
-    witnessSays("granted");
-    program("handler", "[ ! -s %1$s ] || exit 5; echo >%1$s; exit 1".formatted(file("calls")));
-
-    assertThat(before("alice", file("handler"))).isEqualTo(5);
-  }
-
-  @Test
-  void aStandbyThatTheOwnerHasChosenNeedsNoVote() throws Exception {
-    fence("alice", ALONE);
-    witnessSays("refused");
-    drbd("Secondary", "connection:Connecting", "DUnknown");
-
-    assertThat(before("alice")).isEqualTo(4);
   }
 
   /// `apply` calls the handler directly if a Primary was disconnected before the handler was

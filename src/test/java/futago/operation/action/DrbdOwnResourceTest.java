@@ -73,14 +73,13 @@ class DrbdOwnResourceTest extends DrbdHandlerFixture {
             "UP_TO_DATE_NODES", upToDate));
   }
 
-  /// The witness refuses. Devices 1 and 10 belong to the owner, and device 0 to the cluster.
+  /// The node has no quorum. Devices 1 and 10 belong to the owner, and device 0 to the cluster.
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       textBlock =
           """
-          a connected standby,  Connected ro:Secondary/Primary ds:UpToDate/UpToDate,    1, false
-          a standby alone,      WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown, 6, false
-          an outdated standby,  WFConnection ro:Secondary/Unknown ds:Outdated/DUnknown, 5, false
+          a connected standby,  Connected ro:Secondary/Primary ds:UpToDate/UpToDate,    5, false
+          a standby alone,      WFConnection ro:Secondary/Unknown ds:UpToDate/DUnknown, 5, false
           an active node alone, WFConnection ro:Primary/Unknown ds:UpToDate/DUnknown,   1, true
           """)
   void otherDevicesOfDrbd8DoNotCount(String situation, String state, int status, boolean reboots)
@@ -94,7 +93,7 @@ class DrbdOwnResourceTest extends DrbdHandlerFixture {
         10: cs:StandAlone ro:Primary/Unknown ds:UpToDate/DUnknown   r-----
         """
             .formatted(state));
-    witnessSays("refused");
+    program("crm_node", "echo 0");
     program("handler", "exit 5");
 
     int returned =

@@ -17,22 +17,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
-/// When `futago-guard` lets a node write alone, and when it ends a wait of Corosync or Pacemaker.
-/// The real scripts run against stubs; `WritingAloneLabTest` covers real nodes.
-class GuardWitnessTest {
+/// When `futago-guard` corrects Corosync's quorum rules, and when it ends a wait of Pacemaker. The
+/// real scripts run against stubs.
+class GuardWaitsTest {
   @TempDir private Path directory;
 
   @ParameterizedTest(name = "{0}")
-  @CsvFileSource(resources = "/guard/witness.csv", delimiter = '|')
+  @CsvFileSource(resources = "/guard/waits.csv", delimiter = '|')
   void decides(String situation, String scenario, String expected) throws IOException {
     var guard = new GuardFiles(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC)));
     Path files = Files.createDirectory(directory.resolve("node"));
     String parts =
-        Stream.of("pacemaker", "transition", "vote", "witness")
+        Stream.of("pacemaker", "transition", "quorum")
             .map(guard::script)
             .collect(Collectors.joining())
-            .replaceAll("=/(run/futago-guard|run|var/lib/futago)/", "=./");
-    String stubs = Files.readString(Path.of("src/test/resources/guard/witness-stubs.sh"));
+            .replace("/etc/corosync/", "./");
+    String stubs = Files.readString(Path.of("src/test/resources/guard/waits-stubs.sh"));
 
     LocalShell.Result result =
         new LocalShell("bash", directory)

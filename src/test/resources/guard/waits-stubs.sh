@@ -1,21 +1,17 @@
 # shellcheck shell=bash disable=SC2034
 # A standby in a healthy cluster with a witness. A scenario changes these variables, and calls tick for a round.
 NODE=bob PEER=alice
-disk=UpToDate connection=Connected peer_disk=UpToDate
-peer=member quorate=Yes vote=' (cast vote)' since=08:00:00 joins=1 peer_answers=true tool_status=0
+nodes=2 quorate=Yes flags='Quorate Qdevice' tool_hangs=false peer_answers=true
 cib_version=1 action_runs=false controller=S_IDLE fencing=success
 
 # The scripts replace their subshell with "timeout -s KILL SECONDS PROGRAM ARGUMENTS".
 exec() { "$@"; }
 timeout() {
   case ${*:4} in
-    corosync-qdevice-tool*)
-      printf '%s\n' "Ring ID:  1.$joins$peer" "Quorate:  $quorate" '    0 Node ID = 2, State = member' \
-        "    1 Node ID = 1, State = $peer" "Last poll call:  09:00:00$vote" "${since:+Connected since: $since}"
-      return "$tool_status"
-      ;;
-    *runtime.members.) echo "runtime.members.1.join_count (u32) = $joins" ;;
-    *cancel_wait_for_all*) echo resume ;;
+    corosync-quorumtool*) $tool_hangs || printf '%-18s%s\n' Nodes: "$nodes" Quorate: "$quorate" Flags: "$flags" ;;
+    *'quorum.cancel_wait_for_all u8 1') echo resume ;;
+    *'quorum.two_node u8 0') echo 'count the witness' ;;
+    'corosync-cfgtool -R') touch reloaded ;;
     *--no-children) echo "$cib_version" ;;
     *call-id*) $action_runs || return 105 ;;
     *--dc_lookup) echo 'Designated Controller is: bob' ;;
@@ -26,15 +22,11 @@ timeout() {
   esac
 }
 log() { :; }
-sync() { :; }
-has_witness() { :; }
-read_drbd_state() { :; }
 
-lose_peer() { peer=dead connection=Connecting peer_disk=DUnknown; }
 tick() {
-  watch_witness
   confirm_lost_cancellation
-  wait
+  correct_quorum_rules
 }
 
+echo 'device {' >corosync.conf
 tick
