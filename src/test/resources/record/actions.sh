@@ -16,7 +16,7 @@ signal_witness() {
 
 # Kills the process that holds a node's shared connection, and leaves its socket. Argument: the node.
 kill_connection() {
-  [[ $(ssh -F /dev/null -S "$MACHINES/$1/run/futago-record/ssh" -O check 127.0.0.1 2>&1) =~ pid=([0-9]+) ]] ||
+  [[ $(ssh -F /dev/null -S "$MACHINES/$1/run/futago-record/ssh" -O check "$WITNESS" 2>&1) =~ pid=([0-9]+) ]] ||
     fail "$1 has no shared connection."
   kill -KILL "${BASH_REMATCH[1]}"
 }

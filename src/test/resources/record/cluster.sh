@@ -3,7 +3,7 @@
 # the file system and debugfs are real. Files and stubs stand in for DRBD and Pacemaker.
 # The working directory has the rendered templates in "parts". The data disk is mounted on alice, and bob reads the
 # same image until a scenario gives him a copy. Argument: how many times faster than real time the nodes' clocks run.
-readonly SPEED=$1 WORK=$PWD MACHINES=/run/machines
+readonly SPEED=$1 WORK=$PWD MACHINES=/run/machines WITNESS=10.77.0.9
 readonly RECORD=$MACHINES/witness/record MOUNT=$MACHINES/alice/mount
 # shellcheck disable=SC2034 # The scenarios use it.
 readonly STAMP_FILE=$MOUNT/futago-record-stamp
@@ -21,7 +21,7 @@ install_node() {
   cp -r parts "$root/usr/local/lib/futago-record"
   sed -E -i -e "s#(/usr/local/lib|/run|/var/lib|/etc)/futago#$root&#g" -e "s#/usr/local/sbin#$root/bin#g" \
     -e "s#echo b >/proc/sysrq-trigger#{ touch $root/rebooted; exit 99; }#; s#/proc/sysrq-trigger#/dev/full#" \
-    -e "s#/proc/drbd#$root/drbd#g; s#@mount@#$root/mount#; s#@device@#$2#" \
+    -e "s#/proc/drbd#$root/drbd#g; s#\\bMOUNT='[^']*'#MOUNT=$root/mount#; s#\\bDEVICE='[^']*'#DEVICE=$2#" \
     "$root/usr/local/lib/futago-record"/*
   ((SPEED == 1)) || cat >>"$root/usr/local/lib/futago-record/clock.sh" <<END
 read_uptime() { read -r uptime _ </proc/uptime && uptime=\$((\${uptime/./} * $SPEED / 100)); }
@@ -55,7 +55,7 @@ install_witness() {
 }
 
 start_witness() {
-  /usr/sbin/sshd -f /dev/null -E "$WORK/sshd.log" -h "$MACHINES/host-key" -o ListenAddress=127.0.0.1:22 \
+  /usr/sbin/sshd -f /dev/null -E "$WORK/sshd.log" -h "$MACHINES/host-key" -o "ListenAddress=$WITNESS:22" \
     -o "AuthorizedKeysFile=$MACHINES/keys" -o StrictModes=no -o PidFile=/run/sshd.pid
   await test -s /run/sshd.pid
 }
@@ -69,6 +69,7 @@ finish() {
 set -e
 mount -t tmpfs -o mode=755 none /run
 ip link set lo up
+ip address add "$WITNESS/32" dev lo
 install_witness
 mkdir -p "$MOUNT"
 mkfs.ext4 -q -b 4096 data.image 16M >/dev/null

@@ -3,7 +3,8 @@ package futago.stage.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Template;
-import java.io.IOException;
+import futago.platform.program.RecordProgram;
+import futago.spec.SpecReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,38 +19,18 @@ record RecordCluster(Path directory) {
   static final int REAL_TIME = 1;
 
   private static final Path SCRIPTS = Path.of("src/test/resources/record");
-  private static final List<String> PARTS =
-      List.of(
-          "keeper.sh",
-          "futago-record.sh",
-          "settings.sh",
-          "witness.sh",
-          "stamp.sh",
-          "rule.sh",
-          "promise.sh",
-          "gates.sh",
-          "report.sh",
-          "watch.sh");
-  private static final List<String> LIBRARY =
-      List.of("node.sh", "clock.sh", "drbd.sh", "data-file.sh", "forced.sh");
   private static final int DEADLINE_SECONDS = 180;
 
-  /// The script fills in the mount point and the device for each node.
-  private static final Map<String, String> SETTINGS =
-      Map.of(
-          "firstNode", "alice",
-          "secondNode", "bob",
-          "resource", "pgsql",
-          "device", "@device@",
-          "minor", "0",
-          "mount", "@mount@",
-          "diskProgram", "/nonexistent",
-          "witness", "127.0.0.1",
-          "witnessPort", "22",
-          "hostKeyChecking", "yes");
+  private static final String SPEC =
+      """
+      {"name": "pgha", "witness": {"address": "10.77.0.9", "ssh": {"user": "root"}},
+       "nodes": [{"name": "alice", "address": "10.77.0.11"}, {"name": "bob", "address": "10.77.0.12"}],
+       "virtualIp": {"address": "10.77.0.200"},
+       "drbd": {"disk": {"device": "/dev/vdb"}}, "postgresql": {"version": "17"}}
+      """;
 
   /// Returns the lines that the scenario and the nodes' programs have printed, joined by commas.
-  String run(int speed, String scenario) throws IOException, InterruptedException {
+  String run(int speed, String scenario) throws Exception {
     renderProgram();
     var script = new StringBuilder();
     for (String file : List.of("actions.sh", "checks.sh", "cluster.sh")) {
@@ -81,13 +62,12 @@ record RecordCluster(Path directory) {
     return String.join(", ", Files.readAllLines(output));
   }
 
-  private void renderProgram() throws IOException {
+  private void renderProgram() throws Exception {
     Path parts = Files.createDirectory(directory.resolve("parts"));
-    for (String name : PARTS) {
-      Files.writeString(parts.resolve(name), Template.render("record/" + name, SETTINGS));
+    var program = new RecordProgram(SpecReader.parse(SPEC));
+    for (String part : RecordProgram.PARTS) {
+      Files.writeString(parts.resolve(part), program.text(part));
     }
-    for (String name : LIBRARY) {
-      Files.writeString(parts.resolve(name), Template.render("library/" + name, SETTINGS));
-    }
+    Files.writeString(parts.resolve("keeper.sh"), Template.render("record/keeper.sh", Map.of()));
   }
 }
