@@ -24,7 +24,8 @@ record RecordCluster(Path directory) {
   private static final String SPEC =
       """
       {"name": "pgha", "witness": {"address": "10.77.0.9", "ssh": {"user": "root"}},
-       "nodes": [{"name": "alice", "address": "10.77.0.11"}, {"name": "bob", "address": "10.77.0.12"}],
+       "nodes": [{"name": "alice", "address": "10.77.0.11", "interface": "eth0"},
+                 {"name": "bob", "address": "10.77.0.12", "interface": "eth0"}],
        "virtualIp": {"address": "10.77.0.200"},
        "drbd": {"disk": {"device": "/dev/vdb"}}, "postgresql": {"version": "17"}}
       """;
