@@ -6,6 +6,12 @@
 readonly PARTS=${0%/*}/../../lib/futago
 readonly OCF_SUCCESS=0 OCF_ERR_GENERIC=1 OCF_ERR_UNIMPLEMENTED=3 OCF_ERR_INSTALLED=5 OCF_ERR_CONFIGURED=6
 readonly OCF_NOT_RUNNING=7
+# Pacemaker passes the parameters to its own actions only.
+if [ "${1:-}" = new-timeline ]; then
+  for parameter in bindir pgdata pgport; do
+    export "OCF_RESKEY_$parameter=$(crm_resource --resource pgsql --get-parameter "$parameter" 2>/dev/null)"
+  done
+fi
 readonly DATA=${OCF_RESKEY_pgdata:-} PORT=${OCF_RESKEY_pgport:-5432}
 readonly RUN_DIRECTORY='{{runDirectory}}' HEALTH_STATUS='{{healthDirectory}}/status'
 readonly SOCKET_DIRECTORY=/var/run/postgresql
@@ -37,6 +43,10 @@ export -n TMPDIR
 . "$PARTS/collation.sh"
 # shellcheck source=reindex.sh
 . "$PARTS/reindex.sh"
+# shellcheck source=../library/forced.sh
+. "$PARTS/forced.sh"
+# shellcheck source=timeline.sh
+. "$PARTS/timeline.sh"
 
 # Arguments: the exit status, the reason that Pacemaker records.
 fail() {
@@ -55,17 +65,22 @@ require_installation() {
   id postgres >/dev/null || fail "$OCF_ERR_INSTALLED" "The user postgres does not exist"
 }
 
+# Argument: the action's function.
+act() {
+  require_parameters
+  cd / && { [ -d "$RUN_DIRECTORY" ] || mkdir -p "$RUN_DIRECTORY"; }
+  find_postmaster
+  "$1"
+}
+
 case ${1:-} in
   meta-data) exec cat "$PARTS/pgsql.xml" ;;
   validate-all) require_parameters && require_installation ;;
-  start | stop | monitor)
-    require_parameters
-    cd / && { [ -d "$RUN_DIRECTORY" ] || mkdir -p "$RUN_DIRECTORY"; }
-    find_postmaster
-    "$1"
-    ;;
+  start | stop | monitor) act "$1" ;;
+  new-timeline) act restart_on_new_timeline ;;
+  new-timeline-held) act switch_timeline_under_hold ;;
   *)
-    echo "Usage: $0 start|stop|monitor|validate-all|meta-data" >&2
+    echo "Usage: $0 start|stop|monitor|new-timeline|validate-all|meta-data" >&2
     exit "$OCF_ERR_UNIMPLEMENTED"
     ;;
 esac

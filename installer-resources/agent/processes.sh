@@ -26,6 +26,12 @@ read_uptime() {
   IFS=. read -r now _ </proc/uptime
 }
 
+# Argument: an uptime.
+has_passed() {
+  read_uptime
+  ((now >= $1))
+}
+
 # Arguments: a time limit in seconds, the command. Unlike su and runuser, this needs no shell, no PAM and no directory
 # service. Without HOME, libpq finds the .pgpass of postgres. It replaces the subshell that calls it.
 exec_as_postgres() {

@@ -81,13 +81,26 @@ require_current_copy() {
   [ ! -x "$RECORD_PROGRAM" ] || reason=$("$RECORD_PROGRAM" admit) || fail "$OCF_ERR_GENERIC" "$reason"
 }
 
+# The intent is on the data disk before the claim is, so that no power cut leaves a claim without it.
+admit_copy() {
+  local mode
+  is_forced || { require_current_copy; return; }
+  read -r _ mode _ <"$FORCED"
+  intend_new_timeline "${mode:-try}" || fail "$OCF_ERR_GENERIC" "Cannot write $TIMELINE_INTENT"
+  require_current_copy
+  rm -f "$TIMELINE_OUTCOME" "$FORCED"
+}
+
 start() {
   ! is_held || exit "$OCF_SUCCESS"
   break_hold
   # A job that was killed can leave a server on another port, which no client reaches.
   ! postmaster_is_alive || [ "${pid_file[3]:-}" = "$PRIVATE_PORT" ] || exit "$OCF_SUCCESS"
-  require_current_copy
+  undo_interrupted_switch || fail "$OCF_ERR_GENERIC" "The data directory of an interrupted upgrade cannot be renamed"
+  choose_programs
+  admit_copy
   [ -d "$SOCKET_DIRECTORY" ] || install -d -o postgres -g postgres -m 2775 "$SOCKET_DIRECTORY"
+  start_intended_timeline
   if start_or_undo_upgrade; then
     publish serving
     exit "$OCF_SUCCESS"

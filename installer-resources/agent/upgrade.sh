@@ -61,8 +61,6 @@ undo_interrupted_switch() {
 # If the very first start after an upgrade or a rollback fails, no client has written, and the former version returns.
 start_or_undo_upgrade() {
   local former failed=next
-  undo_interrupted_switch || fail "$OCF_ERR_GENERIC" "The data directory of an interrupted upgrade cannot be renamed"
-  choose_programs
   if [ -e "$UPGRADE_DIRECTORY/untried" ]; then
     former=$(former_directory untried)
     [ "$former" = previous ] || failed=previous

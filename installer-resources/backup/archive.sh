@@ -16,6 +16,7 @@ is_crowded() {
 }
 
 is_stopping() { [[ $(<"$data/postmaster.pid") == *stopping* ]]; }
+is_of_earlier_timeline() { ((16#${1:0:8} < $(control "$data" "Latest checkpoint's TimeLineID"))); }
 number() { echo $((16#${1:8:8} * (2 ** 32 / size) + 16#${1:16:8})); }
 
 # PostgreSQL's archive_command. A server that stops waits for it, and a switchover for the server: so it gives up
@@ -27,10 +28,6 @@ do_to_pgbackrest() {
   ! is_read_only || return 0
   read -r size written < <(stat -c '%s %Y' "$data/$1") || exit
   [ ${#name} != 24 ] || piece=yes
-  if [ -s "$notes/taken" ] && [[ ! ${name:0:24} > $(<"$notes/taken") && $name != *.history ]]; then
-    gap parted
-    return
-  fi
   [ -n "$piece" ] || size=$((2 ** 24))
   if [[ $name != *.history ]] && is_crowded; then
     gap dropped
@@ -45,6 +42,11 @@ do_to_pgbackrest() {
     ! is_crowded || kill -KILL -- "-$pusher"
   done
   said+=$line
+  # The abandoned copy has used this name. It stays in the archive, and the new timeline goes on.
+  if [[ $said == *'different checksum'* ]] && is_of_earlier_timeline "$name"; then
+    [ -z "$piece" ] || gap missed
+    return
+  fi
   if [[ $said != *sent ]]; then
     trouble archive "$(gist "$said")"
     fail "$(gist "$said")"
@@ -79,16 +81,4 @@ do_flush() {
   need_database
   [ ! -s "$notes/trouble-archive" ] || read -r _ _ _ said <"$notes/trouble-archive"
   fail "$(gist "$said")"
-}
-
-is_parted() { [ -s "$notes/trouble-archive" ] && [[ $(<"$notes/trouble-archive") == *"different checksum"* ]]; }
-
-# After a split brain the archive may have pieces of the side that was given up, under names that this side has yet
-# to use. They stay; this side leaves those names out.
-step_over() {
-  local taken piece
-  do_list && taken=$(sed -n 's/^newest //p' "$notes/list") && piece=$(next_piece) || exit
-  [ "${taken:0:8}" = "${piece:0:8}" ] || fail_with foreign
-  note "$notes/taken" "$taken" && rm -f "$notes/made" && untroubled archive || exit
-  while [[ $piece < $taken ]]; do piece=$(next_piece) || exit; done
 }

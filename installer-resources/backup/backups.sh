@@ -7,7 +7,7 @@ do_list() {
   while read -r kind from rest; do
     [ "$kind" != gap ] || [ -e "$notes/gap-$from" ] || note "$notes/gap-$from" gap "$from" "$rest" || return
   done <<<"$catalog"
-  note "$notes/list" "$(grep -Ev '^(gap|wal|archive|earlier) ' <<<"$catalog")" && untroubled list
+  note "$notes/list" "$(grep -Ev '^(gap|wal|archive|earlier|follows|abandoned) ' <<<"$catalog")" && untroubled list
 }
 
 # The gaps since the oldest backup, on one line. Each backup takes them along: the notes are lost with the hosts.
@@ -49,13 +49,11 @@ read_list() {
 # Whether the last backup is one to build on: made by this side, and not found damaged.
 is_sound() { [ -s "$notes/made" ] && [ "$(<"$notes/made")" = "$label" ] && [ "${label%_*}" != "${1%_*}" ]; }
 
-# due DRBD: whether the last appointment is still open, or a gap is. While the nodes are apart nobody knows
-# which side will be given up.
+# Whether the last appointment is still open, or a gap is.
 do_due() {
   local appointment to
   ! is_read_only || return 1
   do_list && read_list || exit
-  if is_parted; then [ "$1" = Connected ]; return; fi
   # Counted from noon: where daylight saving time begins at midnight, that day has none.
   appointment=$(date -d "$(printf '%(%F)T' "$(now)") 12:00" +%s) || exit
   appointment=$((appointment + (10#${at%:*} - 12) * 3600 + 10#${at#*:} * 60))
@@ -93,7 +91,7 @@ take_backup() {
   refuse_multiline_names
   # Expiry comes first as well, because a full repository accepts nothing.
   if read_catalog; then expire_backups || :; fi
-  (do_flush) || { is_parted && step_over && do_flush; } || exit
+  do_flush || exit
   do_list && read_list || exit
   ((began <= $(now))) || fail_with clock "the last backup is $label"
   is_sound "$1" && ((full_began > $(now) - 7 * 86400 + 43200)) || type=full

@@ -5,7 +5,9 @@
 #   earlier LABEL                           a backup from before an upgrade or its rollback, whose WAL is in another archive
 #   foreign LABEL                           a backup by another cluster that was restored from this repository
 #   corrupt LABEL                           pgBackRest found pages with a wrong checksum in it
-#   wal LABEL FIRST LAST                    the WAL segments that make it consistent
+#   wal LABEL FIRST LAST POSITION           the WAL segments that make it consistent, and where it ends in them
+#   follows LABEL TIMELINE                  its recovery continues on that timeline, which the owner has chosen
+#   abandoned LABEL                         a backup of the history that the owner has not chosen
 #   archive NAME                            the current archive, such as 17-2
 #   newest SEGMENT                          the end of the archive
 #   gap FROM TO CAUSE                       a gap that was known when the last backup was made
@@ -18,10 +20,11 @@ parse_info() {
     $1 == "max" { split(seen["id"], parts, "-"); archive[parts[2]] = seen["id"]; newest[parts[2]] = $2 }
     $1 == "system-id" && seen["id"] > current + 0 { current = seen["id"] }
     ($1 == "start" || $1 == "stop") && length($2) == 24 { wal[$1] = $2 }
+    $1 == "stop" && index($2, "/") { position = $2 }
     $1 == "type" {
       label[++count] = seen["label"]
       figures[count] = seen["start"] " " seen["stop"] " " seen["size"] " " seen["delta"]
-      segments[count] = wal["start"] " " wal["stop"]
+      segments[count] = wal["start"] " " wal["stop"] " " position
       database[count] = seen["id"]
       timelines[seen["id"]] = substr(wal["start"], 1, 8)
       corrupt[count] = seen["error"] == "true"
@@ -62,7 +65,7 @@ last_archived_segment() {
 
 # Sets catalog, or fails with the error in it. "pgbackrest info" exits with 0 whatever it finds.
 read_catalog() {
-  local info segment
+  local info segment timeline history
   info=$(timeout -k 1 100 "${backrest[@]}" --output=json info 2>&1)
   if [[ $info != *'"status":{"code":'[02]',"lock"'* ]]; then
     info=${info#*'"message":"'}
@@ -72,6 +75,15 @@ read_catalog() {
   fi
   segment=$(last_archived_segment)
   catalog=$(parse_info "${segment:0:8}" <<<"$info")
+  timeline=${segment:0:8}
+  [ -n "$timeline" ] || printf -v timeline %08X "$(newest_timeline)"
+  history=$(read_history "$timeline" 2>&1) || { catalog=$(gist "$history") && return 1; }
+  [[ $history == *"$CHOSEN_COMMENT"* ]] || return 0
+  # On new hosts, the owner's choice counts, even if the abandoned copy has made the last backup.
+  if [[ -z $segment && $(catalog_field wal '' 3 | tail -n 1) < $(chosen_timeline "$history") ]]; then
+    catalog=$(parse_info "$timeline" <<<"$info")
+  fi
+  catalog+=$'\n'$(trace_backups "$timeline" "$history")
 }
 
 # catalog_field KIND LABEL COLUMN: with an empty label, of every line of that kind.
@@ -94,7 +106,9 @@ crosses_gap() {
 usable_backups() {
   local target=9000000000000 labels first label
   [ "$2" = last ] || target=$(date -d "$2" +%s) || exit
-  labels=$(awk -v newest="$1" -v target="$target" '
+  # An abandoned backup is used only if it is named.
+  labels=$(awk -v newest="$1" -v target="$target" -v abandoned="$(catalog_field abandoned '' 2 | tr '\n' ' ')" '
+    $2 != newest && index(abandoned, $2 " ") { next }
     $1 == "backup" && $4 < target + 0 && (newest == "last" || $2 <= newest) { print $2 }' <<<"$catalog" | sort -r)
   first=${labels%%$'\n'*}
   [[ -n $first && ($1 == last || $1 == "$first") ]] || fail_with no-backup "$1"
@@ -104,7 +118,7 @@ usable_backups() {
   fi
   for label in $labels; do
     if [ "$label" != "$first" ]; then
-      [ "$(timeline_of "$label")" = "$(timeline_of "$first")" ] && ! crosses_gap "$label" "$target" || return 0
+      [ "$(final_timeline_of "$label")" = "$(final_timeline_of "$first")" ] && ! crosses_gap "$label" "$target" || return 0
     fi
     echo "$label"
   done

@@ -64,7 +64,7 @@ root_tick() {
   [ ! -e "$notes/loading" ] || timeout 3600 "$self" drop_abandoned
   # The node that switched the version might have lost power before it could do this.
   ! cmp -s "$mount/futago-upgrade/unfinished" "$data/PG_VERSION" || "$self" follow_upgrade
-  if "$self" due "$(drbdadm cstate "$resource")" && [ -z "$(find "$tried" -mmin -30 ! -newermt now 2>/dev/null)" ]; then
+  if "$self" due && [ -z "$(find "$tried" -mmin -30 ! -newermt now 2>/dev/null)" ]; then
     touch "$tried" && root_backup && rm "$tried"
   fi
 }

@@ -38,7 +38,9 @@ create_copy_directory() {
 
 # restore_files LABEL [OPTION...]: fails, with pgBackRest's error in $said, if the backup cannot be read.
 restore_files() {
-  local oid options=(--target-timeline=current)
+  local oid options timeline
+  timeline=$(catalog_field follows "$1" 3)
+  options=("--target-timeline=${timeline:-current}")
   # pgBackRest refuses the option here, and sets it itself.
   [ "${2:-}" != --type=immediate ] || options=()
   choose_databases "$1"
@@ -90,9 +92,8 @@ report_incomplete_archive() {
   local newest
   newest=$(catalog_field newest '' 2)
   # The newest segment may then be the other cluster's.
-  if [ -n "$(catalog_field foreign '' 2)" ]; then
-    newest=$(archived_segments | awk -v timeline="$(timeline_of "$label")" 'index($1, timeline) == 1 { last = $1 }
-      END { print last }') || exit
+  if [ -n "$(catalog_field foreign '' 2)$(catalog_field abandoned '' 2)" ]; then
+    newest=$(last_segment_of "$(final_timeline_of "$label")") || exit
   fi
   grep -q "restored log file \"$newest" "$into/log" || result short "$newest"
 }

@@ -5,7 +5,7 @@ set -u -o pipefail
 shopt -s nullglob
 umask 077
 export LC_ALL=C PATH={{programs}}:/usr/sbin:/usr/bin:/sbin:/bin
-self={{self}} settings={{settings}} stanza={{stanza}} resource={{resource}}
+self={{self}} settings={{settings}} stanza={{stanza}}
 mount={{mount}} port={{port}} at={{at}} keep_days={{keepDays}}
 data=$mount/data
 # What is known of the backups moves with the database; a proof stays on the node that made it.

@@ -13,6 +13,11 @@ archived_segments() {
   tr '}' '\n' <<<"$files" | sed -n 's/.*\/\([0-9A-F]\{24\}\)-[0-9a-f]\{40\}[^"]*":.*"time":\([0-9]*\).*/\1 \2/p' | sort
 }
 
+# last_segment_of TIMELINE: the timeline has eight hexadecimal digits. Prints nothing if the archive has no segment.
+last_segment_of() {
+  archived_segments | awk -v timeline="$1" 'index($1, timeline) == 1 { last = $1 } END { print last }'
+}
+
 # next_segment NAME: sets segment.
 next_segment() {
   local log=$((16#${1:8:8})) index=$((16#${1:16:8} + 1))

@@ -30,6 +30,10 @@ answer_wal_request() {
   read -r -u 5 name || exit
   get_wal "$name" "$into/fetched" >>"$into/log" 2>&1
   status=$?
+  # PostgreSQL gives the new timeline the first number without a history file, and serve-old-data can skip numbers.
+  if [[ $status == 1 && $name == *.history ]] && ((16#${name:0:8} < $(newest_timeline))); then
+    : >"$into/fetched" && status=0
+  fi
   ((status <= 1)) || echo "ERROR: fetching $name ended with status $status" >>"$into/log"
   echo "$status" >&6
   last_request=$SECONDS

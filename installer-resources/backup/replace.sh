@@ -122,7 +122,7 @@ do_offer() {
     cp "$notes/next/repository" "$notes/read-only" && cp "$notes/next/origin" "$notes/archived" && sync -f "$notes" || exit
   fi
   [ ! -e "$notes/next/accepted" ] || : >"$notes/corruption-accepted" || exit
-  { is_read_only || gap restored; } && rm -f "$notes/made" "$notes/taken" && remove_copy "$notes/offered" &&
+  { is_read_only || gap restored; } && rm -f "$notes/made" && remove_copy "$notes/offered" &&
     mv -T "$notes/next/data" "$notes/offered" && remove_copy "$notes/next"
 }
 

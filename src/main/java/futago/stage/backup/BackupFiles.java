@@ -44,6 +44,8 @@ record BackupFiles(ClusterSpec spec) {
   /// during an update.
   private static final List<String> PART_FILES =
       Stream.of(
+              "history",
+              "replay",
               "collation",
               "result",
               "space",
@@ -134,8 +136,6 @@ record BackupFiles(ClusterSpec spec) {
             repository(),
             "data",
             spec.drbd().mount() + "/data",
-            "resource",
-            spec.drbd().resource(),
             "at",
             backup().at(),
             "keepDays",

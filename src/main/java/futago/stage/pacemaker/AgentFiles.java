@@ -16,6 +16,8 @@ public final class AgentFiles {
   private static final List<String> PARTS =
       List.of(
           "pgsql.xml",
+          "forced.sh",
+          "timeline.sh",
           "private-server.sh",
           "scratch.sh",
           "processes.sh",

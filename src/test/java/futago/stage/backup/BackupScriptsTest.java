@@ -94,7 +94,7 @@ class BackupScriptsTest {
             run(
                 """
                 export TZ=America/Santiago; now() { echo %d; }; echo 1F >"$notes/made"
-                do_due Connected && echo due\
+                do_due && echo due\
                 """
                     .formatted(afternoon)))
         .isEqualTo("due");
