@@ -3,6 +3,8 @@ package futago.report;
 import static futago.report.RunbookCommands.line;
 
 import futago.operation.action.SingleNodeCommands;
+import futago.operation.action.TimelineCommands;
+import futago.operation.action.TimelineCommands.Replay;
 import futago.platform.ClusterShell;
 import futago.platform.ManualCommands;
 import futago.platform.ResourceNames;
@@ -129,14 +131,22 @@ final class RunbookSection {
             texts.of("report.book.alone.check", act, sby)));
     var lines = new ArrayList<Command>();
     lines.add(on(act, manual.start(), "report.book.alone.start"));
-    lines.add(on(act, runbook.newest(), "report.book.alone.newest"));
+    boolean hasRecord = source.spec().witness().isPresent();
+    lines.add(
+        hasRecord
+            ? on(act, "futago-record show", "timeline.book.record")
+            : on(act, runbook.newest(), "report.book.alone.newest"));
+    timeline()
+        .ifPresent(it -> lines.add(on(act, line(it.choose(Replay.TRY)), "timeline.book.choose")));
     singleNode
         .cancelWaitForAll()
         .ifPresent(run -> lines.add(on(act, line(run), "report.book.alone.quorum")));
     lines.add(on(act, runbook.drbdStatus(), "report.book.alone.disk"));
     lines.add(on(act, runbook.forceUpToDate(), "report.book.alone.old"));
-    lines.add(on(act, line(singleNode.raiseAdminEpoch()), "report.book.alone.prevail"));
-    lines.add(on(act, line(singleNode.allowPromotionOnlyOn(act)), "report.book.alone.serve"));
+    if (!hasRecord) {
+      lines.add(on(act, line(singleNode.raiseAdminEpoch()), "report.book.alone.prevail"));
+      lines.add(on(act, line(singleNode.allowPromotionOnlyOn(act)), "report.book.alone.serve"));
+    }
     lines.add(on(act, runbook.cleanUp(ResourceNames.DRBD_CLONE), "report.book.alone.cleanup"));
     lines.add(on(act, runbook.status(), "report.book.alone.look"));
     blocks.add(new Commands(lines));
@@ -146,20 +156,34 @@ final class RunbookSection {
     String resource = source.spec().drbd().resource();
     title("report.book.split");
     blocks.add(new Paragraph(texts.of("report.book.split.text", act, sby)));
-    commands(
-        both(runbook.drbdStatus(), "report.book.split.look"),
-        either(line(singleNode.allowPromotionOnBoth()), "report.book.split.move"),
-        on(
-            texts.of("report.book.victim"),
-            "drbdadm disconnect " + resource,
-            "report.book.split.disconnect"),
-        on(texts.of("report.book.victim"), runbook.discardData(), "report.book.split.discard"),
-        on(
-            texts.of("report.book.survivor"),
-            "drbdadm connect " + resource,
-            "report.book.split.connect"),
-        both(runbook.drbdStatus(), "report.book.split.wait"),
-        either(runbook.cleanUp(ResourceNames.GROUP), "report.book.split.cleanup"));
+    String victim = texts.of("report.book.victim");
+    String survivor = texts.of("report.book.survivor");
+    var lines = new ArrayList<Command>();
+    lines.add(both(runbook.drbdStatus(), "report.book.split.look"));
+    if (source.spec().witness().isPresent()) {
+      timeline()
+          .ifPresent(
+              it -> lines.add(on(survivor, line(it.choose(Replay.KEEP)), "timeline.book.keep")));
+      lines.add(on(survivor, runbook.forceUpToDate(), "timeline.book.revive"));
+    } else {
+      lines.add(either(line(singleNode.allowPromotionOnBoth()), "report.book.split.move"));
+    }
+    lines.add(on(victim, "drbdadm disconnect " + resource, "report.book.split.disconnect"));
+    lines.add(on(victim, runbook.discardData(), "report.book.split.discard"));
+    lines.add(on(survivor, "drbdadm connect " + resource, "report.book.split.connect"));
+    lines.add(both(runbook.drbdStatus(), "report.book.split.wait"));
+    lines.add(either(runbook.cleanUp(ResourceNames.GROUP), "report.book.split.cleanup"));
+    timeline()
+        .ifPresent(
+            it ->
+                lines.add(
+                    on(texts.of("report.book.active"), line(it.restart()), "timeline.book.restart")));
+    blocks.add(new Commands(lines));
+  }
+
+  private Optional<TimelineCommands> timeline() {
+    return Optional.of(new TimelineCommands(source.spec()))
+        .filter(_ -> source.platform().name().hasCorosync());
   }
 
   private void stopAll() {

@@ -183,7 +183,8 @@ class BackupLabTest {
                 .contains("cs:StandAlone"));
     cluster.succeeds("repair", "--discard", other, "--wait", "5m");
     inspector.awaitHealthy(LONG);
-    assertThat(assertBackupsRecover()).contains("the other side of a split brain");
+    assertThat(cluster.on(active, "cat /run/futago-pgsql/timeline")).contains(" kept");
+    assertBackupsRecover();
   }
 
   @Test

@@ -70,6 +70,12 @@ record SideChoice(
       ClusterContext cluster = runner.cluster();
       ClusterStatus status = settledStatus(runner, named);
       List<String> eligible = eligibleNodes(cluster, status);
+      // Only the node knows that its replay of the WAL archive keeps failing.
+      if (eligible.isEmpty()
+          && named.isPresent()
+          && isEligible.test(actionOn(named.get()).propose(cluster))) {
+        eligible = List.of(named.get());
+      }
       if (eligible.isEmpty() || isSettling(cluster, status, named)) {
         ActionOperation declined = likeliestAction(cluster.spec(), status, named);
         return runner.run(

@@ -57,6 +57,10 @@ public record ActionCommands(ClusterSpec spec, Platform platform) {
     return new SingleNodeCommands(spec, platform);
   }
 
+  TimelineCommands timeline() {
+    return new TimelineCommands(spec);
+  }
+
   /// The directory of PostgreSQL's programs.
   public String programs() {
     return platform.postgresqlPrograms(spec.postgresql().version());

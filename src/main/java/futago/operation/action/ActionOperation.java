@@ -1,16 +1,25 @@
 package futago.operation.action;
 
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.Finding;
+import futago.cluster.model.NodeReport;
 import futago.engine.Guard;
 import futago.operation.AddressCheck;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
 import futago.operation.Proposal;
+import futago.remote.RemoteException;
 import java.util.List;
 
 /// A cluster action as an operation: one step for each node's commands, and a final step that
 /// checks the outcome.
-public record ActionOperation(ActionRequest request) implements Operation {
+///
+/// @param outlook what `serve-old-data` has learned about the WAL archive
+public record ActionOperation(ActionRequest request, ReplayOutlook outlook) implements Operation {
+  public ActionOperation(ActionRequest request) {
+    this(request, ReplayOutlook.NOT_ASKED);
+  }
+
   @Override
   public String name() {
     return switch (request) {
@@ -30,7 +39,12 @@ public record ActionOperation(ActionRequest request) implements Operation {
   @Override
   public Proposal propose(ClusterContext cluster) throws InterruptedException {
     ClusterStatus status = cluster.status();
-    Proposal planned = propose(cluster, status);
+    Proposal planned;
+    try {
+      planned = new ActionOperation(request, readOutlook(cluster, status)).propose(cluster, status);
+    } catch (RemoteException e) {
+      return new Proposal.Refused(new Finding(e.userMessage(), e.remedy()), false);
+    }
     Proposal proposal =
         mightStartDatabase() ? new AddressCheck(cluster, status).refusing(planned) : planned;
     List<Guard> guards =
@@ -49,6 +63,16 @@ public record ActionOperation(ActionRequest request) implements Operation {
     return proposal;
   }
 
+  private ReplayOutlook readOutlook(ClusterContext cluster, ClusterStatus status)
+      throws RemoteException, InterruptedException {
+    return request instanceof ActionRequest.ServeOldData serve
+            && status.isManagedWithCorosync()
+            && status.groupOn().isEmpty()
+            && status.report(serve.node()).filter(NodeReport::answered).isPresent()
+        ? ReplayOutlook.read(cluster, serve.node())
+        : outlook;
+  }
+
   /// Makes the proposal for a status that has been read already. Contacts no node; whether the
   /// target of a switchover is ready is checked when the plan runs.
   public Proposal propose(ClusterContext cluster, ClusterStatus status) {
@@ -56,7 +80,7 @@ public record ActionOperation(ActionRequest request) implements Operation {
     ActionCommands commands = ActionCommands.of(cluster.spec(), status);
     var steps = new ActionSteps(cluster, this, status);
     var pacemaker = new PacemakerPlanner(cluster, status, preconditions, commands, steps);
-    var drbd = new DrbdPlanner(status, preconditions, commands, steps);
+    var drbd = new DrbdPlanner(cluster, status, preconditions, commands, steps);
     return switch (request) {
       case ActionRequest.Switchover switchover -> pacemaker.switchover(switchover.to());
       case ActionRequest.Standby standby -> pacemaker.standby(standby.node());
@@ -69,7 +93,8 @@ public record ActionOperation(ActionRequest request) implements Operation {
       case ActionRequest.MakeRoom _ ->
           new FreeSpacePlanner(status, preconditions, commands, steps).makeRoom();
       case ActionRequest.ServeOldData serve ->
-          new ServeOldDataPlanner(status, preconditions, commands, steps).serve(serve.node());
+          new ServeOldDataPlanner(cluster, status, preconditions, commands, steps)
+.serve(serve.node(), outlook);
     };
   }
 

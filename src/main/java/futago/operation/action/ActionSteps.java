@@ -68,13 +68,17 @@ final class ActionSteps {
   ///
   /// @param groupWillBeOn the node that will be active afterward; empty if it cannot be predicted
   Proposal.Ready propose(Message announcement, Optional<String> groupWillBeOn) {
+    return propose(List.of(announcement), groupWillBeOn);
+  }
+
+  Proposal.Ready propose(List<Message> announcement, Optional<String> groupWillBeOn) {
     List<NodeSpec> nodes =
         steps.stream().flatMap(step -> step.namedNode().stream()).distinct().toList();
     var outcome = new OutcomeGuard(cluster, new ActionVerdict(action.request(), groupWillBeOn));
     steps.add(StepBuilder.of(STAGE + ".check").on(nodes.getFirst()).always().guardedBy(outcome));
     NodeSpec active = status.groupOn().map(cluster::node).orElse(cluster.spec().act());
     var plan = new Plan(cluster.spec(), active, List.of(new Stage(STAGE, steps)), nodes);
-    return Proposal.ready(plan, List.of(announcement))
+    return Proposal.ready(plan, announcement)
         .harmlessIf(!action.isDisruptive())
         .assuming(groupWillBeOn)
         .concluding(outcome::summary);

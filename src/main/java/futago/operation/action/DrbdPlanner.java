@@ -12,7 +12,9 @@ import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerService;
 import futago.cluster.model.PacemakerView;
 import futago.command.Action;
+import futago.operation.ClusterContext;
 import futago.operation.Proposal;
+import futago.operation.action.TimelineCommands.Replay;
 import futago.operation.action.ActionRequest.Repair;
 import futago.platform.program.RollbackProgram;
 import futago.spec.NodeSpec;
@@ -24,7 +26,7 @@ import java.util.Optional;
 /// Plans the DRBD requests: reconnect and split-brain repair. Both also work while Pacemaker is
 /// stopped.
 record DrbdPlanner(
-    ClusterStatus status, Preconditions preconditions, ActionCommands commands, ActionSteps steps) {
+    ClusterContext cluster, ClusterStatus status, Preconditions preconditions, ActionCommands commands, ActionSteps steps) {
   /// The exit status of `drbdadm` if the kernel rejects a request, such as "unknown connection".
   private static final int REJECTED_BY_KERNEL = 10;
 
@@ -81,8 +83,8 @@ record DrbdPlanner(
     if (request.save() && !status.isManagedWithCorosync()) {
       return Proposal.refused("cluster.refused.save", victim);
     }
-    // In a rollback conflict, the older copy is Outdated until the owner chooses it.
-    boolean revives = status.hasRollbackConflict() && kept.disk() == DrbdDisk.OUTDATED;
+    // After a rollback, or by the witness's record, the older copy is Outdated until it is chosen.
+    boolean revives = (status.hasRollbackConflict() || hasWitness()) && kept.disk() == DrbdDisk.OUTDATED;
     if (!kept.disk().canBeSyncSource() && !revives) {
       return Proposal.refused("cluster.refused.survivor", survivor, kept.disk().toString());
     }
@@ -98,8 +100,9 @@ record DrbdPlanner(
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    if (revives) {
-      steps.add("keep", survivor, List.of(RollbackProgram.keepCopy()));
+    boolean restarts = !moves && isRunningUnderAgent(survivor);
+    if (status.isManagedWithCorosync()) {
+      steps.add("keep", survivor, keep(kept, restarts));
     }
     // Lift a DRBD fencing constraint that favors the victim. Before a move, only remove it,
     // because reversing it would itself cause a move. Once the survivor is promoted, DRBD's
@@ -113,15 +116,54 @@ record DrbdPlanner(
           .readBy(new MoveOutput(survivor));
     }
     addDiscard(request, lost, survivor);
-    steps.add("resync", survivor, accept(kept));
+    List<Action> resync = accept(kept);
+    resync.addAll(commands.timeline().startBackup());
+    steps.add("resync", survivor, resync);
     Message expectation =
         Message.of(
             moves ? "cluster.expect.repair-moves" : "cluster.expect.repair", victim, survivor);
-    return steps.propose(
+    var announcement = new ArrayList<Message>();
+    announcement.add(
         request.save()
             ? Message.of("cluster.expect.save", victim, SaveProgram.DIRECTORY, expectation)
-            : expectation,
-        moves ? Optional.of(survivor) : status.groupOn());
+            : expectation);
+    if (restarts) {
+      announcement.add(Message.of("timeline.expect.restart", survivor));
+    }
+    Proposal.Ready ready =
+        steps.propose(announcement, moves ? Optional.of(survivor) : status.groupOn());
+    return status.isManagedWithCorosync()
+        ? TimelineOutcome.reportedAfter(ready, cluster, survivor)
+        : ready;
+  }
+
+  /// Makes the survivor's copy the chosen one. This precedes the discard, because a repair that is
+  /// interrupted after that is not repeated.
+  private List<Action> keep(DrbdDevice survivor, boolean restarts) {
+    // Without this choice, the record's service would mark an older disk as outdated again.
+    var here = new ArrayList<Action>(List.of(commands.timeline().choose(Replay.KEEP)));
+    if (status.hasRollbackConflict()) {
+      if (survivor.disk() == DrbdDisk.OUTDATED) {
+        here.add(RollbackProgram.keepCopy());
+      }
+    } else if (hasWitness() && survivor.role() != DrbdRole.PRIMARY) {
+      here.add(commands.ifNotNewest(List.copyOf(commands.singleNode().forceUpToDate())));
+    }
+    if (restarts) {
+      here.add(commands.timeline().restartIfSupported());
+    }
+    return here;
+  }
+
+  private boolean hasWitness() {
+    return status.isManagedWithCorosync() && commands.spec().witness().isPresent();
+  }
+
+  /// In maintenance mode, Pacemaker would not start the database again.
+  private boolean isRunningUnderAgent(String node) {
+    return status.isManagedWithCorosync()
+        && status.groupOn().equals(Optional.of(node))
+        && status.pacemaker().filter(view -> !view.maintenanceMode()).isPresent();
   }
 
   /// Whether Pacemaker has yet to demote one of two Primary nodes. After a partition, the nodes

@@ -16,8 +16,8 @@ import java.util.Optional;
 /// @param spec the cluster
 /// @param platform the platform of its nodes
 public record SingleNodeCommands(ClusterSpec spec, Platform platform) {
-  /// Cancels `wait_for_all`, which is enough if the witness votes. If the witness is also offline,
-  /// removes the quorum device from the running Corosync until it rereads its configuration file.
+  /// If the witness gives no vote, removes the quorum device from the running Corosync until it
+  /// rereads its configuration file. Before that, it cancels the `wait_for_all` of 1.0.0.
   private static final String WITHOUT_WITNESS =
       """
       corosync-cmapctl -s quorum.cancel_wait_for_all u8 1
@@ -50,14 +50,10 @@ public record SingleNodeCommands(ClusterSpec spec, Platform platform) {
   /// Raises the CIB's `admin_epoch`, so that this node's configuration prevails when the peer
   /// returns. Otherwise the copy with more changes would, and a fencing constraint in the peer's
   /// copy would move the database to the data that the user chose to discard.
-  ///
-  /// The value is at least the current time in minutes. If each node was forced to serve in turn,
-  /// the later decision therefore prevails.
   public Run raiseAdminEpoch() {
     return Run.script(
         """
         epoch=$(cibadmin --query | sed -n '1s/.* admin_epoch="\\([0-9]*\\)".*/\\1/p') && [ -n "$epoch" ] && \
-        minutes=$(($(date +%s) / 60)) && { [ "$epoch" -ge "$minutes" ] || epoch=$minutes; } && \
         cibadmin --modify --xml-text "<cib admin_epoch=\\"$((epoch + 1))\\"/>"\
         """);
   }

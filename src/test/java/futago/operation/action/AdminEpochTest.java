@@ -6,8 +6,6 @@ import futago.cluster.reading.Example;
 import futago.command.Run;
 import futago.stage.StageFixture;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,28 +17,12 @@ class AdminEpochTest {
   @TempDir private Path bin;
 
   @Test
-  void theNodeThatWasForcedToServeLastPrevails() throws Exception {
-    int first = raise(raise(0, Example.NOW), Example.NOW.plusSeconds(120));
-    int second = raise(0, Example.NOW.plus(Duration.ofMinutes(5)));
-
-    assertThat(second).isGreaterThan(first);
+  void theValueIsACounter() throws Exception {
+    assertThat(raise(0)).isEqualTo(1);
+    assertThat(raise(29_000_000)).isEqualTo(29_000_001);
   }
 
-  @Test
-  void aClockThatWasResetStillRaisesTheValue() throws Exception {
-    int before = raise(0, Example.NOW);
-
-    assertThat(raise(before, Instant.EPOCH)).isGreaterThan(before);
-  }
-
-  /// Pacemaker reads the value as a 32-bit integer.
-  @Test
-  void theValueDoesNotOverflowIn2038() throws Exception {
-    assertThat(raise(0, Instant.parse("2100-01-01T00:00:00Z"))).isPositive();
-  }
-
-  private int raise(int epoch, Instant now) throws Exception {
-    StageFixture.program(bin, "date", "echo " + now.getEpochSecond());
+  private int raise(int epoch) throws Exception {
     StageFixture.program(
         bin,
         "cibadmin",

@@ -60,6 +60,10 @@ final class ResourceAgents {
     return agent(
         Map.of(
             "start", ResourceAgents::startDatabase,
+            "new-timeline", call -> {
+Timelines.followChoice(call.machine());
+return OK;
+},
             "stop",
                 call -> {
                   call.machine().part(Database.class).stop();
@@ -199,12 +203,13 @@ final class ResourceAgents {
         : because(call, ERROR, "Couldn't unmount " + directory);
   }
 
-  private static int startDatabase(Call call) throws InterruptedException {
+  private static int startDatabase(Call call) throws IOException, InterruptedException {
     String programs = parameter(call, "bindir");
     String pgctl = programs.isEmpty() ? parameter(call, "pgctl") : programs + "/pg_ctl";
     if (call.machine().command(pgctl).isEmpty() && call.machine().files().find(pgctl).isEmpty()) {
       return missing(call, pgctl);
     }
+    Timelines.followChoice(call.machine());
     String trouble =
         call.machine()
             .part(Database.class)
