@@ -81,6 +81,14 @@ recorded_limits() {
     "max_locks_per_transaction=$(control_value 'max_locks_per_xact setting')"
 }
 
+# In an archive recovery, only "always" keeps the segments that are waiting to be archived. It would also keep every
+# replayed one, but an archive that continues the local WAL has already received those.
+recovery_archive_mode() {
+  local configured
+  configured=$(as_postgres 60 "$PROGRAMS/postgres" -D "$DATA" -C archive_mode)
+  if [ "$configured" = off ]; then echo off; elif [[ $plan == *continues ]]; then echo on; else echo always; fi
+}
+
 # Nothing is archived meanwhile, because the new timeline's history file is not complete. Argument: the limits.
 recover_once() {
   local options restore=false
@@ -88,7 +96,8 @@ recover_once() {
   # shellcheck disable=SC2086 # Each limit is a word.
   options=$(private_server_options "$(<"$DATA/PG_VERSION")" "$REINDEX_DIRECTORY" "$PRIVATE_PORT" $1 ssl=off \
     hot_standby=off log_timezone=UTC log_min_messages=warning archive_command= recovery_end_command= \
-    archive_cleanup_command= recovery_target{,_lsn,_name,_time,_xid}= "recovery_target_timeline=${plan%% *}")
+    "archive_mode=$(recovery_archive_mode)" archive_cleanup_command= \
+    recovery_target{,_lsn,_name,_time,_xid}= "recovery_target_timeline=${plan%% *}")
   as_postgres 60 install -d -m 700 "$REINDEX_DIRECTORY" && as_postgres 60 touch "$DATA/recovery.signal" &&
     server_options="$options -c 'restore_command=$restore'" launch "$TIMELINE_LOG" "${WITHOUT_PAM[@]}" || return
   # pg_ctl returns as soon as the recovery has begun.

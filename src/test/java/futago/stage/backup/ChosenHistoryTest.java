@@ -247,7 +247,7 @@ class ChosenHistoryTest {
     return database.must(
         """
         futago-backup copy last %s >/dev/null
-        psql -XAtq -h $PWD/var/lib/futago-backup/copy -c "SELECT string_agg(i::text, ',' ORDER BY i) FROM t"
+        $as psql -XAtq -h $PWD/var/lib/futago-backup/copy -c "SELECT string_agg(i::text, ',' ORDER BY i) FROM t"
         """
             .formatted(moment));
   }
