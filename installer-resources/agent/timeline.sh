@@ -14,6 +14,7 @@ readonly PLAN_PATTERN='^([0-9]+) ([0-9]+) [0-9A-F-]+ [0-9A-F-]+ [a-z]+$'
 # For Futago: "failed REASON", or "started TIMELINE ARCHIVE_OUTCOME [TIME_OF_LAST_TRANSACTION]".
 readonly TIMELINE_OUTCOME=$RUN_DIRECTORY/timeline
 readonly BACKUP_PROGRAM=/usr/local/sbin/futago-backup
+readonly LAST_TRANSACTION='.*last completed transaction was at log time \(.*\) \([0-9:]*\).*+00$'
 readonly KEPT_SUFFIX=.futago-kept
 
 # Argument: a label in the output of pg_controldata.
@@ -122,10 +123,10 @@ complete_timeline() {
   timeline=$(current_timeline) || return
   # shellcheck disable=SC2086 # Each field is a word.
   [ ! -x "$BACKUP_PROGRAM" ] || archive=$("$BACKUP_PROGRAM" end_replay $plan 2> >(log_timeline)) || return
-  time=$(as_postgres 60 sed -n 's/.*last completed transaction was at log time //p' "$TIMELINE_LOG" | tail -n 1)
+  time=$(as_postgres 60 sed -n "s/$LAST_TRANSACTION/\1T\2Z/p" "$TIMELINE_LOG" | tail -n 1)
   put_back_unlogged_tables "$archive" && as_postgres 60 rm -f "$DATA/recovery.signal" && sync -f "$DATA" &&
     rm "$TIMELINE_INTENT" && sync "$DATA" || return
-  echo "started $timeline $archive ${time:+$(date -u -d "$time" +%FT%TZ)}" >"$TIMELINE_OUTCOME"
+  echo "started $timeline $archive $time" >"$TIMELINE_OUTCOME"
 }
 
 # Ends the agent if that fails.

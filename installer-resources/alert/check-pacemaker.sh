@@ -222,7 +222,7 @@ check_cluster() {
     return
   fi
   if $has_quorum || serves_without_quorum; then write_membership member; else write_membership outsider; fi
-  read_drbd_state
+  observe_drbd
   write_file node.found "$(node_findings)"
   collect_news
   findings=$(cluster_findings)

@@ -2,24 +2,20 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # What each node knows best itself: its DRBD disk and its Corosync links.
 
-readonly DRBDADM_FAILED=20
-
-# Sets connection and disks. Both stay empty if DRBD does not answer in time, which does not mean that it is down.
-read_drbd_state() {
-  disks=
-  connection=$(timeout "$QUERY_SECONDS" drbdadm cstate "$DRBD_RESOURCE" 2>/dev/null)
-  case $? in
-    0) disks=$(timeout "$QUERY_SECONDS" drbdadm dstate "$DRBD_RESOURCE" 2>/dev/null) || connection= ;;
-    "$TIMED_OUT") connection= ;;
-    # drbdadm has a timeout of its own, and uses the same status if the kernel module is missing.
-    "$DRBDADM_FAILED") if [ -e /proc/drbd ]; then connection=; else connection=Unconfigured; fi ;;
-    *) connection=Unconfigured ;;
-  esac
-  [[ ! $connection/$disks =~ ^(Connected|Verify.)/UpToDate/UpToDate$ ]] || replicating=true
+# Sets DRBD's state. The connection is empty if DRBD does not answer, which does not mean that it is down.
+observe_drbd() {
+  if query_drbd timeout "$QUERY_SECONDS"; then
+    [ "$role" != Unknown ] || connection=Unconfigured
+  elif (($? == TIMED_OUT)) || [ -e /proc/drbd ]; then
+    connection=
+  else
+    connection=Unconfigured
+  fi
+  ! is_mirroring || replicating=true
 }
 
 check_drbd_disk() {
-  local problem=replication:$NODE disk=${disks%/*}
+  local problem=replication:$NODE
   case $connection/$disk in
     Unconfigured/*)
       # Pacemaker stops DRBD on a node in standby mode.
@@ -28,19 +24,19 @@ check_drbd_disk() {
     */Diskless | */Failed) report "$problem" "$TODAY" "storage.disk-failed" "$NODE" "$disk" "$DRBD_RESOURCE" ;;
     StandAlone/*) report "$problem" "$TODAY" "cluster.finding.drbd-stand-alone" "$NODE" "$DRBD_RESOURCE" ;;
     */UpToDate) report_ok "$problem" ;;
-    SyncTarget/* | Connected/Inconsistent) report "$problem" "$TODAY" "cluster.finding.drbd-syncing" "$NODE" ;;
-    Connected/* | PausedSync?/*) report "$problem" "$TODAY" "cluster.finding.drbd-disk" "$NODE" "$disk" ;;
+    Connected/Inconsistent) report "$problem" "$TODAY" "cluster.finding.drbd-syncing" "$NODE" ;;
+    Connected/*) report "$problem" "$TODAY" "cluster.finding.drbd-disk" "$NODE" "$disk" ;;
   esac
 }
 
 check_drbd_connection() {
   case $connection in
-    Connected | Sync* | PausedSync? | Verify?) report_ok replication:{link,rollback-conflict} ;;
+    Connected) report_ok replication:{link,rollback-conflict} ;;
     Unconfigured | StandAlone) ;;
     *)
       # A missing node has its own finding.
       ! both_nodes_run_resources ||
-        report replication:link "$TODAY" "cluster.finding.drbd-not-connected" "$NODE" "$connection"
+        report replication:link "$TODAY" "cluster.finding.drbd-not-connected" "$NODE" "$shown_connection"
       ;;
   esac
 }

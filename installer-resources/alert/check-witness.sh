@@ -31,8 +31,7 @@ serves_without_quorum() {
 
 # The peer's disk stays unknown while DRBD's handler asks the record whether this node may write alone.
 writes_await_record() {
-  has_record_service && is_active "$own_check" &&
-    [[ $(timeout 5 drbdadm dstate "$DRBD_RESOURCE" 2>/dev/null) == */DUnknown ]]
+  has_record_service && is_active "$own_check" && (query_drbd timeout 5 && [ "$peer_disk" = DUnknown ])
 }
 
 report_silent_record() {

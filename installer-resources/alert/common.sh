@@ -11,7 +11,7 @@ readonly SAVED_STATE=$STATE_DIRECTORY/kept
 # The library is part of this file, so that a test alert can be sent before anything is installed.
 # shellcheck disable=SC2034
 readonly FIRST_NODE=${NODES[0]} SECOND_NODE=${NODES[1]} RESOURCE=$DRBD_RESOURCE DEVICE={{device}} MINOR={{minor}}
-NODE='' PEER='' uptime=0
+NODE='' PEER='' uptime=0 role='' shown_connection='' disk='' peer_disk=''
 {{library}}
 
 if [ "$NODE" = "$FIRST_NODE" ]; then NODE_ADDRESS=${NODE_ADDRESSES[0]}; else NODE_ADDRESS=${NODE_ADDRESSES[1]}; fi

@@ -23,6 +23,16 @@ drbdadm() { [ -s "$here/$1" ] && printf '%s\n' "$(<"$here/$1")"; }
 systemctl() { echo active; }
 hostname() { echo "$NODE"; }
 
+# The files "cstate" and "dstate" hold the state in the words of drbdadm. They are empty while DRBD is down.
+query_drbd() {
+  local answer
+  forget_drbd_state
+  answer=$(timeout 1 drbdadm cstate) || return $(($? == 1 ? 0 : $?))
+  role=Secondary shown_connection=$answer connection=${answer/WFConnection/Connecting}
+  [[ ! $answer =~ Sync|Verify ]] || connection=Connected
+  IFS=/ read -r disk peer_disk <"$here/dstate" || :
+}
+
 crm_simulate() {
   local standby=alice
   [ "${!#}" != alice ] || standby=bob

@@ -177,7 +177,10 @@ final class RunbookSection {
         .ifPresent(
             it ->
                 lines.add(
-                    on(texts.of("report.book.active"), line(it.restart()), "timeline.book.restart")));
+                    on(
+                        texts.of("report.book.active"),
+                        line(it.restart()),
+                        "timeline.book.restart")));
     blocks.add(new Commands(lines));
   }
 

@@ -40,8 +40,8 @@ class OneLibraryTest {
       common/fence-peer.sh       | DRBD clock                        | POSIX sh, and only for clusters without a witness
       common/take-node-name.sh   | name                              | POSIX sh, a part of DRBD's handlers
       common/reconnect.sh        | DRBD name                         | POSIX sh, and the running service executes this file again every 10 s
-      agent/processes.sh         | clock pause read_uptime           | The agent keeps the uptime in another variable
-      alert/check-replication.sh | DRBD read_drbd_state              | Also reads the owner's other DRBD resources
+      agent/processes.sh         | clock pause read_uptime has_passed | The agent keeps the uptime in another variable
+      alert/check-replication.sh | DRBD                              | Reads the owner's other DRBD resources
       backup/futago-backup.sh    | mounts                            | Also runs on hosts that have no DRBD device
       backup/cluster.sh          | DRBD                              | Only passes the connection state on
       import/job.sh              | pause                             | Waits on the job's own FIFO

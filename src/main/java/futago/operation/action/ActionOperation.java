@@ -94,7 +94,7 @@ public record ActionOperation(ActionRequest request, ReplayOutlook outlook) impl
           new FreeSpacePlanner(status, preconditions, commands, steps).makeRoom();
       case ActionRequest.ServeOldData serve ->
           new ServeOldDataPlanner(cluster, status, preconditions, commands, steps)
-.serve(serve.node(), outlook);
+              .serve(serve.node(), outlook);
     };
   }
 

@@ -14,8 +14,8 @@ import futago.cluster.model.PacemakerView;
 import futago.command.Action;
 import futago.operation.ClusterContext;
 import futago.operation.Proposal;
-import futago.operation.action.TimelineCommands.Replay;
 import futago.operation.action.ActionRequest.Repair;
+import futago.operation.action.TimelineCommands.Replay;
 import futago.platform.program.RollbackProgram;
 import futago.spec.NodeSpec;
 import futago.text.Message;
@@ -26,7 +26,11 @@ import java.util.Optional;
 /// Plans the DRBD requests: reconnect and split-brain repair. Both also work while Pacemaker is
 /// stopped.
 record DrbdPlanner(
-    ClusterContext cluster, ClusterStatus status, Preconditions preconditions, ActionCommands commands, ActionSteps steps) {
+    ClusterContext cluster,
+    ClusterStatus status,
+    Preconditions preconditions,
+    ActionCommands commands,
+    ActionSteps steps) {
   /// The exit status of `drbdadm` if the kernel rejects a request, such as "unknown connection".
   private static final int REJECTED_BY_KERNEL = 10;
 
@@ -84,7 +88,8 @@ record DrbdPlanner(
       return Proposal.refused("cluster.refused.save", victim);
     }
     // After a rollback, or by the witness's record, the older copy is Outdated until it is chosen.
-    boolean revives = (status.hasRollbackConflict() || hasWitness()) && kept.disk() == DrbdDisk.OUTDATED;
+    boolean revives =
+        (status.hasRollbackConflict() || hasWitness()) && kept.disk() == DrbdDisk.OUTDATED;
     if (!kept.disk().canBeSyncSource() && !revives) {
       return Proposal.refused("cluster.refused.survivor", survivor, kept.disk().toString());
     }

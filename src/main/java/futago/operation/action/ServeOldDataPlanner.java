@@ -3,29 +3,33 @@ package futago.operation.action;
 import futago.cluster.health.StaleDataFindings;
 import futago.cluster.health.SurvivorNotServing;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.PacemakerView;
 import futago.command.Action;
-import futago.operation.Proposal;
-import futago.platform.ManualCommands;
-import futago.platform.ResourceNames;
-import futago.text.Message;
-import futago.cluster.model.DrbdDisk;
 import futago.command.OnlyIf;
 import futago.command.Run;
 import futago.command.WaitFor;
 import futago.operation.ClusterContext;
+import futago.operation.Proposal;
 import futago.operation.action.TimelineCommands.Replay;
+import futago.platform.ManualCommands;
+import futago.platform.ResourceNames;
+import futago.text.Message;
 import java.time.Duration;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Plans `serve-old-data`, which forces a node to serve its data although the peer might have newer
-/// data. This is allowed only if the peer is unreachable or has no usable copy, or if both
-/// copies are older than the record on the witness.
+/// data. This is allowed only if the peer is unreachable or has no usable copy, or if both copies
+/// are older than the record on the witness.
 record ServeOldDataPlanner(
-    ClusterContext cluster, ClusterStatus status, Preconditions preconditions, ActionCommands commands, ActionSteps steps) {
+    ClusterContext cluster,
+    ClusterStatus status,
+    Preconditions preconditions,
+    ActionCommands commands,
+    ActionSteps steps) {
   Proposal serve(String node, ReplayOutlook outlook) {
     Optional<Proposal.Refused> unknown = preconditions.checkKnown(node);
     if (unknown.isPresent()) {

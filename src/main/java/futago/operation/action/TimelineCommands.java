@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Locale;
 
 /// The commands that make the owner's chosen copy continue on a new timeline. PostgreSQL's resource
-/// agent does the work (`installer-resources/agent/timeline.sh`), so only Corosync clusters have it.
+/// agent does the work (`installer-resources/agent/timeline.sh`), so only Corosync clusters have
+/// it.
 public record TimelineCommands(ClusterSpec spec) {
   /// The agent's report on the last choice.
   static final String OUTCOME = ResourceAgent.RUN_DIRECTORY + "/timeline";

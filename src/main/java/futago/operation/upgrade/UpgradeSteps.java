@@ -30,8 +30,8 @@ record UpgradeSteps(UpgradeSite site, PlanInput input) {
   private static final Duration JOB_TIMEOUT = Duration.ofDays(7);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-  /// The steps whose files name the major version, or take part in an upgrade.
-  /// The record is among them, because the handler that it replaces needs the previous guard.
+  /// The steps whose files name the major version, or take part in an upgrade. The record is among
+  /// them, because the handler that it replaces needs the previous guard.
   private static final Set<String> NODE_PROGRAMS =
       Set.of(
           "install.record-client",

@@ -123,7 +123,11 @@ final class FutagoRecord {
   }
 
   private boolean lacksQuorum() throws InterruptedException {
-    return machine.launcher().run("", "corosync-quorumtool", "-s").output().matches("(?s).*Quorate: *No.*");
+    return machine
+        .launcher()
+        .run("", "corosync-quorumtool", "-s")
+        .output()
+        .matches("(?s).*Quorate: *No.*");
   }
 
   private int decideTakeover() {
@@ -165,7 +169,8 @@ final class FutagoRecord {
     }
     FutagoRecord peer = replica.peer.machine.part(Drbd.class).record;
     boolean promises = replica.role == DiskRole.SECONDARY && !witnessAnswers;
-    if (promises || (replica.disk == Dstate.UP_TO_DATE && replica.peerDisk() == Dstate.UP_TO_DATE)) {
+    if (promises
+        || (replica.disk == Dstate.UP_TO_DATE && replica.peerDisk() == Dstate.UP_TO_DATE)) {
       promised = promises;
       peer.hasLeave = promises;
     }
@@ -174,11 +179,15 @@ final class FutagoRecord {
   /// The real service's write waits while DRBD is suspended.
   private void report(Replica replica, WitnessRecord record) {
     boolean connected = replica.connection.established();
-    if (!machine.part(Database.class).isRunning() || !mayServe(replica) || (!connected && replica.waitsForFencing())) {
+    if (!machine.part(Database.class).isRunning()
+        || !mayServe(replica)
+        || (!connected && replica.waitsForFencing())) {
       return;
     }
     admitted = true;
-    String peer = setting(machine, name().equals(setting(machine, "FIRST_NODE")) ? "SECOND_NODE" : "FIRST_NODE");
+    String peer =
+        setting(
+            machine, name().equals(setting(machine, "FIRST_NODE")) ? "SECOND_NODE" : "FIRST_NODE");
     boolean reachesPeer = connected && replica.peerDisk() == Dstate.UP_TO_DATE;
     if (replica.disk == Dstate.UP_TO_DATE) {
       record.change(reachesPeer ? name() + "," + peer : name());
@@ -226,6 +235,10 @@ final class FutagoRecord {
   }
 
   private String name() {
-    return machine.files().text("/usr/local/lib/futago/node-name").orElse(machine.hostName()).strip();
+    return machine
+        .files()
+        .text("/usr/local/lib/futago/node-name")
+        .orElse(machine.hostName())
+        .strip();
   }
 }

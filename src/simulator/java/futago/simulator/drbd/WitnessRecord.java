@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A cluster's record on the witness, as a node finds it after logging in with its key. It has
-/// only the holders, because simulated disks never go back in time.
+/// A cluster's record on the witness, as a node finds it after logging in with its key. It has only
+/// the holders, because simulated disks never go back in time.
 record WitnessRecord(Machine witness, String file) {
   private static final String USER = "futago-record";
   private static final String KEYS = "/etc/futago-record/";
-  private static final Pattern AUTHORIZED = Pattern.compile("restrict,command=\"(\\S+) (\\S+)\" (.+)");
+  private static final Pattern AUTHORIZED =
+      Pattern.compile("restrict,command=\"(\\S+) (\\S+)\" (.+)");
 
   /// Returns the record, unless the network, the host key or `authorized_keys` prevents the login.
   static Optional<WitnessRecord> reachedFrom(Machine node) {
@@ -35,7 +36,8 @@ record WitnessRecord(Machine witness, String file) {
     String line = "witness " + publicKey(witness, "/etc/ssh/ssh_host_ed25519_key");
     List<String> known = lines(node, KEYS + "known_hosts");
     return known.contains(line)
-        || (known.isEmpty() && FutagoRecord.setting(node, "HOST_KEY_CHECKING").equals("accept-new"));
+        || (known.isEmpty()
+            && FutagoRecord.setting(node, "HOST_KEY_CHECKING").equals("accept-new"));
   }
 
   private static Optional<WitnessRecord> authorized(Machine witness, String key) {

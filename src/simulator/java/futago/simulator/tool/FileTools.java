@@ -2,7 +2,6 @@ package futago.simulator.tool;
 
 import static java.util.Map.entry;
 
-import java.util.ArrayList;
 import futago.simulator.machine.Account;
 import futago.simulator.machine.Call;
 import futago.simulator.machine.FileEntry;
@@ -17,6 +16,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -230,10 +230,13 @@ final class FileTools {
   /// `install -d -m MODE [-o OWNER -g GROUP] DIRECTORY...`
   private static int installDirectories(Call call) throws InterruptedException {
     Options options = Options.of(call, "dm:o:g:");
-    String mode = options.value('m').filter(_ -> options.has('d')).orElseThrow(NotModelledException::new);
+    String mode =
+        options.value('m').filter(_ -> options.has('d')).orElseThrow(NotModelledException::new);
     String script = "mkdir -p \"$@\" && chmod " + mode + " \"$@\"";
     if (options.has('o')) {
-      script += " && chown %s:%s \"$@\"".formatted(options.value('o').orElseThrow(), options.value('g').orElse(""));
+      script +=
+          " && chown %s:%s \"$@\""
+              .formatted(options.value('o').orElseThrow(), options.value('g').orElse(""));
     }
     var argv = new ArrayList<>(List.of("sh", "-c", script, "install"));
     argv.addAll(options.words(1));

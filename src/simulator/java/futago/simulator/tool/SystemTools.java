@@ -2,9 +2,9 @@ package futago.simulator.tool;
 
 import static java.util.Map.entry;
 
-import futago.simulator.machine.Machine;
 import futago.simulator.machine.Call;
 import futago.simulator.machine.Kernel;
+import futago.simulator.machine.Machine;
 import futago.simulator.machine.NotModelledException;
 import futago.simulator.machine.Options;
 import futago.simulator.machine.Signal;

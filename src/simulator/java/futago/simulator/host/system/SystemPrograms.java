@@ -50,7 +50,8 @@ public final class SystemPrograms {
     if (release.hasRpm()) {
       SeLinux.install(machine);
     } else {
-      machine.lacks("getenforce", "setenforce", "selinuxenabled", "semanage", "semodule", "restorecon");
+      machine.lacks(
+          "getenforce", "setenforce", "selinuxenabled", "semanage", "semodule", "restorecon");
     }
   }
 

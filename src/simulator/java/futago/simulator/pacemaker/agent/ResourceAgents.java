@@ -12,6 +12,7 @@ import futago.simulator.machine.NotModelledException;
 import futago.simulator.machine.Program;
 import futago.simulator.machine.Tool;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,6 +23,8 @@ final class ResourceAgents {
   private static final int ERROR = 1;
   private static final int NOT_INSTALLED = 5;
   static final int NOT_RUNNING = 7;
+
+  private static final String RECORD_PROGRAM = "/usr/local/sbin/futago-record";
 
   private ResourceAgents() {}
 
@@ -60,10 +63,11 @@ final class ResourceAgents {
     return agent(
         Map.of(
             "start", ResourceAgents::startDatabase,
-            "new-timeline", call -> {
-Timelines.followChoice(call.machine());
-return OK;
-},
+            "new-timeline",
+                call -> {
+                  Timelines.followChoice(call.machine());
+                  return OK;
+                },
             "stop",
                 call -> {
                   call.machine().part(Database.class).stop();
@@ -208,6 +212,10 @@ return OK;
     String pgctl = programs.isEmpty() ? parameter(call, "pgctl") : programs + "/pg_ctl";
     if (call.machine().command(pgctl).isEmpty() && call.machine().files().find(pgctl).isEmpty()) {
       return missing(call, pgctl);
+    }
+    if (call.machine().files().exists(RECORD_PROGRAM)
+        && call.exec("root", List.of(RECORD_PROGRAM, "admit")) != 0) {
+      return because(call, ERROR, "Nothing confirms that this disk has the current data");
     }
     Timelines.followChoice(call.machine());
     String trouble =

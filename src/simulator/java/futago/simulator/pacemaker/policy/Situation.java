@@ -66,9 +66,10 @@ public record Situation(Model model, List<NodeView> nodes, boolean quorum, Insta
 
   /// Whether a constraint or the lack of quorum forbids promoting the clone on a node.
   boolean mustNotPromote(Model.Clone clone, NodeView node) {
-    return !quorumAllows(node.state(clone.child()).role() == ResourceRole.MASTER) || model.locations().stream()
-        .filter(each -> each.master() && each.resource().equals(clone.id()))
-        .anyMatch(each -> each.isAbout(node.name()) && each.score() <= -Scores.INFINITY);
+    return !quorumAllows(node.state(clone.child()).role() == ResourceRole.MASTER)
+        || model.locations().stream()
+            .filter(each -> each.master() && each.resource().equals(clone.id()))
+            .anyMatch(each -> each.isAbout(node.name()) && each.score() <= -Scores.INFINITY);
   }
 
   /// Whether the resource's `target-role` allows it to run.
