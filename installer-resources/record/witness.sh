@@ -22,9 +22,12 @@ holders=-
 ask_witness() {
   local answer
   epoch=
-  # Without --foreground, the timeout of rust-coreutils 0.0.30 kills nothing.
-  answer=$(exec timeout --foreground -s KILL "$ANSWER_SECONDS" ssh "${SSH_OPTIONS[@]}" -- "$WITNESS" "$1" 2>&1)
+  # Without --foreground, the timeout of rust-coreutils 0.0.30 kills nothing. The errors go to a file, because the
+  # shared connection would keep a pipe open for as long as the keeper hangs.
+  answer=$(exec timeout --foreground -s KILL "$ANSWER_SECONDS" ssh "${SSH_OPTIONS[@]}" -- "$WITNESS" "$1" \
+    2>"$WITNESS_ERROR.new")
   if [[ ! $answer =~ $ANSWER_PATTERN ]]; then
+    answer=$(<"$WITNESS_ERROR.new")
     answer=${answer:-There was no answer within $ANSWER_SECONDS s.}
     echo "${answer//$'\r'/}" >"$WITNESS_ERROR"
     return 1
