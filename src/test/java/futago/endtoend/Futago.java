@@ -152,6 +152,9 @@ final class Futago implements Contender {
       node.sh("sed -i 's,/proc/drbd,/run/proc-drbd,' /usr/lib/drbd/crm-fence-peer.sh");
     }
     apply("drbd", "drbd.handlers");
+    if (spec.witness().isPresent()) {
+      new SwitchRecord(hosts, spec).install();
+    }
     apply("messaging", "messaging.corosync", "messaging.key");
     hosts.host("alice").sh("mount /dev/drbd0 /mnt/pgsql-data");
     apply("postgresql", "postgresql.initdb", "postgresql.settings", "postgresql.clients");
@@ -266,6 +269,7 @@ final class Futago implements Contender {
           .sh(
               "mkdir -p /run/corosync-qdevice && corosync-qdevice -S net_heartbeat_interval_max="
                   + heartbeat);
+      new SwitchRecord(hosts, spec).startOn(host);
     }
     hosts
         .host(host)
@@ -286,6 +290,7 @@ final class Futago implements Contender {
         && !any.run(Run.script("cibadmin --query --scope constraints"))
             .output()
             .contains(ResourceNames.FENCE)
+        && (spec.witness().isEmpty() || new SwitchRecord(hosts, spec).namesBothNodes())
         // Clear the fail counts as an operator would, or a second failure within a minute would add
         // to them.
         && any.run(Run.script("crm_resource --wait --timeout=30s && crm_resource --cleanup"))
