@@ -82,6 +82,7 @@ negotiate() {
     forget_event leave
   fi
   [ "$token/$intent/$promise" != "$published" ] || return 0
-  pacemaker attrd_updater --private --name "$ATTRIBUTE" --update "$token/$intent/$promise" >/dev/null &&
+  # Pacemaker would take a separate value that begins with a hyphen for options.
+  pacemaker attrd_updater --private --name "$ATTRIBUTE" --update="$token/$intent/$promise" >/dev/null &&
     published=$token/$intent/$promise
 }

@@ -39,6 +39,7 @@ END
   stub "$1" drbdadm 'case $1 in sh-ll-dev) readlink disk ;; outdate) touch outdated ;; *) exit 1 ;; esac'
   stub "$1" attrd_updater 'case $* in
     "--query --name "*) value=$(<"../$5/attributes/$3") && echo "name=\"$3\" host=\"$5\" value=\"$value\"" ;;
+    *" --update="*) value=${*: -1} && echo "${value#*=}" >"new$$" && mv "new$$" "attributes/${*: -2:1}" ;;
     *" --update "*) echo "${*: -1}" >"new$$" && mv "new$$" "attributes/${*: -3:1}" ;;
     *" --delete") rm -f "attributes/$2" ;;
     *) exit 1 ;;
