@@ -36,7 +36,7 @@ read_intent() {
 
 write_intent() {
   as_postgres 60 dd "of=$TIMELINE_INTENT.new" conv=fsync status=none <<<"$mode $plan" &&
-    as_postgres 60 mv "$TIMELINE_INTENT.new" "$TIMELINE_INTENT" && sync "$DATA"
+    as_postgres 60 mv "$TIMELINE_INTENT.new" "$TIMELINE_INTENT" && sync -d "$DATA"
 }
 
 # A replay that has begun keeps its plan. Argument: the mode.
@@ -125,7 +125,7 @@ complete_timeline() {
   [ ! -x "$BACKUP_PROGRAM" ] || archive=$("$BACKUP_PROGRAM" end_replay $plan 2> >(log_timeline)) || return
   time=$(as_postgres 60 sed -n "s/$LAST_TRANSACTION/\1T\2Z/p" "$TIMELINE_LOG" | tail -n 1)
   put_back_unlogged_tables "$archive" && as_postgres 60 rm -f "$DATA/recovery.signal" && sync -f "$DATA" &&
-    rm "$TIMELINE_INTENT" && sync "$DATA" || return
+    rm "$TIMELINE_INTENT" && sync -d "$DATA" || return
   echo "started $timeline $archive $time" >"$TIMELINE_OUTCOME"
 }
 

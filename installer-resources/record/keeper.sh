@@ -35,5 +35,5 @@ record=$BLANK outcome=unchanged
 # wait for the journal, and so for the data of a backup.
 printf '%-*s\n' $((SECTOR_BYTES - 1)) "$FORMAT_VERSION $record" |
   dd of="$FILE" bs="$SECTOR_BYTES" iflag=fullblock conv=notrunc,fdatasync status=none
-[ -n "$stored" ] || sync "${FILE%/*}"
+[ -n "$stored" ] || sync -d "${FILE%/*}"
 echo "$outcome $record"
