@@ -28,10 +28,10 @@ public record ReplayOutlook(Replay replay, Optional<Message> announcement, boole
       Probe.unchecked(
           "timeline-archive",
           """
-          [ -x %1$s ] || { echo 'result: none'; exit; }
+          [ -x %1$s ] || { echo 'result: %2$s'; exit; }
           timeout -k 1 60 %1$s outlook 2>&1
           """
-              .formatted(BackupProgram.PATH));
+              .formatted(BackupProgram.PATH, BackupProgram.ARCHIVED));
 
   static ReplayOutlook read(ClusterContext cluster, String node)
       throws RemoteException, InterruptedException {
@@ -50,7 +50,10 @@ public record ReplayOutlook(Replay replay, Optional<Message> announcement, boole
           Replay.TRY, Optional.of(Message.of("timeline.expect.failed", failure.get())), true);
     }
     String output = facts.of(ARCHIVE).output();
-    List<NodeResult> results = NodeResult.parse(output);
+    List<NodeResult> results =
+        NodeResult.parse(output).stream()
+            .filter(result -> result.code().equals(BackupProgram.ARCHIVED))
+            .toList();
     if (results.isEmpty()) {
       Object why =
           BackupProgram.errorMessage(output)

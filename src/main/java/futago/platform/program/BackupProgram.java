@@ -29,7 +29,10 @@ public final class BackupProgram {
   private static final String ERROR_PREFIX = "futago-backup: ";
   private static final String WAITING = "result: waiting-for-";
 
-  /// The program's result codes. Each has the message key `backups.said.CODE`.
+  /// The result code of `outlook`, which the caller puts into a message of its own.
+  public static final String ARCHIVED = "archived";
+
+  /// The program's other result codes. Each has the message key `backups.said.CODE`.
   static final Set<String> RESULTS =
       Set.of(
           "made",

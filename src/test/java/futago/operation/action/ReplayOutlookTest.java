@@ -27,7 +27,7 @@ class ReplayOutlookTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0, '', 'result: none', no-archive",
+    "0, '', 'result: lost\t3', unreadable",
     "0, '', 'result: archived', no-archive",
     "0, '', 'futago-backup: unable to connect', unreadable",
     "0, '', '', unreadable",

@@ -27,6 +27,7 @@ class BackupCodesTest {
   void everyResultCodeIsKnown() throws IOException {
     assertThat(inScripts("(?m)(?:^ *|\\|\\| )result ([a-z-]+)"))
         .hasSizeGreaterThan(10)
+        .filteredOn(code -> !code.equals(BackupProgram.ARCHIVED))
         .isSubsetOf(BackupProgram.RESULTS);
   }
 
