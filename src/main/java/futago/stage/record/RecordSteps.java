@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 /// service has filled the record in.
 public record RecordSteps(PlanInput input) {
   private static final String UNIT = RecordProgram.SERVICE + ".service";
+  private static final String STATUS = RecordProgram.RUN_DIRECTORY + "/status";
 
   /// The standby reads the record every 10 s.
   private static final Duration REPORTED = Duration.ofMinutes(2);
@@ -110,7 +111,8 @@ public record RecordSteps(PlanInput input) {
     return WaitFor.until(
         Message.of("enrollment.wait.holders"),
         Run.script(isCurrent())
-            .withBrief(Message.of("enrollment.brief.holders"), RecordProgram.SERVICE + " show"),
+            .withBrief(
+                Message.of("enrollment.brief.holders"), "read -r _ standing holders _ <" + STATUS),
         REPORTED);
   }
 
@@ -118,7 +120,7 @@ public record RecordSteps(PlanInput input) {
     return Template.render(
         "enrollment/is-current.sh",
         Map.of(
-            "status", RecordProgram.RUN_DIRECTORY + "/status",
+            "status", STATUS,
             "one", input.spec().act().name(),
             "two", input.spec().sby().name(),
             "isMirroring", isMirroring()));
