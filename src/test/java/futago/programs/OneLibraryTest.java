@@ -43,7 +43,6 @@ class OneLibraryTest {
       agent/processes.sh         | clock pause read_uptime has_passed | The agent keeps the uptime in another variable
       alert/check-replication.sh | DRBD                              | Reads the owner's other DRBD resources
       backup/futago-backup.sh    | mounts                            | Also runs on hosts that have no DRBD device
-      backup/cluster.sh          | DRBD                              | Only passes the connection state on
       import/job.sh              | pause                             | Waits on the job's own FIFO
       update/update.sh           | mounts                            | Refuses to update if any device is mounted there
       """;

@@ -129,6 +129,7 @@ class ReplacementPlanTest {
             "drbd.primary",
             "drbd.file-system",
             "drbd.mount",
+            "drbd.record-handler",
             "pacemaker.outdated-load",
             "pacemaker.hand-over",
             "pacemaker.old-wrappers",
