@@ -64,7 +64,9 @@ class RecordLabTest {
   void postgresCannotChangeTheRecord() throws Exception {
     String login =
         "ssh -F /dev/null -o BatchMode=yes -o StrictHostKeyChecking=no -o"
-            + " UserKnownHostsFile=/dev/null -i /etc/futago-backup/identity futago-record@%s read";
+            + " UserKnownHostsFile=/dev/null -i /etc/futago-backup/identity futago-record@"
+            + lab.settings().network().witness()
+            + " read";
     String rootOnly = "/etc/futago-record/identity /run/futago-record/ssh";
     String unwritable =
         "/run /run/futago-record /var/lib/futago-record /mnt/pgsql-data/futago-record-stamp";
@@ -77,8 +79,7 @@ class RecordLabTest {
     assertThat(asPostgres(pathsThat("-r", rootOnly))).isEmpty();
     assertThat(asPostgres(pathsThat("-w", rootOnly + " " + unwritable))).isEmpty();
     assertThat(asPostgres(pathsThat("-r", "/etc/futago-backup/identity"))).isNotEmpty();
-    assertThat(asPostgres(login.formatted(lab.settings().network().witness())))
-        .contains("Permission denied");
+    assertThat(asPostgres(login)).contains("Permission denied");
     String onWitness = "%1$s $(dirname %1$s)".formatted(WitnessRecord.FILE);
     assertThat(machines.run(WITNESS, "ls " + WitnessRecord.FILE)).isNotEmpty();
     assertThat(machines.run(WITNESS, as("futago-backup", pathsThat("-w", onWitness)))).isEmpty();

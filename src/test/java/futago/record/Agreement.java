@@ -88,7 +88,7 @@ final class Agreement {
   }
 
   Bits addTo(Bits bits) {
-    bits.add(promised).add(promise, 2).add(token, 1).add(intent.ordinal(), 2).add(leave);
+    bits.add(promised).add(promise, 2).add(token, 1).add(intent, 2).add(leave);
     return bits.add(peerToken, 2).add(peerKeeps).add(peerPromise, 1);
   }
 }

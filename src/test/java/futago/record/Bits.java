@@ -14,6 +14,11 @@ final class Bits {
     return this;
   }
 
+  @SuppressWarnings("EnumOrdinal") // The number never leaves one search.
+  Bits add(Enum<?> field, int width) {
+    return add(field.ordinal(), width);
+  }
+
   Bits add(boolean field) {
     return add(field ? 1 : 0, 1);
   }

@@ -59,7 +59,7 @@ final class Disk {
   }
 
   Bits addTo(Bits bits) {
-    bits.add(mark.ordinal(), 2).add(peerIsOutdated).add(changed).add(superseded).add(stale);
-    return bits.add(incident.ordinal(), 4).addStamp(stamp);
+    bits.add(mark, 2).add(peerIsOutdated).add(changed).add(superseded).add(stale);
+    return bits.add(incident, 4).addStamp(stamp);
   }
 }

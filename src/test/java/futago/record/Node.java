@@ -110,8 +110,8 @@ final class Node {
   long pack() {
     Bits bits = agreement.addTo(disk.addTo(new Bits()));
     bits.add(up).add(diskless).add(primary).add(connected).add(peerIsDiskless).add(mirrored);
-    bits.add(handler.ordinal(), 2).add(hasStalledHandler);
-    bits.add(report.ordinal(), 3).addStamp(reportedStamp);
+    bits.add(handler, 2).add(hasStalledHandler);
+    bits.add(report, 3).addStamp(reportedStamp);
     return bits.add(forced).add(granted).add(admitted).add(overtaken).value();
   }
 }

@@ -55,7 +55,8 @@ final class RollbackSteps {
   }
 
   private static void restore(Turn turn, World world, Node old) {
-    Node node = world.nodes[old.index] = world.snapshots[old.index];
+    Node node = world.snapshots[old.index];
+    world.nodes[old.index] = node;
     world.snapshots[old.index] = null;
     world.link = false;
     boolean hasPermission = node.up && (node.disk.peerIsOutdated || node.agreement.leave);

@@ -47,7 +47,8 @@ final class World {
   static World healthy(Scenario scenario) {
     var world = new World();
     for (int i = 0; i < 2; i++) {
-      Node node = world.nodes[i] = new Node(i, new Disk(), new Agreement());
+      var node = new Node(i, new Disk(), new Agreement());
+      world.nodes[i] = node;
       node.up = node.connected = true;
       node.primary = node.admitted = i == 0;
     }
