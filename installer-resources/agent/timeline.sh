@@ -96,7 +96,7 @@ recover_once() {
   [ ! -x "$BACKUP_PROGRAM" ] || restore="$BACKUP_PROGRAM replay %f %p $mode $plan"
   # shellcheck disable=SC2086 # Each limit is a word.
   options=$(private_server_options "$(<"$DATA/PG_VERSION")" "$REINDEX_DIRECTORY" "$PRIVATE_PORT" $1 ssl=off \
-    hot_standby=off log_timezone=UTC log_min_messages=warning archive_command= recovery_end_command= \
+    hot_standby=off timezone=UTC log_min_messages=warning archive_command= recovery_end_command= \
     "archive_mode=$(recovery_archive_mode)" archive_cleanup_command= \
     recovery_target{,_lsn,_name,_time,_xid}= "recovery_target_timeline=${plan%% *}")
   as_postgres 60 install -d -m 700 "$REINDEX_DIRECTORY" && as_postgres 60 touch "$DATA/recovery.signal" &&

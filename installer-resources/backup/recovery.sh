@@ -110,9 +110,9 @@ replay_failed() {
 }
 
 # The commit time of the last transaction that was replayed, if there was one.
-# Prints it in ISO 8601. The copy logs in UTC.
+# Prints it in ISO 8601. PostgreSQL shows it in the owner's "timezone", and leaves out an offset's minutes if it has none.
 last_transaction_time() {
-  sed -n 's/.*last completed transaction was at log time \(.*\) \(.*\)+00$/\1T\2Z/p' "$into/log" | tail -n 1
+  sed -n 's/.*last completed transaction was at log time \(.*\) /\1T/p' "$into/log" | sed -n '$ { s/[-+]..$/&:00/; p; }'
 }
 
 # Recovery to a time stops at the first commit after it, but DROP DATABASE removes the files before it commits.
