@@ -33,16 +33,19 @@ get_live_wal() {
   into=$mount get_wal "$@" >&2
 }
 
-# Prints the position of the last complete record in the local WAL, as a number.
-local_wal_end() {
-  local start first segments end
+# wal_records OPTION...: prints "POSITION PREVIOUS LENGTH KIND" for each complete record.
+wal_records() {
+  # pg_waldump always ends with an error at the end of the WAL.
+  { pg_waldump "$@" 2>/dev/null || :; } | awk 'sub(/^rmgr: [^,]*\//, "") { gsub(/,/, ""); print $5, $7, $1, $9 }'
+}
+
+# From the last checkpoint on.
+local_records() {
+  local start first segments
   start=$(control "$data" 'Latest checkpoint location') || return
   first=$(segment_at "$timeline" "$(wal_position "$start")")
   segments=("$data/pg_wal/${first:0:8}"????????????????)
-  # pg_waldump always ends with an error at the end of the WAL.
-  end=$({ pg_waldump -p "$data/pg_wal" -s "$start" "$first" "${segments[-1]##*/}" 2>/dev/null || :; } |
-    sed -n 's/^rmgr: [^,]*, tx: *[0-9]*, lsn: \([0-9A-F]*\/[0-9A-F]*\), prev .*/\1/p' | tail -n 1)
-  [ -n "$end" ] && wal_position "$end"
+  wal_records -p "$data/pg_wal" -s "$start" "$first" "${segments[-1]##*/}"
 }
 
 wal_position() {
@@ -71,21 +74,57 @@ choose_target() {
   printf '%s\n' "$history" >"$data/pg_wal/$(printf %08X "$target").history"
 }
 
+# is_same_up_to POSITION: compares the two versions of the segment in which the local WAL ends.
+is_same_up_to() {
+  local bytes=$(($1 - end / size * size))
+  ((bytes <= 0)) || cmp -s -n "$bytes" "$fetched" "$own_segment"
+}
+
+# With the record on the witness, two nodes never complete different writes on one timeline.
+has_one_writer() {
+  [ -e /usr/local/sbin/futago-record ]
+}
+
+# A node can fail while its last WAL has reached only one disk. That flush never completed, so no commit and no data
+# file depends on it, and it lies within one segment. The other disk has the first record of a crash recovery there.
+ends_with_unfinished_flush() {
+  local shared
+  shared=$({ wal_records "$fetched" && echo local && local_records | tail -n +2; } | awk '
+    $1 == "local" { is_local = 1 }
+    !is_local && $4 ~ /^(CHECKPOINT_SHUTDOWN|OVERWRITE_CONTRECORD)$/ { precedes_recovery[$2] = 1 }
+    is_local && $2 in precedes_recovery { shared = $2 }
+    END { print shared }')
+  [ -n "$shared" ] && is_same_up_to $(($(wal_position "$shared") + WAL_RECORD_HEADER_BYTES))
+}
+
+# PostgreSQL replays all local WAL before it asks the archive.
+erase_unfinished_flush() {
+  local byte
+  read -r byte _ < <(cmp -l "$fetched" "$own_segment") &&
+    dd if=/dev/zero "of=$own_segment" bs=1M iflag=count_bytes oflag=seek_bytes conv=notrunc,fsync status=none \
+      "seek=$((byte - 1))" "count=$((size - byte + 1))"
+}
+
 # Sets state. Only an archive that has the very same WAL up to the local end may continue it.
 compare_with_archive() {
-  local fetched=$data/pg_wal/RECOVERYXLOG bytes=$((end % size + WAL_RECORD_HEADER_BYTES)) own_segment
+  local fetched own_segment
   own_segment=$data/pg_wal/$(segment_at "$timeline" "$end")
   first=$(segment_at "$source" "$end")
+  # pg_waldump needs the segment's name.
+  fetched=$notes/$first
   last=$(last_segment_of "$(printf %08X "$target")") || return
   get_live_wal "$first" "$fetched"
   case $? in
     0)
-      if ! cmp -s -n "$bytes" "$fetched" "$own_segment"; then
-        state=diverged
-      elif [ "$first" = "$last" ] && cmp -s "$fetched" "$own_segment"; then
+      if [ "$first" = "$last" ] && cmp -s "$fetched" "$own_segment"; then
         state=current
-      else
+      elif is_same_up_to $((end + length)); then
         state=continues
+      elif has_one_writer && ends_with_unfinished_flush; then
+        state=continues
+        erase_unfinished_flush || return
+      else
+        state=diverged
       fi
       ;;
     1) if [[ ${last:8} > ${first:8} ]]; then state=missing; else state=current; fi ;;
@@ -111,9 +150,10 @@ print_plan() (
 
 # plan_replay MODE
 do_plan_replay() {
-  local timeline size end
-  timeline=$(control "$data" "Latest checkpoint's TimeLineID") && size=$(control "$data" 'Bytes per WAL segment') &&
-    end=$(local_wal_end) || fail "the WAL in $data/pg_wal cannot be read"
+  local timeline size end length
+  timeline=$(control "$data" "Latest checkpoint's TimeLineID") && size=$(control "$data" 'Bytes per WAL segment') || exit
+  read -r end _ length _ < <(local_records | tail -n 1) || fail "the WAL in $data/pg_wal cannot be read"
+  end=$(wal_position "$end")
   if [ "$1" = replay ]; then
     insist print_plan "$1"
   else

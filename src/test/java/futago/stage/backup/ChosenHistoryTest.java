@@ -24,6 +24,8 @@ class ChosenHistoryTest {
       """
           .formatted(ResourceAgent.PROGRAM);
 
+  private static final String WITH_RECORD = "has_one_writer() { :; }";
+
   @TempDir private Path home;
   private LocalDatabase database;
 
@@ -42,6 +44,7 @@ class ChosenHistoryTest {
     }
     database.must("mkdir run; chmod -R a+rx usr");
     database.override("replay_patience_seconds() { echo 3; }");
+    database.must("echo \"timezone = 'Asia/Tokyo'\" >>$PGDATA/postgresql.conf");
     sql("CREATE TABLE t (i int)");
     database.must("futago-backup make ''");
     sql("INSERT INTO t VALUES (1)");
@@ -76,6 +79,8 @@ class ChosenHistoryTest {
     assertThat(restoredOnNewHosts()).isEqualTo("1,2,3,4");
     database.must("futago-backup make ''");
     assertThat(restored(inTheRecoveredTime)).isEqualTo("1,2");
+    assertThat(database.must("futago-backup copy last " + inTheRecoveredTime))
+        .containsPattern("until\t[-0-9]+T[0-9:.]+\\+09:00");
     assertThat(database.must("futago-backup state")).doesNotContain("gap", "trouble");
   }
 
@@ -100,9 +105,59 @@ class ChosenHistoryTest {
     agent("$agent start");
     sql("INSERT INTO t VALUES (7)");
     agent("$agent stop");
+    database.override(WITH_RECORD);
 
     assertThat(choose("replay")).startsWith("started 2 diverged");
     assertThat(rows()).isEqualTo("1,7");
+  }
+
+  @Test
+  void aWriteThatNeverReachedThePeerGivesWayToTheArchiveIfThereIsARecord() throws Exception {
+    saveDisk("peer");
+    sql("INSERT INTO t VALUES (99)");
+    failOverToPeer();
+
+    assertThat(choose("replay")).startsWith("started 2 replayed");
+    assertThat(rows()).isEqualTo("1,2,3");
+
+    // Without the record, it might be a committed write of a split brain.
+    useDisk("failed");
+    database.override("has_one_writer() { false; }");
+    assertThat(choose("replay")).startsWith("started 3 diverged");
+    assertThat(rows()).isEqualTo("1,99");
+  }
+
+  @Test
+  void aWriteThatReachedThePeerInPartGivesWayToTheArchive() throws Exception {
+    String end = sql("SELECT pg_logical_emit_message(false, 'long', repeat('x', 30000))");
+    // A commit would add a record after the message.
+    database.must(
+        "timeout 30 sh -c 'until psql -XAtc \"$0\" | grep -q t; do sleep 0.1; done' \"%s\""
+            .formatted("SELECT pg_current_wal_flush_lsn() >= '%s'".formatted(end)));
+    String lastPage =
+        sql(
+            """
+            SELECT format('of=peer/data/pg_wal/%%s seek=%%s', file_name, file_offset / 8192)
+            FROM pg_walfile_name_offset('%s')
+            """
+                .formatted(end));
+    saveDisk("peer");
+    database.must("dd if=/dev/zero bs=8192 count=2 conv=notrunc " + lastPage);
+    failOverToPeer();
+
+    assertThat(choose("replay")).startsWith("started 2 replayed");
+    assertThat(rows()).isEqualTo("1,2,3");
+  }
+
+  /// The peer takes over and archives two rows. Then only the failed node's disk is left.
+  private void failOverToPeer() throws Exception {
+    saveDisk("failed");
+    useDisk("peer");
+    agent("$agent start");
+    archive(2);
+    archive(3);
+    useDisk("failed");
+    database.override(WITH_RECORD);
   }
 
   @Test
