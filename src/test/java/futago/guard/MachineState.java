@@ -23,7 +23,8 @@ final class MachineState {
   private static final Pattern EACH_TIME_ANOTHER =
       Pattern.compile(
           "/etc/corosync/authkey|/etc/ha.d/authkeys|/var/lib/futago/([a-z]*-started|verified)|/root/Downloads/.*gz"
-              + "|/var/lib/heartbeat/(hb_uuid|crm/cib.xml)|.*/(postmaster|heartbeat).pid|.*/server.(key|crt)|.*/.s.PGSQL.[0-9]+.lock|/var/log/(ha-log|syslog|messages)");
+              + "|/var/lib/heartbeat/(hb_uuid|crm/cib.xml)|.*/(postmaster|heartbeat).pid|.*/server.(key|crt)|.*/.s.PGSQL.[0-9]+.lock|/var/log/(ha-log|syslog|messages)"
+              + "|/etc/ssh/ssh_host_ed25519_key");
 
   /// Ignored paths: kernel file systems, files that do not survive a reboot, and backups of
   /// replaced files.
