@@ -128,6 +128,7 @@ class RecordJudgementTest {
   void theAlertBlamesTheRecordOnlyWhileDrbdWaitsForIt() throws Exception {
     AlertNode node = install("alice", HOLDER, true);
     String asks = "own_check='stalled true ok'; writes_await_record && echo yes || echo no";
+    node.write("cstate", "WFConnection");
     node.write("dstate", "UpToDate/DUnknown");
     assertThat(node.run(asks)).isEqualTo("yes\n");
     node.write("dstate", "UpToDate/Outdated");
