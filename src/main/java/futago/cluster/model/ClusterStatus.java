@@ -99,15 +99,12 @@ public record ClusterStatus(
     boolean hasSoleVote =
         groupOn.isPresent()
             && witness.filter(vote -> vote.givenTo().equals(List.of(groupOn.get()))).isPresent();
-    boolean hasLeave =
-        groupOn
-            .flatMap(this::report)
-            .filter(active -> active.hasAgreement(RecordReport.Agreement.LEAVE))
-            .isPresent();
+    boolean mayWriteAlone =
+        groupOn.flatMap(this::report).filter(NodeReport::mayWriteAlone).isPresent();
     if (groupOn.isEmpty()
         || splitBrain
         || !service().builtByFutago()
-        || !(fences || hasSoleVote || hasLeave)) {
+        || !(fences || hasSoleVote || mayWriteAlone)) {
       return Optional.empty();
     }
     return nodes.stream()

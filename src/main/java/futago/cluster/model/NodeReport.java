@@ -74,6 +74,13 @@ public record NodeReport(
     return record.filter(report -> report.agreement() == agreement).isPresent();
   }
 
+  /// Whether the witness's record or the peer's promise keeps the peer from taking over.
+  public boolean mayWriteAlone() {
+    return hasAgreement(RecordReport.Agreement.LEAVE)
+        || (hasStanding(RecordReport.Standing.HOLDER)
+            && record.orElseThrow().holders().equals(List.of(node)));
+  }
+
   /// Whether the witness's record, if there is one, would let the node take over.
   public boolean mayClaimRecord() {
     return record.map(report -> report.allowsTakeoverBy(node)).orElse(true);

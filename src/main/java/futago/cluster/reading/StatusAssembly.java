@@ -25,7 +25,7 @@ final class StatusAssembly {
   /// If both partitions have quorum and a DC, as in a two-node cluster, prefers the node that runs
   /// the group. Its peer knows only what it intends to start.
   private static final Comparator<PacemakerView> BEST_OF_PARTS =
-      BEST_FIRST.thenComparing(view -> !groupOn(view).equals(Optional.of(view.seenFrom())));
+      BEST_FIRST.thenComparing(view -> !runsGroup(view));
 
   private StatusAssembly() {}
 
@@ -35,7 +35,7 @@ final class StatusAssembly {
     List<PacemakerView> views = answers.stream().flatMap(each -> each.view().stream()).toList();
     boolean partitioned = isPartitioned(views);
     Optional<PacemakerView> best =
-        views.stream().sorted(partitioned ? BEST_OF_PARTS : BEST_FIRST).findFirst();
+        partitioned ? bestOfParts(answers, views) : views.stream().min(BEST_FIRST);
     // Without a DC, the view shows where resources ran under the last DC.
     Optional<PacemakerView> known = best.filter(view -> view.dc().isPresent());
     String wanted = spec.virtualIp().address();
@@ -73,6 +73,21 @@ final class StatusAssembly {
             ? Optional.empty()
             : Optional.of(AlertStatusQuery.read(spec, byNode(answers, NodeAnswer::alerts))),
         Evidence.NONE);
+  }
+
+  /// A node that may write alone keeps the database running, even if its peer has the quorum.
+  private static Optional<PacemakerView> bestOfParts(
+      List<NodeAnswer> answers, List<PacemakerView> views) {
+    return answers.stream()
+        .filter(answer -> answer.report().mayWriteAlone())
+        .flatMap(answer -> answer.view().stream())
+        .filter(StatusAssembly::runsGroup)
+        .min(BEST_OF_PARTS)
+        .or(() -> views.stream().min(BEST_OF_PARTS));
+  }
+
+  private static boolean runsGroup(PacemakerView view) {
+    return groupOn(view).equals(Optional.of(view.seenFrom()));
   }
 
   /// Whether the node's own report contradicts its peer's view, which is stale after a quick
