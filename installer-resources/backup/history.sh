@@ -18,7 +18,7 @@ newest_timeline() {
 read_history() {
   local archive
   archive=$(catalog_field archive '' 2)
-  [[ -n $archive && $1 > 00000001 ]] || return 0
+  [[ -n $archive && $((16#$1)) -gt 1 ]] || return 0
   timeout -k 1 100 "${backrest[@]}" --ignore-missing repo-get "archive/$stanza/$archive/$1.history"
   (($? <= 1))
 }
