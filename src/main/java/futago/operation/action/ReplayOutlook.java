@@ -55,11 +55,10 @@ public record ReplayOutlook(Replay replay, Optional<Message> announcement, boole
             .filter(result -> result.code().equals(BackupProgram.ARCHIVED))
             .toList();
     if (results.isEmpty()) {
-      Object why =
+      return trying(
           BackupProgram.errorMessage(output)
-              .map(Object.class::cast)
-              .orElse(Message.of("timeline.no-answer"));
-      return trying(Message.of("timeline.expect.unreadable", why));
+              .map(why -> Message.of("timeline.expect.unreadable", why))
+              .orElse(Message.of("timeline.expect.unreadable", Message.of("timeline.no-answer"))));
     }
     String seconds = results.getFirst().value(0);
     if (!seconds.matches("\\d{1,12}")) {
