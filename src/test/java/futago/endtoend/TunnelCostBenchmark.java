@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// What the tunnel costs on the recommended cluster, in alternating runs with and without it.
+/// What the tunnel costs on the recommended cluster, with it and then without it.
 @Tag("benchmark")
 class TunnelCostBenchmark {
   @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
@@ -33,17 +33,12 @@ class TunnelCostBenchmark {
   void withAndWithoutTheTunnel() throws Exception {
     CLUSTER.machines().run(CLUSTER.client().servingHost(), PGBENCH + "-i -q -s 2 postgres");
     String serverStart = CLUSTER.client().serverStartTime();
-    for (int run = 0; run < RUNS; run++) {
-      for (String tunnel : List.of("never", "auto")) {
-        CLUSTER.spec().withObject("/drbd").put("tunnel", tunnel);
-        CLUSTER.succeeds("apply", "--yes");
-        CLUSTER.application().awaitRedundancy();
-        assertThat(CLUSTER.client().serverStartTime()).isEqualTo(serverStart);
-        measure(tunnel + ", transactions/s with 1 client", TRANSACTIONS.formatted(1));
-        measure(tunnel + ", transactions/s with 8 clients", TRANSACTIONS.formatted(8));
-        measure(tunnel + ", MiB/s in bulk", BULK_WRITE);
-      }
-    }
+    measureAll("tunnel");
+    CLUSTER.spec().withObject("/drbd").put("tunnel", "never");
+    CLUSTER.succeeds("apply", "--yes");
+    CLUSTER.application().awaitRedundancy();
+    assertThat(CLUSTER.client().serverStartTime()).isEqualTo(serverStart);
+    measureAll("clear text");
     CLUSTER.application().assertHealthyAndComplete();
     results.forEach(
         (name, runs) -> {
@@ -52,6 +47,14 @@ class TunnelCostBenchmark {
               "| %s | %.0f (%.0f to %.0f) |"
                   .formatted(name, sorted.get(RUNS / 2), sorted.getFirst(), sorted.getLast()));
         });
+  }
+
+  private void measureAll(String link) throws Exception {
+    for (int run = 0; run < RUNS; run++) {
+      measure(link + ", transactions/s with 1 client", TRANSACTIONS.formatted(1));
+      measure(link + ", transactions/s with 8 clients", TRANSACTIONS.formatted(8));
+      measure(link + ", MiB/s in bulk", BULK_WRITE);
+    }
   }
 
   private void measure(String name, String command) throws Exception {
