@@ -69,7 +69,7 @@ public record NodeReport(
     return record.filter(report -> report.standing() == standing).isPresent();
   }
 
-  /// Whether the node reports this part in the agreement to go on without the witness.
+  /// Whether the node reports this part in the agreement to continue without the witness.
   public boolean hasAgreement(RecordReport.Agreement agreement) {
     return record.filter(report -> report.agreement() == agreement).isPresent();
   }

@@ -9,7 +9,7 @@ import java.util.List;
 /// @param running whether the service has reported recently; if not, nothing else is known
 /// @param standing what the record means for this node's copy
 /// @param holders the nodes that the record named when it last answered
-/// @param agreement this node's part in the agreement to go on without the witness
+/// @param agreement this node's part in the agreement to continue without the witness
 /// @param unreachable whether the record has stayed away for longer than one failed request
 /// @param error why the last request failed, in the words of `ssh`; empty if unknown
 public record RecordReport(
@@ -38,7 +38,7 @@ public record RecordReport(
     BLANK,
     /// The last request has failed.
     AWAY,
-    /// No whole copy is attached to DRBD.
+    /// No complete copy is attached to DRBD.
     INCOMPLETE,
     /// The stamp on the disk cannot be read.
     UNREADABLE,
@@ -46,7 +46,7 @@ public record RecordReport(
     UNKNOWN
   }
 
-  /// One node's part in the agreement to go on without the witness.
+  /// One node's part in the agreement to continue without the witness.
   public enum Agreement {
     NONE,
     /// The node has promised not to take over.

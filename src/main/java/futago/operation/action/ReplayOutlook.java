@@ -17,7 +17,7 @@ import java.util.Optional;
 /// What `serve-old-data` can recover from the WAL archive, as the chosen node reports it.
 ///
 /// @param replay what the node's agent is asked to do
-/// @param announcement what the owner is told beforehand
+/// @param announcement the advance notice for the owner
 /// @param followsFailure whether the replay of an earlier `serve-old-data` keeps failing
 public record ReplayOutlook(Replay replay, Optional<Message> announcement, boolean followsFailure) {
   static final ReplayOutlook NOT_ASKED = new ReplayOutlook(Replay.TRY, Optional.empty(), false);

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// - `clone … promotable` instead of `ms`, which Pacemaker 3 rejects;
 /// - `no-quorum-policy="stop"` instead of `ignore`: Corosync's `two_node` keeps the survivor of a
 ///   failure quorate, and a node that starts alone, possibly with stale data, waits for its peer.
-///   With a witness it is `freeze`, because the record decides whether the active node goes on;
+///   With a witness it is `freeze`, because the record decides whether the active node continues;
 /// - monitoring detects more failures, and sooner;
 /// - `load-threshold`: by default, Pacemaker serializes its actions above 80% CPU load, which would
 ///   slow the failover of a busy database;

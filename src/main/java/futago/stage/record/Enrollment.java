@@ -62,7 +62,7 @@ public record Enrollment(PlanInput input) {
           "[ -e %s/%s ] && [ -s %s ] || exit 1\n%s 2>&1 >/dev/null || exit 1"
               .formatted(RecordProgram.PARTS_DIRECTORY, RecordProgram.MAIN, IDENTITY, SHOW));
 
-  /// An open connection would go on with the previous key or witness.
+  /// An open connection would keep using the previous key or witness.
   static final Run DISCONNECT =
       Run.script(
           "[ ! -e \"$1\" ] || ssh -F /dev/null -S \"$1\" -O exit witness || rm -f \"$1\"",
