@@ -57,7 +57,8 @@ class CiSuiteRecordsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"installer-resources/guard/witness.sh", "pom.xml", ".ci/lib/tests.sh"})
+  @ValueSource(
+      strings = {"installer-resources/guard/futago-guard.sh", "pom.xml", ".ci/lib/tests.sh"})
   void anEditToTheProductOrItsBuildVoidsEveryPart(String file) throws Exception {
     assertThat(voidedBy(file)).hasSizeGreaterThan(60).isEqualTo(parts());
   }
