@@ -3,7 +3,7 @@
 # The service's exchange with the witness. It is a process of its own, because it waits while the data disk does.
 
 readonly REPORT_SECONDS=5
-# For a standby that is in sync, and while the witness stays away: sshd penalizes frequent failed logins.
+# For a standby that is in sync, and while the witness is unreachable: sshd penalizes frequent failed logins.
 readonly SLOW_REPORT_SECONDS=10
 # A node that has booted first gives its peer this much time to connect.
 readonly PEER_WAIT_SECONDS=10
@@ -29,7 +29,7 @@ report_as_active_node() {
     epoch=
     return
   elif is_connected; then
-    log "Both disks are older than the witness records. The database was started while the witness was away."
+    log "Both disks are older than the witness records. The database was started while the witness was unreachable."
   else
     reboot_now "the witness records that $PEER has newer data."
   fi
@@ -88,10 +88,12 @@ exchange_with_witness() {
     echo "$began" >"$RUN_DIRECTORY/away"
     log "The record on the witness does not answer. $(tail -n 1 "$WITNESS_ERROR")"
   fi
+  # Corosync's heuristic reads this, so that a stale node cannot keep the witness's vote in a network partition.
+  if [[ $holders == "$NODE" && $standing =~ ^(holder|incomplete)$ ]]; then note_event sole; else forget_event sole; fi
   printf '%-299s\n' "$standing $holders" 1<>"$RUN_DIRECTORY/standing"
 }
 
-# Sets next_exchange. One request that fails does not yet mean that the witness is away, and the active node
+# Sets next_exchange. One request that fails does not yet mean that the witness is down, and the active node
 # reports the end of a resynchronization within moments.
 schedule_exchange() {
   local seconds=$REPORT_SECONDS

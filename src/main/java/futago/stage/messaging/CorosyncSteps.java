@@ -132,8 +132,8 @@ public final class CorosyncSteps {
                 : List.of()));
   }
 
-  /// Returns the template values for the witness, which votes for the active node during a network
-  /// partition.
+  /// Returns the template values for the witness, which votes for the active node or the record's
+  /// sole holder during a network partition.
   ///
   /// The heuristic is repeated, or a node that has taken over would lose the vote to its waking
   /// peer. It also passes while both nodes are members, because every failure is logged.
