@@ -2,21 +2,23 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # The two decisions that others wait for: DRBD before it writes alone, and Pacemaker before it starts PostgreSQL.
 
-# What DRBD does after these exit statuses of its handler: it goes on alone, it marks its own disk as outdated, or it
+# What DRBD does after these exit statuses of its handler: it continues alone, it marks its own disk as outdated, or it
 # keeps waiting.
 readonly PEER_IS_OUTDATED=4 PEER_IS_NEWER=6 UNDECIDED=1
 readonly ROLLBACK_PROGRAM=/usr/local/sbin/futago-rollback
 # The witness or the peer might still be booting.
 readonly ADMISSION_SECONDS=60
-# After this many attempts to claim, the active node gives way to a peer that might reach the witness.
+# After this many attempts to claim while its peer is a cluster member, the active node gives way, because the peer
+# might reach the witness.
 readonly CLAIM_ATTEMPTS=15
 
-# Succeeds if this node has lost its quorum, or has waited long although its peer is a cluster member.
-# Argument: the number of attempts so far.
+# Succeeds if this node has lost its quorum, or has waited long enough. Counts in attempts. A peer that has just
+# returned gets the whole time to connect DRBD.
 must_give_way() {
   local quorum
   quorum=$(exec timeout -s KILL 5 corosync-quorumtool -s 2>/dev/null)
-  [[ $quorum =~ Quorate:\ *No ]] || { (($1 >= CLAIM_ATTEMPTS)) && [[ $quorum =~ Nodes:\ *2 ]]; }
+  [[ $quorum =~ Nodes:\ *2 ]] || attempts=0
+  [[ $quorum =~ Quorate:\ *No ]] || ((attempts++ >= CLAIM_ATTEMPTS))
 }
 
 # Succeeds if the active node, whose writes are suspended, may resume them. The witness is asked even if there is
@@ -33,7 +35,7 @@ active_node_may_continue() {
       return 0
     elif [[ $standing =~ ^(older|behind)$ ]]; then
       reboot_now "the witness records that $PEER has newer data."
-    elif must_give_way $((++attempts)); then
+    elif must_give_way; then
       # If the peer takes over, this node must not return with the virtual IP.
       reboot_now "$NODE reaches neither the disk of $PEER nor the record on the witness."
     fi
@@ -87,7 +89,7 @@ await_admission() {
   deadline=$((uptime + ADMISSION_SECONDS))
   standing=away
   while read_drbd_state; do
-    # A start that does not depend on the witness does not wait for one that is known to be away.
+    # A start that does not depend on the witness does not wait for one that is known to be unreachable.
     ! has_happened away || ! may_serve || return 0
     read_record
     judge_copy
