@@ -19,21 +19,30 @@ restore_promotion_score() {
   fi
 }
 
+record_is_unreachable() {
+  [ -s /run/futago-record/away ]
+}
+
+drbd_refuses_promotion() {
+  [ "$role" = Secondary ] || return
+  if [ "$connection" = Connected ]; then [ "$peer_role" = Primary ]; else record_is_unreachable; fi
+}
+
 promotion_is_futile() {
-  [ "$role $connection $peer_role" = 'Secondary Connected Primary' ] && pgrep -f "$PROMOTING_AGENT" >/dev/null &&
+  drbd_refuses_promotion && pgrep -f "$PROMOTING_AGENT" >/dev/null &&
     [[ $(pacemaker crmadmin --status "$PEER" 2>&1) == *' S_'* ]]
 }
 
-# If the active node drops out of the cluster for a moment, Pacemaker promotes this node. DRBD refuses, and the agent
-# retries until its timeout of 3 minutes, during which Pacemaker recovers from nothing. This ends the attempt once
-# the peer's controller has answered twice.
+# If the active node drops out of the cluster, Pacemaker promotes this node. While DRBD refuses, the agent retries until
+# its timeout of 3 minutes, during which Pacemaker recovers from nothing. This ends the attempt once the peer's
+# controller has answered twice.
 end_futile_promotion() {
   if ! promotion_is_futile; then
     futile_promotion_seen=false
   elif ! $futile_promotion_seen; then
     futile_promotion_seen=true
   else
-    log "$PEER is back in the cluster and still has the database; ending the attempt to promote $NODE"
+    log "$PEER is back in the cluster, and DRBD refuses to promote $NODE; ending the attempt"
     pkill -KILL -f "$PROMOTING_AGENT"
   fi
 }
