@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /// Draws rounds of faults from a seed. The faults are numbered from 1, so that a long sequence can
 /// run in shares. With a witness, it opens with one round of each kind, for short runs.
 final class FaultSchedule {
-  /// From less than the failure timeout to about a failover in the lab.
-  private static final int LONGEST_SHORT_STEP_MILLIS = 20_000;
+  /// Most steps take up to this long, which is about a failover in the lab.
+  private static final Duration SHORT_STEP = Duration.ofSeconds(20);
 
   /// The faults of one round. The cluster is healthy before and after it.
   sealed interface Round {
@@ -119,7 +119,8 @@ final class FaultSchedule {
     }
     List<RandomFault> ending = shuffled(chosen);
     for (RandomFault fault : ending.subList(0, ending.size() - 1)) {
-      steps.add(new Step(false, fault, delay(), checksEachStep));
+      steps.add(
+          new Step(false, fault, Collections.min(List.of(delay(), SHORT_STEP)), checksEachStep));
     }
     steps.add(new Step(false, ending.getLast(), Duration.ZERO, false));
     return new Overlap(chosen.size(), List.copyOf(steps));
@@ -143,7 +144,7 @@ final class FaultSchedule {
   private Duration delay() {
     return random.nextInt(5) == 0
         ? ServiceExpectation.SETTLING_TIME
-        : Duration.ofMillis(random.nextInt(LONGEST_SHORT_STEP_MILLIS));
+        : Duration.ofMillis(random.nextInt(Math.toIntExact(SHORT_STEP.toMillis())));
   }
 
   private <T> T oneOf(List<T> choices) {

@@ -12,6 +12,9 @@ import java.util.List;
 record LabEvidence(Lab lab, NodeShell shell) {
   private static final String RECORD_STATE = "tail /run/futago-record/{status,witness-error}";
 
+  private static final String CLUSTER_STATE =
+      "cat /proc/drbd; timeout 5 corosync-quorumtool -s; timeout 5 crm_mon -1 -r -f -A";
+
   /// Includes earlier boots, because a node can reset itself.
   private static final String RECORD_JOURNAL = "journalctl --no-pager -t futago-record -n ";
 
@@ -33,7 +36,7 @@ record LabEvidence(Lab lab, NodeShell shell) {
   String summary(List<String> nodes) throws Exception {
     var text = new StringBuilder();
     for (String node : nodes) {
-      String command = "%s; cat /proc/drbd; %s".formatted(RECORD_STATE, RECORD_JOURNAL + 30);
+      String command = String.join("; ", RECORD_STATE, CLUSTER_STATE, RECORD_JOURNAL + 30);
       text.append("%n--- %s%n%s".formatted(node, shell.run(node, command)));
     }
     return text.toString();

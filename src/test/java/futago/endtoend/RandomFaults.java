@@ -12,20 +12,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Applies a [FaultSchedule] to a cluster. During a round, the database must serve whenever
 /// [ServiceExpectation] says so. After it, the cluster must become healthy by itself and have every
 /// acknowledged row. `-Dfutago.seed=N` chooses other faults.
 final class RandomFaults {
-  /// Allows for a node that resets itself, and for a start after that.
-  private static final Duration SERVICE_TIMEOUT = Duration.ofMinutes(4);
-
   private final long seed = Long.getLong("futago.seed", 85);
   private final LabCluster cluster;
   private final Optional<RecommendedCluster> recommended;
   private final LabMachines machines;
   private final List<String> nodes;
+  private final Map<RandomFault, VirtualMachine.Work> endings = new HashMap<>();
 
   RandomFaults(RecommendedCluster cluster) throws Exception {
     this(cluster.cluster(), Optional.of(cluster));
@@ -55,12 +54,24 @@ final class RandomFaults {
         Instant start = Instant.now();
         try {
           run(next.round(), clients);
-        } catch (AssertionError e) {
+        } catch (AssertionError | Exception e) {
           String evidence = new LabEvidence(cluster.lab(), this::outputIfUp).summary(nodes);
+          endRemainingFaults(e);
           throw new AssertionError(
               "%s: %s%n%s%s".formatted(name, e.getMessage(), next.round(), evidence), e);
         }
         log("measured: %s took %s".formatted(name, LabCluster.since(start)));
+      }
+    }
+  }
+
+  /// The logs can be saved only from machines that run.
+  private void endRemainingFaults(Throwable failure) {
+    for (VirtualMachine.Work ending : endings.values()) {
+      try {
+        ending.run();
+      } catch (AssertionError | Exception e) {
+        failure.addSuppressed(e);
       }
     }
   }
@@ -82,7 +93,6 @@ final class RandomFaults {
 
   private void run(List<Step> steps, EveryAddressClients clients) throws Exception {
     var faultSwitch = new FaultSwitch(cluster.lab(), machines);
-    var endings = new HashMap<RandomFault, VirtualMachine.Work>();
     String active = new LabInspector(cluster).active();
     String standby = TwoHosts.peerOf(active);
     for (int done = 1; done <= steps.size(); done++) {
@@ -107,9 +117,9 @@ final class RandomFaults {
     var witnessRecord = new WitnessRecord(machines);
     await(
         "the database serves, unless it cannot",
-        SERVICE_TIMEOUT,
+        RECOVERY_TIMEOUT,
         () -> {
-          Thread.sleep(Duration.ofSeconds(3));
+          Thread.sleep(Duration.ofMillis(1500));
           return clients.haveWrittenSince(now) || !expectation.mustServe(witnessRecord::mayClaim);
         });
     log(clients.haveWrittenSince(now) ? "it serves" : "no service is expected");

@@ -29,7 +29,7 @@ record WitnessRecord(LabMachines machines) {
     awaitStatus(node, "has the standing " + standing, "(" + standing + ") ");
   }
 
-  /// Waits until the peer's promise allows this node to go on without the witness.
+  /// Waits until the peer's promise allows this node to continue without the witness.
   void awaitLeave(String node) throws Exception {
     awaitStatus(node, "has leave", "[a-z]+ [^ ]+ leave");
   }
