@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# Going on without the witness. A standby that cannot reach it promises on its own disk not to take over. That gives
+# Continuing without the witness. A standby that cannot reach it promises on its own disk not to take over. That gives
 # the active node leave to write alone. The nodes undo this in the opposite order.
 # Each node publishes TOKEN/INTENT/PROMISE in a private Pacemaker attribute. A promise repeats the peer's token. A node
 # changes its token only when it has no leave and the disks are equal, so a new token frees the peer.

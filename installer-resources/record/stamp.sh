@@ -7,7 +7,7 @@
 
 readonly STAMP_FILE=futago-record-stamp
 readonly STAMP_PATTERN='^([0-9a-f]{16}) +(0|[1-9][0-9]{0,17})$'
-# A forced claim goes on from the next multiple of this, which the abandoned copy would need a century to reach.
+# A forced claim continues from the next multiple of this, which the abandoned copy would need a century to reach.
 readonly FORCED_STEP=1000000000
 
 # Sets data and stamp. Argument: the file's first line.

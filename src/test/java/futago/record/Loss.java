@@ -18,7 +18,7 @@ enum Loss {
   /// Neither disk is current after a rollback, and the nodes connect while no record can be read.
   NO_CURRENT_COPY_AND_NO_RECORD,
   /// A node is restored with its memory from a time when it wrote alone, or it has leave while the
-  /// witness is away.
+  /// witness is down.
   RESUMED_WITH_PERMISSION,
   /// A node is restored with its memory, and connects to a stale peer before it reads the record.
   RESUMED_BESIDE_STALE_PEER,

@@ -18,9 +18,9 @@ enum Outage {
   BLANK_RECORD,
   /// The disk has every row but not the recorded stamp, after a rollback or a disk failure.
   NEWER_RECORD,
-  /// The witness is away, and the disks cannot connect after a rollback or a forced claim.
+  /// The witness is down, and the disks cannot connect after a rollback or a forced claim.
   DIVERGED,
-  /// The witness is away, the peer's disk has failed, and the nodes have been disconnected since.
+  /// The witness is down, the peer's disk has failed, and the nodes have been disconnected since.
   PEER_HAS_NO_DISK;
 
   boolean explains(World world, Node current, boolean witnessAnswers) {
