@@ -71,11 +71,18 @@ fence_peer() {
   fi
 }
 
+# The service can raise both stamps at any moment. It writes the disk's first, so that one is read last.
+judge_mounted_copy() {
+  read_record
+  read_mounted_stamp
+  judge_copy
+}
+
 # The new stamp outranks the abandoned copy for good. If this report fails, the service makes the next one.
 force_claim() {
-  local highest=$stamp
-  read_record
-  judge_copy
+  local highest
+  judge_mounted_copy
+  highest=$stamp
   [ "$standing" != older ] || highest=$recorded_stamp
   write_stamp $(((highest / FORCED_STEP + 1) * FORCED_STEP)) || return
   log "The owner has chosen the copy of $NODE."
@@ -91,8 +98,7 @@ await_admission() {
   while read_drbd_state; do
     # A start that does not depend on the witness does not wait for one that is known to be unreachable.
     ! has_happened away || ! may_serve || return 0
-    read_record
-    judge_copy
+    judge_mounted_copy
     ! may_serve || return 0
     [ "$standing" != older ] && ! has_passed "$deadline" || return
     pause 2
@@ -102,7 +108,6 @@ await_admission() {
 # Prints the reason for a refusal.
 admit() {
   read_drbd_state
-  read_mounted_stamp
   if is_forced; then
     force_claim || { echo "Cannot write $MOUNT/$STAMP_FILE" && return 1; }
   elif ! happened_within granted "$ADMISSION_SECONDS" && ! await_admission; then
