@@ -19,13 +19,13 @@ restore_promotion_score() {
   fi
 }
 
-record_is_unreachable() {
-  [ -s /run/futago-record/away ]
+record_grants_nothing() {
+  grep -Eqs '^(away|blank) ' /run/futago-record/standing
 }
 
 drbd_refuses_promotion() {
   [ "$role" = Secondary ] || return
-  if [ "$connection" = Connected ]; then [ "$peer_role" = Primary ]; else record_is_unreachable; fi
+  if [ "$connection" = Connected ]; then [ "$peer_role" = Primary ]; else record_grants_nothing; fi
 }
 
 promotion_is_futile() {
