@@ -51,6 +51,14 @@ offer_lone_start() {
     pacemaker attrd_updater --name "$PROMOTION_SCORE" --update 5
 }
 
+# The command did not finish, and the peer runs the database. The choice would let this node take over without a claim
+# later. If both disks are older than the record, it is still needed, because the peer cannot serve either.
+withdraw_overtaken_choice() {
+  [[ "$role $peer_role" == 'Secondary Primary' && $standing != older ]] && is_forced || return 0
+  log "$PEER is active, so the owner's choice of the copy of $NODE no longer applies."
+  rm -f "$FORCED"
+}
+
 check_as_standby() {
   local state="$role $connection $disk"
   if ! read_record; then
@@ -67,6 +75,7 @@ check_as_standby() {
       offer_lone_start
     fi
   fi
+  withdraw_overtaken_choice
   epoch=
 }
 
