@@ -6,6 +6,7 @@
 readonly HUNG_DISK_ROUNDS=20
 # About 20 s.
 readonly FAILED_SYSTEM_DISK_ROUNDS=10
+readonly RECORD_STANDING=/run/futago-record/standing
 
 role=Unknown
 drbd_events=
@@ -44,6 +45,12 @@ close_drbd_events() {
 
 peer_has_all_data() {
   [ "$connection $peer_disk" = 'Connected UpToDate' ]
+}
+
+# DRBD's handler needs the disk in order to claim the record. Until then no write is acknowledged, but this node keeps
+# the witness's vote.
+awaits_record() {
+  [[ $peer_disk == *Unknown && -e $RECORD_STANDING ]]
 }
 
 peer_has_lost_disk() {
@@ -87,7 +94,8 @@ check_disk_responds() {
     [ "$reads $writes" = "$completed_io" ] || stalled_rounds=0
     completed_io="$reads $writes"
     stalled_rounds=$((stalled_rounds + 1))
-    if ((stalled_rounds >= HUNG_DISK_ROUNDS)) && peer_has_all_data && property_is_off maintenance-mode; then
+    if ((stalled_rounds >= HUNG_DISK_ROUNDS)) && { peer_has_all_data || awaits_record; } &&
+      property_is_off maintenance-mode; then
       reboot_for_failover "$backing_device has completed no I/O for $((stalled_rounds * ROUND_SECONDS)) s"
     fi
   fi

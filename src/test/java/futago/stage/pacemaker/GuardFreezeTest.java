@@ -84,6 +84,22 @@ class GuardFreezeTest {
     assertThat(run(commands)).containsExactly("reboot", "frozen");
   }
 
+  @Test
+  void aHungDiskEndsTheWaitForTheRecordButNotALoneNodesService() throws Exception {
+    String commands =
+        """
+        role=Primary disk=UpToDate backing_device=$DEVICE disk_reader=$$
+        peer_has_all_data() { false; }
+        rounds() { echo $1; for _ in {1..50}; do check_disk_responds; done | uniq; }
+        mount -t tmpfs tmpfs /run
+        peer_disk=DUnknown rounds no-witness
+        mkdir /run/futago-record && touch $RECORD_STANDING
+        peer_disk=Outdated rounds alone
+        peer_disk=DUnknown rounds waiting
+        """;
+    assertThat(run(commands)).containsExactly("no-witness", "alone", "waiting", "reboot");
+  }
+
   private List<String> run(String commands) throws Exception {
     Path output = directory.resolve("output");
     Process node =
