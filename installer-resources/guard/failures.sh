@@ -25,8 +25,8 @@ unstoppable_resource() {
   done
 }
 
-# With a fence device, Pacemaker resets the node itself. A node that boots alone waits for its peer, so a reboot
-# would not help while the peer is offline.
+# With a fence device, Pacemaker resets the node itself. While the peer is offline, nothing could take over, and
+# without a witness's confirmation this node would not start again after a reboot.
 handle_failed_stop() {
   property_is_off stonith-enabled && property_is_off maintenance-mode || return 0
   if [ "$role" = Primary ] && peer_is_member; then

@@ -37,13 +37,6 @@ cluster_is_idle() {
   ask_dc && [[ $dc_state == *S_IDLE* ]]
 }
 
-# Succeeds if both controllers answer, and one has joined the other.
-shares_cib_with_peer() {
-  local states
-  states=$(timeout -s KILL 5 crmadmin --status "$PEER" 2>&1 && pacemaker crmadmin --status "$NODE" 2>&1) || return
-  [[ $states == *S_NOT_DC* && $states =~ S_(IDLE|POLICY_ENGINE|TRANSITION_ENGINE) ]]
-}
-
 peer_is_member() {
   [[ " $(pacemaker crm_node --partition 2>/dev/null) " == *" $PEER "* ]]
 }

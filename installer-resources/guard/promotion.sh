@@ -20,7 +20,7 @@ restore_promotion_score() {
 }
 
 record_grants_nothing() {
-  grep -Eqs '^(away|blank) ' /run/futago-record/standing
+  grep -Eqs '^(away|blank|unreadable) ' "$RECORD_STANDING"
 }
 
 drbd_refuses_promotion() {
