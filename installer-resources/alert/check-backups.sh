@@ -86,11 +86,29 @@ check_restore_room() {
   fi
 }
 
+# Either node's report counts, because an intruder might control the other.
+check_vault() {
+  if [[ $1 =~ ${LINE_START}vault-attempt\ $TIME_PATTERN ]]; then
+    report backup:attempt "$URGENT" "backups.vault.attempt" "$(format_time $((10#${BASH_REMATCH[1]})))"
+  else
+    report_ok backup:attempt
+  fi
+  if [[ $1 =~ ${LINE_START}vault-stopped\ $TIME_PATTERN ]]; then
+    report backup:vault "$TODAY" "backups.vault.stopped" "$(format_time $((10#${BASH_REMATCH[1]})))"
+  elif [[ $1 =~ ${LINE_START}vault-tight\ ([0-9]{1,18})\ ([0-9]{1,18}) ]]; then
+    report backup:vault "$THIS_WEEK" "backups.vault.tight" "$((10#${BASH_REMATCH[1]} >> 20)) MiB" \
+      "$((10#${BASH_REMATCH[2]} >> 20)) MiB"
+  else
+    report_ok backup:vault
+  fi
+}
+
 # The active node has the state of the archive, and the standby that of the test restore.
 check_backups() {
   local state archived=0
-  [ -x "$BACKUP_PROGRAM" ] && state=$("$BACKUP_PROGRAM" state room) || return 0
+  [ -x "$BACKUP_PROGRAM" ] && state=$("$BACKUP_PROGRAM" state room vault) || return 0
   [[ ! $state =~ ${LINE_START}archived\ $TIME_PATTERN ]] || archived=$((10#${BASH_REMATCH[1]}))
+  check_vault "$state"
   if [[ $state == *"${LINE_START}waiting "* ]]; then
     check_archive "$state"
     check_backup_contents "$state"

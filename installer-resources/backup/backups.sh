@@ -16,7 +16,8 @@ known_gaps() {
     $1 == "gap" && first && $3 > first { printf "%s%s %s %s", count++ ? "+" : "", $2, $3, $4 }' "$notes/list" "$notes"/gap-*
 }
 
-# state [room]: all that is known, without contacting the repository. Earlier releases cannot read the lines of "room".
+# state [room [vault]]: all that is known, without contacting the repository. Earlier releases cannot read the lines
+# that the arguments add.
 do_state() {
   local file files=("$proof") waiting
   printf 'now %(%s)T\n' -1
@@ -32,6 +33,7 @@ do_state() {
   [ ! -d "$own/copy" ] || echo "copy $own/copy"
   for file in "${files[@]}"; do [ ! -s "$file" ] || echo "$(<"$file")"; done
   [ "${1:-}" != room ] || print_room
+  [ "${2:-}" != vault ] || print_vault
   echo end
 }
 

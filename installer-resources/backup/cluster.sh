@@ -55,6 +55,7 @@ start_drill_if_due() {
 # next appointment: where every drill fails, full backups would fill the repository.
 root_tick() {
   local tried=/run/futago-backup.tried
+  "$self" ask_vault
   start_drill_if_due
   if ! is_here; then
     rm -f "$tried"

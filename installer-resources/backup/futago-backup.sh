@@ -10,6 +10,7 @@ mount={{mount}} port={{port}} at={{at}} keep_days={{keepDays}}
 data=$mount/data
 # What is known of the backups moves with the database; a proof stays on the node that made it.
 notes=$mount/futago-backup own={{own}}
+vault_status={{vaultStatus}}
 proof=$own/proof-{{place}}
 
 fail() { echo "futago-backup: $*" >&2; exit 1; }

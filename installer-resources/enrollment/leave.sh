@@ -2,8 +2,8 @@
 # Revokes a cluster's keys on the witness, and deletes its record. The account goes with the last cluster.
 set -eu
 {{rewriteKeys}}
-[ ! -e '{{authorizedKeys}}' ] || rewrite_keys
-rm -f '{{record}}'
+[ ! -e '{{authorizedKeys}}' ] || rewrite_keys '{{authorizedKeys}}'
+rm -f '{{record}}' '{{record}}.stopped'
 if [ ! -s '{{authorizedKeys}}' ]; then
   # A node's connection might still be open.
   ! id '{{user}}' >/dev/null 2>&1 || userdel --force '{{user}}'

@@ -28,4 +28,5 @@ sync
 mv '{{keeper}}.new' '{{keeper}}'
 
 {{rewriteKeys}}
-rewrite_keys "$1" "$2"
+options='{{options}}'
+rewrite_keys '{{authorizedKeys}}' "$options $1" "$options $2"

@@ -2,12 +2,14 @@ package futago.stage;
 
 import futago.command.Probe;
 import futago.command.Shell;
+import futago.command.Template;
 import futago.platform.Firewall.Port;
 import futago.platform.Firewall.RuleSet;
 import futago.platform.Services;
 import futago.spec.ClusterSpec;
 import futago.spec.NodeSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Constants and probes for the witness (quorum device) that several stages share.
@@ -86,15 +88,26 @@ public final class Witness {
             .formatted(Shell.quote(previousSettings(spec) + "/quorum")));
   }
 
+  /// Returns the shell function that replaces a cluster's lines in an `authorized_keys` file.
+  ///
+  /// @param ownLines a basic regular expression for those lines
+  public static String rewriteKeys(String ownLines) {
+    return Template.render("enrollment/rewrite-keys.sh", Map.of("ownLines", ownLines)).strip();
+  }
+
+  /// Returns the addresses and networks from which the nodes might reach the witness.
+  public static List<String> clients(ClusterSpec spec) {
+    return Stream.concat(
+            spec.nodes().stream().flatMap(NodeSpec::addresses), spec.separateVirtualIpNetwork())
+        .toList();
+  }
+
   /// Returns the firewall rules that open the witness's port to all addresses of this cluster's
   /// nodes.
   public static RuleSet opening(ClusterSpec spec) {
     return new RuleSet(
         "witness " + spec.name(),
-        Stream.concat(
-                spec.nodes().stream().flatMap(NodeSpec::addresses), spec.separateVirtualIpNetwork())
-            .map(from -> new Port(PORT, "tcp", from))
-            .toList());
+        clients(spec).stream().map(from -> new Port(PORT, "tcp", from)).toList());
   }
 
   /// Returns a script that tests the connection from a node to the witness. It prints an error if

@@ -20,6 +20,11 @@ import futago.stage.AlertInput;
 import futago.stage.AppliedSpec;
 import futago.stage.HostFacts;
 import futago.stage.PlanInput;
+import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupSecrets;
+import futago.stage.backup.BackupSteps;
+import futago.stage.backup.RepositoryCheck;
+import futago.stage.backup.RestorePoint;
 import futago.stage.record.Keeper;
 import futago.text.Texts;
 import java.io.IOException;
@@ -75,6 +80,34 @@ final class QuorumHosts implements AutoCloseable {
         systemctl enable --now corosync-qnetd
         """
             .formatted(options));
+  }
+
+  /// Starts the witness's sshd with a new host key, as after an installation.
+  void startSshServer() throws Exception {
+    witness.sh(
+        """
+        [ ! -e /run/sshd.pid ] || kill $(cat /run/sshd.pid)
+        while ss -ltn | grep -q ':22 '; do sleep 0.1; done
+        rm -f /etc/ssh/ssh_host_* && ssh-keygen -q -t ed25519 -N '' -f /etc/ssh/ssh_host_ed25519_key
+        printf '%s\\n' 'UsePAM no' 'Subsystem sftp internal-sftp' >/etc/ssh/sshd_config
+        mkdir -p /run/sshd && /usr/sbin/sshd
+        """);
+  }
+
+  /// Runs only the step that admits this key to the backups on the witness.
+  String admitBackups(String cluster, Secret key) throws Exception {
+    PlanInput input =
+        input(
+            cluster,
+            MANAGED
+                + "\"backup\": {\"to\": \"sftp://futago-backup@10.77.0.9/srv/futago-backups\"},");
+    var backups =
+        new BackupInput(
+            new BackupSecrets(Secret.of("key"), key),
+            Map.of(),
+            new RepositoryCheck.Empty(Optional.empty()),
+            RestorePoint.LAST);
+    return describe(runner(input, new BackupSteps(input, backups).inOrder().subList(0, 1)).run());
   }
 
   /// Runs the steps with these fields in `cluster.json`, and returns the outcome in words.

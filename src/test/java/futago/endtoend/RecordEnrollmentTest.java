@@ -19,22 +19,12 @@ class RecordEnrollmentTest {
   private static final String SHOW = "bash /usr/local/lib/futago-record/futago-record.sh show";
   private static final String KEYS = "/var/lib/futago-keeper/.ssh/authorized_keys";
 
-  /// Starts sshd with a new host key, as after an installation.
-  private static final String NEW_SERVER =
-      """
-      [ ! -e /run/sshd.pid ] || kill $(cat /run/sshd.pid)
-      while ss -ltn | grep -q ':22 '; do sleep 0.1; done
-      rm -f /etc/ssh/ssh_host_* && ssh-keygen -q -t ed25519 -N '' -f /etc/ssh/ssh_host_ed25519_key
-      echo 'UsePAM no' >/etc/ssh/sshd_config
-      mkdir -p /run/sshd && /usr/sbin/sshd
-      """;
-
   private QuorumHosts hosts;
 
   @BeforeEach
   void startHosts() throws Exception {
     hosts = new QuorumHosts();
-    hosts.witness.sh(NEW_SERVER);
+    hosts.startSshServer();
   }
 
   @AfterEach
@@ -81,7 +71,7 @@ class RecordEnrollmentTest {
   void oneRunRepairsAReinstalledWitness() throws Exception {
     assertEnrolled(MANAGED);
     hosts.witness.sh("userdel --force futago-record; rm -r /var/lib/futago* /usr/local/lib/*");
-    hosts.witness.sh(NEW_SERVER);
+    hosts.startSshServer();
     hosts.alice.sh("ssh -S /run/futago-record/ssh -O exit witness");
     hosts.bob.sh("ssh -S /run/futago-record/ssh -O exit witness");
 

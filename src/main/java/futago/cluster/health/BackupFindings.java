@@ -23,6 +23,11 @@ public final class BackupFindings {
   /// @param taken when the nodes were queried, by the control machine's clock
   public static List<Finding> of(Backups backups, Instant taken) {
     var findings = new ArrayList<Finding>();
+    backups
+        .vault()
+        .attempt()
+        .map(time -> Finding.of("backups.vault.attempt", BackupMessages.time(time)))
+        .ifPresent(findings::add);
     if (!backups.lacking().isEmpty()) {
       findings.add(Finding.of("backups.not-set-up", String.join(", ", backups.lacking())));
     }
@@ -75,7 +80,25 @@ public final class BackupFindings {
                     StorageMessages.size(backups.space().copyBytes()),
                     StorageMessages.size(room)))
         .ifPresent(findings::add);
+    unprotectedOrTight(backups.vault()).ifPresent(findings::add);
     return findings;
+  }
+
+  /// The figures of a service that has stopped are outdated.
+  private static Optional<Finding> unprotectedOrTight(Backups.Vault vault) {
+    return vault
+        .stoppedSince()
+        .map(since -> Finding.of("backups.vault.stopped", BackupMessages.time(since)))
+        .or(
+            () ->
+                vault
+                    .shortage()
+                    .map(
+                        disk ->
+                            Finding.of(
+                                "backups.vault.tight",
+                                StorageMessages.size(disk.free()),
+                                StorageMessages.size(disk.needed()))));
   }
 
   /// Reports only the first failure, because an unreachable repository makes all operations fail.

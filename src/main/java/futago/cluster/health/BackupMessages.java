@@ -34,9 +34,14 @@ public final class BackupMessages {
               ? "backups.untold"
               : "backups.none-yet");
     }
+    if (!backups.isReadable()) {
+      return Message.of("backups.unreadable");
+    }
     Message age = age(backups, backups.made().getLast());
     return backups
         .proven()
+        // The drill restored a backup that the repository no longer has.
+        .filter(time -> !time.isBefore(backups.made().getFirst().began()))
         .map(
             time ->
                 Message.of(

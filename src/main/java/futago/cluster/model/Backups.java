@@ -1,5 +1,6 @@
 package futago.cluster.model;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import futago.platform.program.BackupProgram;
 import futago.platform.program.CorruptCopy;
@@ -48,7 +49,19 @@ public record Backups(
     List<String> corrupt,
     List<String> unlogged,
     Optional<CorruptCopy> corruptCopy,
-    Space space) {
+    Space space,
+    Vault vault) {
+
+  /// What the witness says about the backups that it protects. All is empty for other repositories.
+  ///
+  /// @param attempt when protected files were deleted or changed, by the witness's clock
+  /// @param stoppedSince since when the witness has not checked the files
+  /// @param shortage set if the backup disk will not last for four weeks
+  public record Vault(
+      Optional<Instant> attempt, Optional<Instant> stoppedSince, Optional<Shortage> shortage) {}
+
+  /// The free and the needed space on a disk, in bytes.
+  public record Shortage(long free, long needed) {}
 
   /// The room for a temporary copy, in bytes.
   ///
@@ -100,6 +113,13 @@ public record Backups(
     return troubles.stream().filter(each -> each.work().equals(work)).findFirst();
   }
 
+  /// Whether the repository answered when it was last asked for its backups. If not, [#made] is
+  /// only what it held before.
+  @JsonIgnore
+  public boolean isReadable() {
+    return failureOf("list").isEmpty();
+  }
+
   /// Since when WAL has been waiting to be archived; empty unless the delay is too long.
   public Optional<Instant> lagging() {
     return waitingSince.filter(
@@ -119,10 +139,12 @@ public record Backups(
         .map(end -> new Span(from, end));
   }
 
-  /// All ranges of possible recovery targets, oldest first.
+  /// All ranges that can be restored now, oldest first. A restore can still be tried while the
+  /// repository counts as unreadable, because it might have just returned.
   public List<Span> recoveryRanges() {
     var spans = new ArrayList<Span>();
     made.stream()
+        .filter(_ -> isReadable())
         .flatMap(backup -> recoveryRanges(backup).stream())
         .forEach(
             span -> {

@@ -28,7 +28,7 @@ public final class BackupStatusQuery {
   private static final Probe PROBE =
       Probe.unchecked(
           "backups",
-          "if [ -e %1$s ]; then %1$s state room; else echo %2$s; fi"
+          "if [ -e %1$s ]; then %1$s state room vault; else echo %2$s; fi"
               .formatted(BackupProgram.PATH, ABSENT));
 
   /// Matches every line that `futago-backup state` can print; `#` stands for a timestamp.
@@ -39,7 +39,8 @@ public final class BackupStatusQuery {
                   + " \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+"
                   + " .+|(replaced|copy|newest|made|foreign|corrupt) \\S+|unlogged"
                   + " .+|(room|copy-size|tight) \\d{1,18}|ample|read-only|end|corrupt-copy"
-                  + " corrupt-[0-9a-f]{8} [0-9A-Za-z_-]+ \\S+ .+|")
+                  + " corrupt-[0-9a-f]{8} [0-9A-Za-z_-]+ \\S+ .+|vault-(attempt|stopped) #"
+                  + "|vault-tight \\d{1,18} \\d{1,18}|")
               .replace("#", "\\d{1,11}"));
 
   private static final DateTimeFormatter TARGET =
@@ -87,8 +88,7 @@ public final class BackupStatusQuery {
     Optional<String> active = kind(all, "waiting").map(Line::node).findFirst();
     List<Line> activeLines =
         all.stream().filter(line -> active.equals(Optional.of(line.node()))).toList();
-    Optional<Instant> proven =
-        kind(all, "proven").map(line -> line.time(1)).max(Comparator.naturalOrder());
+    Optional<Instant> proven = latest(all, "proven");
     return new Backups(
         to,
         nodes.stream().filter(node -> output.get(node).strip().equals(ABSENT)).toList(),
@@ -129,7 +129,21 @@ public final class BackupStatusQuery {
         kind(activeLines, "corrupt").map(Line::rest).toList(),
         kind(activeLines, "unlogged").map(Line::rest).toList(),
         kind(activeLines, "corrupt-copy").findFirst().flatMap(BackupStatusQuery::corruptCopy),
-        space(all));
+        space(all),
+        vault(all));
+  }
+
+  private static Optional<Instant> latest(List<Line> lines, String kind) {
+    return kind(lines, kind).map(line -> line.time(1)).max(Comparator.naturalOrder());
+  }
+
+  private static Backups.Vault vault(List<Line> lines) {
+    return new Backups.Vault(
+        latest(lines, "vault-attempt"),
+        latest(lines, "vault-stopped"),
+        kind(lines, "vault-tight")
+            .map(line -> new Backups.Shortage(line.number(1), line.number(2)))
+            .findFirst());
   }
 
   private static Backups.Space space(List<Line> lines) {

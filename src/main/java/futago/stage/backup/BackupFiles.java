@@ -15,6 +15,7 @@ import futago.platform.program.VersionRecord;
 import futago.spec.BackupRepository;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
+import futago.spec.WitnessRepository;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.HashMap;
@@ -44,6 +45,7 @@ record BackupFiles(ClusterSpec spec) {
   /// during an update.
   private static final List<String> PART_FILES =
       Stream.of(
+              "vault",
               "history",
               "replay",
               "collation",
@@ -141,7 +143,9 @@ record BackupFiles(ClusterSpec spec) {
             "keepDays",
             backup().keepDays(),
             "place",
-            digest()));
+            digest(),
+            "vaultStatus",
+            WitnessRepository.isUsedBy(spec) ? Vault.statusFile(spec) : ""));
     return ALL.stream()
         .map(
             path ->

@@ -37,22 +37,25 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
     var tools = new BackupSetupSteps(input, backupInput);
     var account = new WitnessAccount(input.spec(), backupInput.secrets());
     boolean isOnWitness = WitnessRepository.isUsedBy(input.spec());
-    return StepBuilder.inOrder(
-        account.step(input.platform()),
-        account.hostKeys().export("backup.witness-key").plannedIf(isOnWitness),
-        account.hostKeys().record("backup.host-key").plannedIf(isOnWitness),
-        tools.repository(),
-        tools.pgbackrest(),
-        tools.program(),
-        tools.blockIncrements(),
-        tools.secrets(),
-        tools.hostKey(),
-        recover(),
-        clearLost(),
-        archive(),
-        restart(),
-        first(),
-        tools.timer());
+    var steps = new ArrayList<>(StepBuilder.inOrder(account.step(input.platform())));
+    steps.addAll(new Vault(input).installation());
+    steps.addAll(
+        StepBuilder.inOrder(
+            account.hostKeys().export("backup.witness-key").plannedIf(isOnWitness),
+            account.hostKeys().record("backup.host-key").plannedIf(isOnWitness),
+            tools.repository(),
+            tools.pgbackrest(),
+            tools.program(),
+            tools.blockIncrements(),
+            tools.secrets(),
+            tools.hostKey(),
+            recover(),
+            clearLost(),
+            archive(),
+            restart(),
+            first(),
+            tools.timer()));
+    return steps;
   }
 
   /// Restores the database if the repository belongs to a different database than the nodes'.

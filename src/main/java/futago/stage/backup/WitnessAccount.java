@@ -4,7 +4,6 @@ import futago.command.Action;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.Run;
-import futago.command.Shell;
 import futago.command.Template;
 import futago.command.UnansweredProbeException;
 import futago.engine.StepState;
@@ -24,6 +23,7 @@ import futago.spec.WitnessRepository;
 import futago.spec.WitnessSpec;
 import futago.stage.CheckContext;
 import futago.stage.StepBuilder;
+import futago.stage.Witness;
 import futago.stage.WitnessHostKeys;
 import futago.text.Message;
 import java.util.ArrayList;
@@ -54,27 +54,50 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
         knownAs(spec.backup().orElseThrow().repository()));
   }
 
-  /// A repository host reads the database through a forwarded port. A plan that is only displayed
-  /// has no key.
-  private String authorizedKey() {
-    return "restrict,port-forwarding %s futago-%s"
-        .formatted(SshKeys.publicKeyOf(secrets.login()).orElse("KEY"), spec.name());
+  /// The comment of a cluster's key marks its lines in `authorized_keys`.
+  private static String ownLines(ClusterSpec spec) {
+    return " futago-" + spec.name() + "$";
+  }
+
+  /// Returns a shell test for whether the account admits a key of this cluster.
+  static String hasKeyOf(ClusterSpec spec) {
+    return "[ -e %1$s ] && grep -q '%2$s' %1$s"
+        .formatted("~" + WitnessRepository.USER + "/.ssh/authorized_keys", ownLines(spec));
+  }
+
+  private static Map<String, Object> accountValues(ClusterSpec spec) {
+    String ownLines = ownLines(spec);
+    return Map.of(
+        "user",
+        WitnessRepository.USER,
+        "home",
+        "~" + WitnessRepository.USER,
+        "ownLines",
+        ownLines,
+        "rewriteKeys",
+        Witness.rewriteKeys(ownLines));
+  }
+
+  /// A plan that is only displayed has no key.
+  private String script(String name) {
+    var values = new HashMap<>(accountValues(spec));
+    values.put("directory", WitnessRepository.DIRECTORY);
+    values.put("vaults", "./" + Vault.VAULTS);
+    values.put("cluster", spec.name());
+    values.put("program", needsPgBackRest() ? "pgbackrest" : "sh");
+    values.put("addresses", String.join(",", Witness.clients(spec)));
+    values.put(
+        "key", SshKeys.publicKeyOf(secrets.login()).orElse("KEY") + " futago-" + spec.name());
+    values.put("keyLines", Template.render("backup/witness-key-lines.sh", values).strip());
+    return Template.render("backup/" + name, values);
   }
 
   private Probe isReady() {
-    return Probe.yesOrNo(
-        "backup-account",
-        """
-        id %1$s >/dev/null 2>&1 && [ -d %2$s ] && [ -e ~%1$s/.ssh/authorized_keys ] || exit 1
-        owner=$(stat -L -c %%U %2$s) || exit 2
-        [ "$owner" = %1$s ] && command -v %3$s >/dev/null || exit 1
-        grep -qxF %4$s ~%1$s/.ssh/authorized_keys
-        """
-            .formatted(
-                WitnessRepository.USER,
-                WitnessRepository.DIRECTORY,
-                needsPgBackRest() ? "pgbackrest" : "sh",
-                Shell.quote(authorizedKey())));
+    return Probe.yesOrNo("backup-account", script("witness-account-state.sh"));
+  }
+
+  static Run revocation(ClusterSpec spec) {
+    return Run.script(Template.render("backup/witness-revoke.sh", accountValues(spec)));
   }
 
   /// Whether the hosts have said that the nodes cannot log in yet, because the account is missing
@@ -130,11 +153,7 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
       actions.addAll(packages.installStopped(List.of("pgbackrest")));
     }
     actions.add(
-        Run.script(
-                Template.render("backup/witness-account.sh", Map.of()),
-                WitnessRepository.USER,
-                WitnessRepository.DIRECTORY,
-                authorizedKey())
+        Run.script(script("witness-account.sh"))
             .withBrief(
                 Message.of("stage.brief.backup-account", WitnessRepository.DIRECTORY),
                 "useradd --system --create-home " + WitnessRepository.USER));

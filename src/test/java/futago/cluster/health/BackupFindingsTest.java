@@ -5,9 +5,12 @@ import static futago.cluster.reading.BackupExample.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.model.Backups;
+import futago.cluster.reading.BackupExample;
+import futago.cluster.reading.BackupStatusQuery;
 import futago.text.Texts;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +44,9 @@ class BackupFindingsTest {
           trouble list 1798164600 no answer in time               | unable to read the backups … : the repository did not respond in time.
           waiting 9 1798164000                                    | The backup repository is slow
           gap 1798164588 1798164600 dropped                       | until the next backup: WAL was discarded
+          vault-attempt 1798164600                                | Protected backups … deleted or changed
+          vault-stopped 1798160000                                | has not protected new backups
+          vault-tight 3145728 314572800                           | will be full soon: 3 … 300
           unproven 1798164600 F F cannot be read back: zst error  | the backup is damaged (zst error).
           """)
   void eachIsSaidInOneSentence(String line, String said) {
@@ -58,6 +64,27 @@ class BackupFindingsTest {
     assertThat(BackupFindings.of(state(""), NOW.plusSeconds(3600)))
         .extracting(each -> each.what().key())
         .containsOnly("backups.clock");
+  }
+
+  @Test
+  void nothingIsRestorableOrVerifiedWhileTheRepositoryCannotBeRead() {
+    Backups backups = state("trouble list 1798164600 missing stanza path");
+
+    assertThat(backups.recoveryRanges()).isEmpty();
+    assertThat(BackupMessages.last(Optional.of(backups)).key()).isEqualTo("backups.unreadable");
+    assertThat(backups.canTryRestoreTo(NOW)).isTrue();
+    assertThat(state("trouble backup 1798164600 no answer in time").recoveryRanges()).isNotEmpty();
+  }
+
+  @Test
+  void theDrillOfABackupThatIsGoneVerifiesNothing() {
+    String earlierDrill = "now 1798164619\nproven 1797000000 20261211-020012F\nend";
+    Backups backups =
+        BackupStatusQuery.read(
+            "/mnt/nas", Map.of("alice", BackupExample.ofActiveNode(""), "bob", earlierDrill));
+
+    assertThat(BackupMessages.last(Optional.of(backups)).key()).isEqualTo("backups.last-unproven");
+    assertThat(BackupMessages.last(Optional.of(state(""))).key()).isEqualTo("backups.last");
   }
 
   @Test

@@ -187,7 +187,7 @@ final class LocalDatabase {
   }
 
   Backups state() throws Exception {
-    return BackupStatusQuery.read("nas", Map.of("here", must("futago-backup state room")));
+    return BackupStatusQuery.read("nas", Map.of("here", must("futago-backup state room vault")));
   }
 
   void end() throws Exception {
