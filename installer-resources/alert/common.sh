@@ -14,7 +14,11 @@ readonly FIRST_NODE=${NODES[0]} SECOND_NODE=${NODES[1]} RESOURCE=$DRBD_RESOURCE 
 NODE='' PEER='' uptime=0 role='' shown_connection='' disk='' peer_disk=''
 {{library}}
 
-if [ "$NODE" = "$FIRST_NODE" ]; then NODE_ADDRESS=${NODE_ADDRESSES[0]}; else NODE_ADDRESS=${NODE_ADDRESSES[1]}; fi
+case $NODE in
+  "$FIRST_NODE") NODE_ADDRESS=${NODE_ADDRESSES[0]} ;;
+  "$SECOND_NODE") NODE_ADDRESS=${NODE_ADDRESSES[1]} ;;
+  *) NODE_ADDRESS=${WITNESS:-${NODE_ADDRESSES[1]}} ;;
+esac
 readonly NODE PEER NODE_ADDRESS
 
 read_clock() {

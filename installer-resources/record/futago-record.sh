@@ -5,6 +5,7 @@
 #   futago-record watch        the service, which keeps the record and the promise up to date
 #   futago-record fence-peer   DRBD's handler; it decides whether this node may write alone
 #   futago-record admit        called by PostgreSQL's agent; it decides whether this copy may be started
+#   futago-record stopped      tells the witness that the nodes might fall silent on purpose
 #   futago-record show         prints the record, or why the witness does not answer
 # shellcheck source-path=SCRIPTDIR
 set -u -o pipefail
@@ -36,9 +37,10 @@ case ${1:-} in
   watch) watch ;;
   fence-peer) fence_peer ;;
   admit) admit ;;
+  stopped) ask_witness stop ;;
   show) show_record ;;
   *)
-    echo "Usage: $0 watch|fence-peer|admit|show" >&2
+    echo "Usage: $0 watch|fence-peer|admit|stopped|show" >&2
     exit 2
     ;;
 esac

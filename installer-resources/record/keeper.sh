@@ -3,6 +3,7 @@
 # Keeps a cluster's record of which nodes hold the current data. sshd runs this as the forced command of the nodes'
 # keys, with the record's file as its argument. The requests are:
 #   read
+#   stop                               like read, and notes that the owner has stopped the cluster, until the next change
 #   change EPOCH HOLDERS DATA STAMP    replaces the record and raises its epoch, if that is still EPOCH
 # The answer is "changed" or "unchanged", and then EPOCH HOLDERS DATA STAMP.
 set -eu
@@ -19,8 +20,11 @@ if [[ $request =~ ^change\ $RECORD_PATTERN$ ]]; then
   expected_epoch=${BASH_REMATCH[1]} wanted=${BASH_REMATCH[2]}
 elif [ "$request" = read ]; then
   expected_epoch=
+elif [ "$request" = stop ]; then
+  expected_epoch=
+  : >"$FILE.stopped"
 else
-  echo 'The request must be "read", or "change EPOCH HOLDERS DATA STAMP".' >&2
+  echo 'The request must be "read", "stop", or "change EPOCH HOLDERS DATA STAMP".' >&2
   exit 2
 fi
 
@@ -36,4 +40,5 @@ record=$BLANK outcome=unchanged
 printf '%-*s\n' $((SECTOR_BYTES - 1)) "$FORMAT_VERSION $record" |
   dd of="$FILE" bs="$SECTOR_BYTES" iflag=fullblock conv=notrunc,fdatasync status=none
 [ -n "$stored" ] || sync -d "${FILE%/*}"
+[[ $outcome != changed || ! -e $FILE.stopped ]] || rm -f "$FILE.stopped" || :
 echo "$outcome $record"

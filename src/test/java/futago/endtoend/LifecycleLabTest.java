@@ -236,8 +236,16 @@ class LifecycleLabTest {
     application.assertStatusAgrees(true);
   }
 
+  /// The stop comes first, so the power cut also shows that the witness has resumed its watch.
   @Test
   @Order(9)
+  void silentNodes() throws Exception {
+    new SilentNodes(CLUSTER).afterAPlannedStop();
+    new SilentNodes(CLUSTER).afterAPowerCut();
+  }
+
+  @Test
+  @Order(10)
   void tableRestore() throws Exception {
     String beforeTheMistake = client.query("app", "SELECT now()");
     CLUSTER.asSuperuser("DROP TABLE film_actor CASCADE");
@@ -256,7 +264,16 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
+  void breakIn() throws Exception {
+    new BreakIn(CLUSTER, active).run();
+
+    application.assertHealthyAndComplete();
+    assertThat(client.serverStartTime()).isEqualTo(serverStart);
+  }
+
+  @Test
+  @Order(12)
   void reinstalledWitness() throws Exception {
     ReinstalledWitness.through(CLUSTER);
 
@@ -264,7 +281,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(11)
+  @Order(13)
   void rejectedSetting() throws Exception {
     String sharedBuffers = client.query("app", "SHOW shared_buffers");
     CLUSTER.spec().withObject("/postgresql/settings").put("shared_buffers", "900GB");
@@ -282,7 +299,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(12)
+  @Order(14)
   void update() throws Exception {
     String round = Long.toString(start.getEpochSecond());
     String postgresql = "postgresql-" + CLUSTER.spec().at("/postgresql/version").asString();
@@ -305,7 +322,7 @@ class LifecycleLabTest {
   }
 
   @Test
-  @Order(13)
+  @Order(15)
   void grow() throws Exception {
     long before = fileSystemMiB();
     for (String node : CLUSTER.nodes()) {
@@ -327,7 +344,7 @@ class LifecycleLabTest {
 
   /// The standby dies together with its fence device. The new node must then serve all data.
   @Test
-  @Order(14)
+  @Order(16)
   void replaceNode() throws Exception {
     // Adding a machine starts every fence device, so it must come first.
     SpareMachines.Addresses addresses = machines.addSpare("carol");
@@ -347,7 +364,7 @@ class LifecycleLabTest {
 
   /// The data must stay usable by a single PostgreSQL server.
   @Test
-  @Order(15)
+  @Order(17)
   void remove() throws Exception {
     CLUSTER.succeeds("remove", "--yes");
 

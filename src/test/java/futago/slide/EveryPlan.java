@@ -100,7 +100,11 @@ public final class EveryPlan {
     String exporters =
         platform == PlatformName.EL_COROSYNC ? "" : "\"prometheus\": \"192.168.137.5\",";
     String scheme = platform == PlatformName.UBUNTU_COROSYNC ? "pgbackrest" : "sftp";
-    String backup = "\"backup\": {\"to\": \"%s://backup@nas/srv/pg\"},".formatted(scheme);
+    String place =
+        platform == PlatformName.DEBIAN_COROSYNC
+            ? "futago-backup@192.168.137.9/srv/futago-backups"
+            : "backup@nas/srv/pg";
+    String backup = "\"backup\": {\"to\": \"%s://%s\"},".formatted(scheme, place);
     String json =
         platform.hasCorosync()
             ? read("protected")

@@ -9,8 +9,10 @@ import futago.stage.StepBuilder;
 import futago.stage.WatchdogSteps;
 import futago.stage.alert.AlertSteps;
 import futago.stage.alert.Exporters;
+import futago.stage.alert.WitnessAlerts;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupSteps;
+import futago.stage.backup.Vault;
 import futago.stage.drbd.DrbdSteps;
 import futago.stage.drbd.RemoveResource;
 import futago.stage.drbd.RollbackSteps;
@@ -62,14 +64,13 @@ public final class Plans {
     if (!alerts.isEmpty()) {
       stages.add(new Stage("alert", alerts));
     }
-    if (input.spec().backup().isPresent()) {
-      // The drill can take hours, or fail, and the alerts must not wait for it.
-      Stage last = stages.removeLast();
-      stages.add(
-          new Stage(
-              last.name(),
-              Stream.concat(last.steps().stream(), backup.verification().stream()).toList()));
-    }
+    // The drill can take hours, or fail, and the alerts must not wait for it.
+    List<Step> closing =
+        joined(
+            input.spec().backup().isPresent() ? backup.verification() : List.of(),
+            new WitnessAlerts(input).verification());
+    Stage last = stages.removeLast();
+    stages.add(new Stage(last.name(), joined(last.steps(), closing)));
     return new Plan(input.spec(), input.act(), stages);
   }
 
@@ -121,6 +122,7 @@ public final class Plans {
     var settings = new SettingsSteps(input);
     List<Step> steps =
         StepBuilder.inOrder(
+            new WitnessAlerts(input).removal("remove.witness-alerts"),
             new AlertSteps(input).removal(),
             new Exporters(input).removal("remove.exporters"),
             BackupSteps.removal().plannedIf(input.backedUp()),
@@ -133,6 +135,7 @@ public final class Plans {
             pacemaker.deleteSecrets(),
             new RecordSteps(input).removal(),
             new Keeper(input).removal(),
+            new Vault(input).removal(),
             MembershipRemoval.leaveWitness(input),
             MembershipRemoval.removeFromWitness(input),
             pacemaker.deleteConfiguration(),

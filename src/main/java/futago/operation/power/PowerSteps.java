@@ -11,7 +11,9 @@ import futago.operation.ClusterContext;
 import futago.operation.Proposal;
 import futago.platform.ResourceNames;
 import futago.platform.program.HealthProgram;
+import futago.platform.program.RecordProgram;
 import futago.spec.NodeSpec;
+import futago.stage.NodeService;
 import futago.stage.StepBuilder;
 import futago.text.Message;
 import java.time.Duration;
@@ -112,6 +114,17 @@ record PowerSteps(ClusterContext cluster) {
                     voting.contains(node)
                         ? systemctl("stop", NodeServices.QDEVICE, NodeServices.COROSYNC)
                         : systemctl("stop", NodeServices.COROSYNC)));
+  }
+
+  /// Keeps the witness from reporting the nodes' silence. A witness that is down must not hold up
+  /// the stop.
+  Step tellWitness() {
+    return StepBuilder.of("stop.witness")
+        .always()
+        .runs(
+            Run.script(
+                "[ ! -x \"$1\" ] || \"$1\" stopped || true",
+                NodeService.launcherPath(RecordProgram.SERVICE)));
   }
 
   /// The delay lets the run release its locks and finish, even if Futago is running on a node.

@@ -13,6 +13,7 @@ import futago.operation.action.DiskDifferences;
 import futago.platform.OsRelease;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
+import futago.stage.alert.WitnessAlerts;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -117,6 +118,9 @@ public final class StopCluster extends PowerOperation {
     if (!members.isEmpty()
         || !nodes.stream().allMatch(each -> each.isStopped(NodeServices.COROSYNC))) {
       all.add(steps.stopCorosync(nodes));
+    }
+    if ((powerOff || !all.isEmpty()) && WitnessAlerts.areUsedBy(steps.cluster().spec())) {
+      all.add(steps.tellWitness());
     }
     if (powerOff) {
       all.add(steps.powerOff());

@@ -35,6 +35,10 @@ final class ReplacementPlan {
   /// The new node can take over as soon as it joins, and must be able to archive WAL by then.
   private static final List<String> BACKUP_INSTALLATION =
       List.of(
+          "backup.witness",
+          "backup.vault-program",
+          "backup.vault",
+          "backup.vault-service",
           "backup.witness-key",
           "backup.place",
           "backup.pgbackrest",
@@ -54,6 +58,9 @@ final class ReplacementPlan {
 
   private static final List<String> RECORD_ACTIVATION =
       List.of("messaging.record-service", "messaging.record-handler");
+
+  /// Comes last, because the replacement does not depend on it.
+  private static final String WITNESS_TEST = "alert.witness-test";
 
   private final ClusterContext cluster;
   private final PlanInput input;
@@ -189,7 +196,8 @@ final class ReplacementPlan {
   }
 
   private List<Step> alerts() {
-    return stageWithout("alert", List.of("alert.off", "alert.no-exporters"));
+    return stageWithout(
+        "alert", List.of("alert.off", "alert.witness-off", WITNESS_TEST, "alert.no-exporters"));
   }
 
   private List<Step> verify() {
@@ -205,7 +213,8 @@ final class ReplacementPlan {
         List.of(StepBuilder.of("replace.healthy").always().guardedBy(healthy)),
         newNode.finish(),
         // The result of the last drill might have been on the old node. The timer runs a new one.
-        StepBuilder.inOrder(BackupSteps.marker(input)));
+        StepBuilder.inOrder(BackupSteps.marker(input)),
+        only(List.of(WITNESS_TEST)));
   }
 
   /// Returns these installation steps in the given order. The installation omits those that the

@@ -21,6 +21,11 @@ public record RecordProgram(ClusterSpec spec) {
   public static final String SETTINGS = "settings.sh";
   public static final String MAIN = SERVICE + ".sh";
 
+  /// The home of the keeper's account on the witness.
+  public static final String KEEPER_HOME = "/var/lib/futago-keeper";
+
+  public static final String RECORDS = KEEPER_HOME + "/records";
+
   /// The main script comes last, so that it never starts without the files that it loads.
   public static final List<String> PARTS =
       List.of(
@@ -40,6 +45,10 @@ public record RecordProgram(ClusterSpec spec) {
           MAIN);
 
   private static final int DEFAULT_PORT = 22;
+
+  public String fileOnWitness() {
+    return RECORDS + "/" + spec.name();
+  }
 
   /// The text of one of the program's files.
   public String text(String file) {

@@ -5,8 +5,11 @@ import futago.command.Shell;
 import futago.command.Template;
 import futago.command.WriteFile;
 import futago.platform.program.AlertProgram;
+import futago.platform.program.NodeLibrary;
 import futago.platform.program.VersionRecord;
+import futago.spec.AlertChannel;
 import futago.spec.ClusterSpec;
+import futago.spec.WitnessSpec;
 import futago.text.Message;
 import futago.text.Texts;
 import java.util.List;
@@ -63,6 +66,10 @@ public record AlertFiles(ClusterSpec spec) {
   /// The parts that releases up to 02821d5b installed.
   static final List<String> OBSOLETE = parts("cluster", "upkeep", "weigh", "send");
 
+  /// The parts that deliver messages, and check nothing.
+  private static final List<String> SENDING =
+      parts("settings", "words", "common", "formats", "replies", "transport", "outbox", "channels");
+
   private static final Pattern KEY =
       Pattern.compile("[\"' ]((?:alerts|backups|cluster|health|storage)\\.[a-z.-]+)(?=[\"' ])");
 
@@ -86,11 +93,22 @@ public record AlertFiles(ClusterSpec spec) {
   String sendingParts() {
     Map<String, Object> values = new AlertSettings(spec).values();
     values.putAll(Map.of("run", ".", "state", ".", "secrets", "secrets"));
-    List<String> parts =
-        parts(
-            "settings", "words", "common", "formats", "replies", "transport", "outbox", "channels");
-    addWords(parts, values);
-    return joined(parts, values);
+    addWords(SENDING, values);
+    return joined(SENDING, values);
+  }
+
+  /// Returns the program of [WitnessAlerts] as one script.
+  ///
+  /// @param own the values of its template, and its directories
+  String witnessProgram(List<AlertChannel> channels, Map<String, String> own) {
+    Map<String, Object> values = new AlertSettings(spec, channels).values();
+    values.putAll(own);
+    values.put("library", NodeLibrary.text("clock") + "NODE=" + WitnessSpec.NAME);
+    values.put("parts", "");
+    List<String> main = parts("witness");
+    addWords(Stream.concat(SENDING.stream(), main.stream()).toList(), values);
+    values.put("parts", joined(SENDING, values).strip());
+    return joined(main, values);
   }
 
   private void addWords(List<String> paths, Map<String, Object> values) {

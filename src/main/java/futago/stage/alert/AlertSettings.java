@@ -23,7 +23,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The values for the templates of `futago-alert`, quoted for the shell.
-record AlertSettings(ClusterSpec spec) {
+record AlertSettings(ClusterSpec spec, List<AlertChannel> channels) {
+  AlertSettings(ClusterSpec spec) {
+    this(spec, spec.alerts().channels());
+  }
+
   /// An outbox queue. Email has one queue per recipient, so that a rejected address does not block
   /// the others.
   private record Queue(String name, AlertChannel channel, Optional<String> recipient) {}
@@ -81,7 +85,7 @@ record AlertSettings(ClusterSpec spec) {
         "nodes", spec.nodes().stream().map(NodeSpec::name).toList(),
         "addresses", spec.nodes().stream().map(NodeSpec::address).toList(),
         "networks", spec.hasReplicationNetwork() ? List.of(network(0), network(1)) : List.of(),
-        "channels", spec.alerts().channels().stream().map(AlertChannel::id).toList(),
+        "channels", channels.stream().map(AlertChannel::id).toList(),
         "queues", queues().map(Queue::name).toList());
   }
 
@@ -92,7 +96,7 @@ record AlertSettings(ClusterSpec spec) {
   }
 
   private Stream<Queue> queues() {
-    return spec.alerts().channels().stream().flatMap(AlertSettings::queues);
+    return channels.stream().flatMap(AlertSettings::queues);
   }
 
   private static Stream<Queue> queues(AlertChannel channel) {

@@ -38,13 +38,8 @@ public record AlertSteps(PlanInput input) {
           said=$(curl --version) && printf '%s\\n' "$said" | grep '^Protocols: '
           """);
 
-  /// Lists the channels that have a stored secret, and the marker of the run that last stored one.
-  private static final Probe STORED_SECRETS =
-      Probe.text(
-          "alert-secrets",
-          "([0-9a-f.]+\\n)*end",
-          "{ [ ! -d %1$s ] || ls %1$s; } && { [ ! -e %2$s ] || cat %2$s; } && echo end"
-              .formatted(AlertFiles.SECRETS, AlertFiles.STATE_DIRECTORY + "/given"));
+  static final Probe STORED_SECRETS =
+      storedSecrets("alert-secrets", AlertFiles.SECRETS, AlertFiles.STATE_DIRECTORY);
 
   private static final Probe STATE =
       Probe.text("alerts", "(?s)absent|(way\\t.*\\n)?end", AlertProgram.STATE);
@@ -59,13 +54,26 @@ public record AlertSteps(PlanInput input) {
           "cat %s/*.sh /etc/systemd/system/%s %s"
               .formatted(AlertFiles.PARTS, AlertFiles.SERVICE, AlertProgram.PATH));
 
+  /// Lists the channels that have a stored secret, and the marker of the run that last stored one.
+  static Probe storedSecrets(String name, String secrets, String stateDirectory) {
+    return Probe.text(
+        name,
+        "([0-9a-f.]+\\n)*end",
+        "{ [ ! -d %1$s ] || ls %1$s; } && { [ ! -e %2$s ] || cat %2$s; } && echo end"
+            .formatted(secrets, stateDirectory + "/given"));
+  }
+
   /// Returns the steps in order; empty if the cluster neither has nor needs alerts or exporters.
   public List<Step> inOrder() {
     List<Step> own =
         channels().isEmpty()
             ? StepBuilder.inOrder(disable().plannedIf(input.alerts().alerting()))
-            : StepBuilder.inOrder(curl(), program(), secrets(), service(), test());
-    return Stream.concat(own.stream(), new Exporters(input).inOrder().stream()).toList();
+            : StepBuilder.inOrder(curl("alert.curl"), program(), secrets(), service(), test());
+    var witness = new WitnessAlerts(input);
+    // The nodes' program tells the next run that the witness might have one, so it is removed last.
+    return Stream.of(witness.retirement(), own, witness.inOrder(), new Exporters(input).inOrder())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private List<AlertChannel> channels() {
@@ -73,11 +81,11 @@ public record AlertSteps(PlanInput input) {
   }
 
   /// Installs curl and checks for SMTP support, which Enterprise Linux's minimal curl lacks.
-  private StepBuilder curl() {
+  StepBuilder curl(String id) {
     var actions = new ArrayList<>(input.platform().packages().refresh());
     actions.addAll(input.platform().packages().install(List.of("curl", "ca-certificates")));
     boolean mail = channels().stream().anyMatch(channel -> channel.mail().isPresent());
-    return StepBuilder.of("alert.curl")
+    return StepBuilder.of(id)
         .probing(CURL)
         .missingIf(context -> context.text(CURL).equals("absent"), "stage.missing.packages", "curl")
         .doneWhen(context -> !mail || context.text(CURL).contains(" smtps"))

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 public record Keeper(PlanInput input) {
   static final String USER = "futago-record";
 
-  private static final String HOME = "/var/lib/futago-keeper";
-  private static final String RECORDS = HOME + "/records";
+  private static final String HOME = RecordProgram.KEEPER_HOME;
+  private static final String RECORDS = RecordProgram.RECORDS;
   private static final String AUTHORIZED_KEYS = HOME + "/.ssh/authorized_keys";
   private static final String PROGRAMS = "/usr/local/lib/futago-keeper";
 
@@ -39,7 +39,7 @@ public record Keeper(PlanInput input) {
   }
 
   private String recordFile() {
-    return RECORDS + "/" + input.spec().name();
+    return new RecordProgram(input.spec()).fileOnWitness();
   }
 
   /// The start of this cluster's lines in `authorized_keys`.
@@ -80,7 +80,7 @@ public record Keeper(PlanInput input) {
                 Shell.quote(programText()),
                 "options",
                 options()));
-    values.put("rewriteKeys", Template.render("enrollment/rewrite-keys.sh", values).strip());
+    values.put("rewriteKeys", Witness.rewriteKeys("^" + options() + " "));
     return Template.render("enrollment/" + name, values);
   }
 

@@ -62,6 +62,19 @@ class KeeperTest {
   }
 
   @Test
+  void aPlannedStopIsNotedUntilTheRecordChanges() {
+    ask("change 0 " + BOTH);
+
+    assertThat(ask("stop")).isEqualTo("unchanged 1 " + BOTH);
+    ask("read");
+    ask("change 0 " + ALONE);
+    assertThat(directory.resolve("disk/record.stopped")).exists();
+
+    ask("change 1 " + ALONE);
+    assertThat(directory.resolve("disk/record.stopped")).doesNotExist();
+  }
+
+  @Test
   void grantsOneOfManySimultaneousChanges() {
     String answers =
         run(
