@@ -21,19 +21,17 @@
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <futago.main>futago.app.Futago</futago.main>
-    <jackson.version>3.2.4</jackson.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
-    <javafx.version>25.0.4</javafx.version>
+    <jackson.version>3.3.1</jackson.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <javafx.version>27.0.1</javafx.version>
     <ikonli.version>12.4.0</ikonli.version>
-    <commonmark.version>0.29.0</commonmark.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <google-java-format.version>1.36.1</google-java-format.version>
+    <commonmark.version>0.33.0</commonmark.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <!-- Arguments of the program started by exec:exec; none open the window. -->
     <futago.args/>
     <!-- What the tests' window runs on; a profile names another where there is no display. -->
     <futago.display/>
-    <!-- JavaFX's classifier for this computer. The profiles named after the other classifiers change it. -->
-    <headless-javafx.platform>linux</headless-javafx.platform>
     <!-- The window's tests at the end, and none of the longest. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- More options for the tests' JVM. -->
@@ -61,7 +59,7 @@
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
-        <version>5.14.4</version>
+        <version>5.14.5</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -88,7 +86,7 @@
     <dependency>
       <groupId>com.hierynomus</groupId>
       <artifactId>sshj</artifactId>
-      <version>0.40.0</version>
+      <version>0.41.2</version>
     </dependency>
     <!-- sshj has it at run time alone; Futago opens keys with it that sshj does not. -->
     <dependency>
@@ -102,7 +100,7 @@
     <dependency>
       <groupId>com.samskivert</groupId>
       <artifactId>jmustache</artifactId>
-      <version>1.16</version>
+      <version>1.17</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -112,7 +110,7 @@
     <dependency>
       <groupId>org.apache.sshd</groupId>
       <artifactId>sshd-core</artifactId>
-      <version>2.19.0</version>
+      <version>2.21.0</version>
     </dependency>
     <dependency>
       <groupId>org.openjfx</groupId>
@@ -122,7 +120,7 @@
     <dependency>
       <groupId>org.controlsfx</groupId>
       <artifactId>controlsfx</artifactId>
-      <version>11.2.4</version>
+      <version>11.2.6</version>
     </dependency>
     <dependency>
       <groupId>org.kordamp.ikonli</groupId>
@@ -179,7 +177,7 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
-      <version>1.5.0</version>
+      <version>1.5.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -191,7 +189,7 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.13</version>
+      <version>42.7.15</version>
     </dependency>
     <dependency>
       <groupId>com.google.googlejavaformat</groupId>
@@ -202,7 +200,7 @@
     <dependency>
       <groupId>com.icegreen</groupId>
       <artifactId>greenmail</artifactId>
-      <version>2.1.13</version>
+      <version>2.1.19</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -214,7 +212,7 @@
     <dependency>
       <groupId>com.google.jimfs</groupId>
       <artifactId>jimfs</artifactId>
-      <version>1.3.1</version>
+      <version>1.3.2</version>
       <scope>test</scope>
       <exclusions>
         <!-- google-java-format brings the same, in one version for both. -->
@@ -239,7 +237,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.3</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>sound-build</id>
@@ -249,11 +247,12 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>3.8.6</version>
+                  <version>3.10</version>
+                  <message>Futago needs Maven 3.10 or later. Download it from maven.apache.org, and put its bin directory first on the PATH.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>17</version>
-                  <message>Maven itself needs JDK 17 or later; Futago is compiled and run by a JDK 25 that the build finds by itself (under /usr/lib/jvm, JAVA_HOME, SDKMAN and the like). If the next step says "Cannot find matching toolchain", install JDK 25.</message>
+                  <version>25</version>
+                  <message>Futago needs JDK 25 or later. Install it, and set JAVA_HOME to its directory.</message>
                 </requireJavaVersion>
                 <dependencyConvergence/>
                 <!-- Versions with known holes, told without a network: whoever comes across another adds it with its number. -->
@@ -291,37 +290,21 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <version>[25,26)</version>
-          <!-- Also where Maven itself runs on that one: "java" on the PATH may be another. -->
-          <useJdk>Never</useJdk>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <version>3.5.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
         <configuration>
           <fork>true</fork>
+          <executable>${java.home}/bin/javac</executable>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -334,7 +317,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>simulated-hosts</id>
@@ -352,7 +335,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <useModulePath>false</useModulePath>
           <excludedGroups>${futago.excludedGroups}</excludedGroups>
@@ -457,9 +440,9 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <configuration>
-          <executable>java</executable>
+          <executable>${java.home}/bin/java</executable>
           <!-- By way of a jar that names it: on the command line a colon in a folder's name would break it. -->
           <longClasspath>true</longClasspath>
           <commandlineArgs>--enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -classpath %classpath ${futago.main} ${futago.args}</commandlineArgs>
@@ -470,7 +453,7 @@
 
   <profiles>
     <profile>
-      <!-- Where there is no display, the tests' window runs on the platform of a later JavaFX that needs neither X nor GTK. What is built is the same. -->
+      <!-- Where there is no display, the tests' window runs on JavaFX's headless platform, which needs neither X nor GTK. -->
       <id>no-display</id>
       <activation>
         <property>
@@ -480,110 +463,6 @@
       <properties>
         <!-- Each JVM of the tests unpacks JavaFX's libraries for itself. -->
         <futago.display>-Dglass.platform=Headless -Djavafx.cachedir=${project.build.directory}/javafx-${surefire.forkNumber}</futago.display>
-        <headless-javafx.version>26.0.2</headless-javafx.version>
-        <headless-javafx>${project.build.directory}/headless-javafx</headless-javafx>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>headless-javafx</id>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>copy</goal>
-                </goals>
-                <configuration>
-                  <outputDirectory>${headless-javafx}</outputDirectory>
-                  <stripVersion>true</stripVersion>
-                  <artifactItems>
-                    <artifactItem>
-                      <groupId>org.openjfx</groupId>
-                      <artifactId>javafx-base</artifactId>
-                      <version>${headless-javafx.version}</version>
-                      <classifier>${headless-javafx.platform}</classifier>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.openjfx</groupId>
-                      <artifactId>javafx-graphics</artifactId>
-                      <version>${headless-javafx.version}</version>
-                      <classifier>${headless-javafx.platform}</classifier>
-                    </artifactItem>
-                    <artifactItem>
-                      <groupId>org.openjfx</groupId>
-                      <artifactId>javafx-controls</artifactId>
-                      <version>${headless-javafx.version}</version>
-                      <classifier>${headless-javafx.platform}</classifier>
-                    </artifactItem>
-                  </artifactItems>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <classpathDependencyExcludes>
-                <classpathDependencyExclude>org.openjfx:*</classpathDependencyExclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathElements>
-                <additionalClasspathElement>${headless-javafx}/javafx-base-${headless-javafx.platform}.jar</additionalClasspathElement>
-                <additionalClasspathElement>${headless-javafx}/javafx-graphics-${headless-javafx.platform}.jar</additionalClasspathElement>
-                <additionalClasspathElement>${headless-javafx}/javafx-controls-${headless-javafx.platform}.jar</additionalClasspathElement>
-              </additionalClasspathElements>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>linux-aarch64</id>
-      <activation>
-        <os>
-          <name>linux</name>
-          <arch>aarch64</arch>
-        </os>
-      </activation>
-      <properties>
-        <headless-javafx.platform>linux-aarch64</headless-javafx.platform>
-      </properties>
-    </profile>
-    <profile>
-      <id>mac</id>
-      <activation>
-        <os>
-          <name>mac os x</name>
-          <arch>x86_64</arch>
-        </os>
-      </activation>
-      <properties>
-        <headless-javafx.platform>mac</headless-javafx.platform>
-      </properties>
-    </profile>
-    <profile>
-      <id>mac-aarch64</id>
-      <activation>
-        <os>
-          <name>mac os x</name>
-          <arch>aarch64</arch>
-        </os>
-      </activation>
-      <properties>
-        <headless-javafx.platform>mac-aarch64</headless-javafx.platform>
-      </properties>
-    </profile>
-    <profile>
-      <id>win</id>
-      <activation>
-        <os>
-          <family>windows</family>
-        </os>
-      </activation>
-      <properties>
-        <headless-javafx.platform>win</headless-javafx.platform>
       </properties>
     </profile>
     <profile>
@@ -643,7 +522,7 @@
             <!-- What the program is made of, as target/futago-bom.json. -->
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <executions>
               <execution>
                 <id>bill-of-materials</id>

@@ -31,14 +31,10 @@ install_packages() {
 
 # Installs what the build needs, and the programs that tests of many groups call.
 install_common_packages() {
-  install_packages maven libgtk-3-0 openssh-server openssh-client openssl curl iproute2 e2fsprogs \
+  install_packages libgtk-3-0 openssh-server openssh-client openssl curl iproute2 e2fsprogs \
     procps drbd-utils pacemaker-cli-utils
   # The tests start their own sshd. This directory normally comes from the package's service.
   mkdir -p /run/sshd
-  compgen -G '/usr/lib/jvm/*25*' >/dev/null || install_packages openjdk-25-jdk-headless || {
-    echo "This Debian has no package with a JDK 25. Install one under /usr/lib/jvm first." >&2
-    return 1
-  }
 }
 
 # Installs Corosync, Pacemaker and PostgreSQL for tests that run them on this machine's kernel.

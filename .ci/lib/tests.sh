@@ -40,7 +40,7 @@ run_tests() {
   local status=0
   build
   rm -rf target/surefire-reports
-  maven toolchains:select-jdk-toolchain surefire:test -Dfutago.groups="$1" "${@:2}" || status=$?
+  maven surefire:test -Dfutago.groups="$1" "${@:2}" || status=$?
   check_test_results "$logs/$part.log" target/surefire-reports
   return "$status"
 }
@@ -50,7 +50,7 @@ parallel_tests() {
   run_tests "$@" -DforkCount=3 -Dfutago.jvm=-XX:TieredStopAtLevel=1
 }
 
-# display_tests GROUP: runs the group's GUI tests on an X server, with the JavaFX version that is shipped.
+# display_tests GROUP: runs the group's GUI tests on an X server.
 display_tests() {
   build
   install_packages xvfb xauth fonts-noto-cjk

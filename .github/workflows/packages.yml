@@ -20,6 +20,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
+      - uses: ./.github/actions/maven
       - run: sudo apt-get update && sudo apt-get install -y rpm zip unzip binutils xvfb xauth libgtk-3-0t64
       - run: jpackage/packages.sh
       - uses: actions/upload-artifact@v7

@@ -24,6 +24,7 @@ jobs:
         with: {persist-credentials: false}
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25, cache: maven}
+      - uses: ./.github/actions/maven
       - run: sudo apt-get update && sudo apt-get install -y libgtk-3-0t64
       - run: mvn -q verify
       - uses: actions/upload-artifact@v7

@@ -13,8 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Checks that all sources follow google-java-format. This is a test so that it runs on the JDK 25
-/// that the build selects, regardless of Maven's own JDK. To reformat, run `mvn -q test
+/// Checks that all sources follow google-java-format. To reformat, run `mvn -q test
 /// -Dtest=FormatTest -Dfutago.format=write`.
 class FormatTest {
   private static final boolean WRITE = "write".equals(System.getProperty("futago.format"));

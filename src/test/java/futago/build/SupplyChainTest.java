@@ -88,7 +88,7 @@ class SupplyChainTest {
                     .forEach(
                         one -> properties.put(one.getTagName(), one.getTextContent().strip())));
     int versions = 0;
-    for (String kind : List.of("dependency", "artifactItem", "path", "plugin")) {
+    for (String kind : List.of("dependency", "path", "plugin")) {
       for (Element one : each(pom, kind)) {
         String name = text(one, "artifactId");
         String version = text(one, "version");
@@ -144,13 +144,12 @@ class SupplyChainTest {
         .orElse("");
   }
 
-  /// Skips JavaFX, whose platform-specific jars have a different version on headless machines.
   @Test
   void theListIsWhatIsOnTheClassPath() throws IOException {
     var real = new TreeMap<String, String>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-      var jar = Pattern.compile(".*/([^/]+)/([^/]+)/\\1-\\2(-[a-z0-9]+)?\\.jar").matcher(entry);
-      if (jar.matches() && !jar.group(1).startsWith("javafx-")) {
+      var jar = Pattern.compile(".*/([^/]+)/([^/]+)/\\1-\\2(-[a-z0-9-]+)?\\.jar").matcher(entry);
+      if (jar.matches()) {
         real.put(jar.group(1), jar.group(2));
       }
     }
@@ -159,11 +158,7 @@ class SupplyChainTest {
         .forEach(
             part ->
                 part.forEach(
-                    (name, library) -> {
-                      if (!name.startsWith("org.openjfx:")) {
-                        listed.put(name.substring(name.indexOf(':') + 1), library.version());
-                      }
-                    }));
+(name, library) -> listed.put(name.substring(name.indexOf(':') + 1), library.version())));
     // After changing a dependency, regenerate the list from `mvn -Pbom package`.
     assertThat(listed).isEqualTo(real);
   }
