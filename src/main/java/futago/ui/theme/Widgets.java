@@ -9,6 +9,8 @@ import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.stage.Window;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
@@ -233,19 +235,21 @@ public final class Widgets {
     return part;
   }
 
-  /// Runs an action every second while the node is in a scene.
+  /// Runs an action every second while the node is in an open window.
   public static void everySecond(Node part, Runnable tick) {
     var ticking = new Timeline(new KeyFrame(Duration.seconds(1), _ -> tick.run()));
     ticking.setCycleCount(Animation.INDEFINITE);
     part.sceneProperty()
-        .addListener(
-            (_, _, scene) -> {
-              if (scene == null) {
-                ticking.stop();
-              } else {
-                ticking.play();
-              }
-            });
+        .flatMap(Scene::windowProperty)
+        .flatMap(Window::showingProperty)
+        .orElse(false)
+        .subscribe(open -> {
+          if (open) {
+            ticking.play();
+          } else {
+            ticking.stop();
+          }
+        });
   }
 
   /// Sets the end points of a line.
