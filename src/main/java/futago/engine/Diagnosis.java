@@ -91,12 +91,10 @@ public record Diagnosis(Predicate<String> hasText) {
   Message remedy(StepId step, String node, int status, String error, String output) {
     Optional<Message> specific =
         remedyForOutput(node, error)
-            .or(
-                () ->
-                    status == COMMAND_NOT_FOUND
-                        ? Optional.of(
-                            Message.of("diagnosis.command-missing", node, lastLine(error)))
-                        : Optional.empty())
+            .or(() ->
+                status == COMMAND_NOT_FOUND
+                    ? Optional.of(Message.of("diagnosis.command-missing", node, lastLine(error)))
+                    : Optional.empty())
             .or(() -> remedyForOutput(node, output));
     return specific.orElseGet(() -> general(step, node, "diagnosis.other"));
   }

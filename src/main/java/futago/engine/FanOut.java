@@ -71,11 +71,10 @@ final class FanOut {
     Thread thread =
         Thread.ofVirtual()
             .name("futago-" + node.name())
-            .unstarted(
-                () -> {
-                  future.run();
-                  running.remove(Thread.currentThread());
-                });
+            .unstarted(() -> {
+              future.run();
+              running.remove(Thread.currentThread());
+            });
     running.add(thread);
     thread.start();
     if (aborted) {

@@ -258,20 +258,18 @@ final class NodeExecutor {
   }
 
   private void finished(int number, Instant start, int status, boolean changed) {
-    reporter.emit(
-        at ->
-            new RunEvent.ActionFinished(
-                at, step, node, number, status, reporter.since(start), changed));
+    reporter.emit(at ->
+        new RunEvent.ActionFinished(
+            at, step, node, number, status, reporter.since(start), changed));
   }
 
   private static int count(List<Action> actions) {
     return actions.stream()
-        .mapToInt(
-            action ->
-                switch (action) {
-                  case OnlyIf onlyIf -> 1 + count(onlyIf.then());
-                  case Run _, WriteFile _, EditFile _, WaitFor _, Reboot _ -> 1;
-                })
+        .mapToInt(action ->
+            switch (action) {
+              case OnlyIf onlyIf -> 1 + count(onlyIf.then());
+              case Run _, WriteFile _, EditFile _, WaitFor _, Reboot _ -> 1;
+            })
         .sum();
   }
 }

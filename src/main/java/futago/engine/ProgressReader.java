@@ -38,11 +38,10 @@ final class ProgressReader {
     }
     Matcher drbdsetup = DRBDSETUP.matcher(text);
     return Completion.ofDrbd(text)
-        .or(
-            () ->
-                drbdsetup.find()
-                    ? Optional.of(new Completion(percent(drbdsetup), Optional.empty()))
-                    : Optional.empty());
+        .or(() ->
+            drbdsetup.find()
+                ? Optional.of(new Completion(percent(drbdsetup), Optional.empty()))
+                : Optional.empty());
   }
 
   private static double percent(Matcher matcher) {

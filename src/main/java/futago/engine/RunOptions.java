@@ -117,10 +117,8 @@ public record RunOptions(
   private static List<Integer> indices(List<Step> steps, String name) throws NoSuchStepException {
     List<Integer> found =
         java.util.stream.IntStream.range(0, steps.size())
-            .filter(
-                i ->
-                    steps.get(i).id().value().equals(name)
-                        || steps.get(i).id().stage().equals(name))
+            .filter(i ->
+                steps.get(i).id().value().equals(name) || steps.get(i).id().stage().equals(name))
             .boxed()
             .toList();
     if (found.isEmpty()) {

@@ -108,14 +108,13 @@ public final class Runner {
     try (var queue = new EventQueue(listener, this::cancel)) {
       var reporter = new Reporter(queue, clock, masker, counter);
       Instant start = reporter.now();
-      reporter.emit(
-          at ->
-              new RunEvent.RunStarted(
-                  at,
-                  plan.spec().name(),
-                  names(),
-                  steps.stream().map(Step::id).toList(),
-                  plan.operation()));
+      reporter.emit(at ->
+          new RunEvent.RunStarted(
+              at,
+              plan.spec().name(),
+              names(),
+              steps.stream().map(Step::id).toList(),
+              plan.operation()));
       Function<RunSummary, RunOutcome> outcomeBuilder;
       try {
         outcomeBuilder = mode.apply(createLoop(steps, reporter, meter, counter));
@@ -139,12 +138,9 @@ public final class Runner {
   private void reportLostLock(Reporter reporter, StepId step) {
     locks
         .lostOn()
-        .ifPresent(
-            node ->
-                reporter.emit(
-                    at ->
-                        new RunEvent.Noticed(
-                            at, step, node, Message.of("engine.lock-lost", node))));
+        .ifPresent(node ->
+            reporter.emit(
+                at -> new RunEvent.Noticed(at, step, node, Message.of("engine.lock-lost", node))));
   }
 
   /// Runs each cleanup step, even if another one fails. Their events are reported, but the run

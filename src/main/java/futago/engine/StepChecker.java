@@ -81,19 +81,18 @@ final class StepChecker {
   List<Refusal> refusals(Step step, Map<NodeSpec, List<StepState>> states) {
     var refusals = new ArrayList<Refusal>();
     boolean chosen = isOneSideDiscarded(states.values());
-    states.forEach(
-        (node, ofNode) -> {
-          for (StepState state : ofNode) {
-            if (context.reporter().masker().state(state) instanceof StepState.Conflict conflict
-                && !(conflict.isSide() ? chosen : isConfirmed(state))) {
-              refusals.add(new Refusal(step.id(), node.name(), conflict));
-            } else if (context.reporter().masker().state(state) instanceof StepState.Missing missing
-                && confirmations.withheld().covers(step.id(), missing)) {
-              Message found = Message.of("consent.step", node.name(), missing.why());
-              refusals.add(new Refusal(step.id(), node.name(), new StepState.Conflict(found, "")));
-            }
-          }
-        });
+    states.forEach((node, ofNode) -> {
+      for (StepState state : ofNode) {
+        if (context.reporter().masker().state(state) instanceof StepState.Conflict conflict
+            && !(conflict.isSide() ? chosen : isConfirmed(state))) {
+          refusals.add(new Refusal(step.id(), node.name(), conflict));
+        } else if (context.reporter().masker().state(state) instanceof StepState.Missing missing
+            && confirmations.withheld().covers(step.id(), missing)) {
+          Message found = Message.of("consent.step", node.name(), missing.why());
+          refusals.add(new Refusal(step.id(), node.name(), new StepState.Conflict(found, "")));
+        }
+      }
+    });
     return refusals;
   }
 

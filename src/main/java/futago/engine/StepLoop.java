@@ -177,10 +177,9 @@ final class StepLoop {
   private List<NodeSpec> todo(Step step, Map<NodeSpec, List<StepState>> states) {
     boolean verifyAgain = step.verifiesOnly() && counter.appliedAny();
     return states.entrySet().stream()
-        .filter(
-            entry ->
-                verifyAgain
-                    || !entry.getValue().stream().allMatch(StepState.Satisfied.class::isInstance))
+        .filter(entry ->
+            verifyAgain
+                || !entry.getValue().stream().allMatch(StepState.Satisfied.class::isInstance))
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -212,9 +211,8 @@ final class StepLoop {
 
   /// Reports broken locks once, after the start of the first step that needs a change.
   private void reportReplacedLocks(Step step) {
-    replacedLocks.forEach(
-        lock ->
-            reporter.emit(at -> new RunEvent.Noticed(at, step.id(), lock.node(), lock.message())));
+    replacedLocks.forEach(lock ->
+        reporter.emit(at -> new RunEvent.Noticed(at, step.id(), lock.node(), lock.message())));
     replacedLocks = List.of();
   }
 
@@ -290,14 +288,13 @@ final class StepLoop {
 
   private Instant announce(Step step, Map<NodeSpec, List<StepState>> states) {
     Instant start = reporter.now();
-    states.forEach(
-        (node, ofNode) -> {
-          reporter.emit(at -> new RunEvent.Started(at, step.id(), node.name()));
-          for (StepState state : ofNode) {
-            StepState masked = reporter.masker().state(state);
-            reporter.emit(at -> new RunEvent.Checked(at, step.id(), node.name(), masked));
-          }
-        });
+    states.forEach((node, ofNode) -> {
+      reporter.emit(at -> new RunEvent.Started(at, step.id(), node.name()));
+      for (StepState state : ofNode) {
+        StepState masked = reporter.masker().state(state);
+        reporter.emit(at -> new RunEvent.Checked(at, step.id(), node.name(), masked));
+      }
+    });
     return start;
   }
 

@@ -129,9 +129,8 @@ public record ClusterContext(
     public Optional<Guard.Obstacle> evaluate() throws InterruptedException {
       return refusal
           .apply(cluster.status())
-          .map(
-              found ->
-                  new Guard.Obstacle(found.why().what(), found.why().remedy(), found.retryable()));
+          .map(found ->
+              new Guard.Obstacle(found.why().what(), found.why().remedy(), found.retryable()));
     }
   }
 

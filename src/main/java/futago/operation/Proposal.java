@@ -100,10 +100,8 @@ public sealed interface Proposal {
 
     /// Adds a text that the user must type. It replaces the yes/no question.
     public Ready confirmedByTyping(TypedConfirmation typed) {
-      return with(
-          copy ->
-              copy.confirmations =
-                  Stream.concat(confirmations.stream(), Stream.of(typed)).toList());
+      return with(copy ->
+          copy.confirmations = Stream.concat(confirmations.stream(), Stream.of(typed)).toList());
     }
 
     /// Names the facts on which the confirmation rests. If they differ after the prompt, the

@@ -72,12 +72,11 @@ final class DebianFirewall implements Firewall {
     var ufw =
         new ArrayList<Action>(
             allowed.stream()
-                .map(
-                    rule ->
-                        Run.asRoot(
-                            with(
-                                List.of(("ufw " + rule + " comment").split(" ")),
-                                List.of(ruleSet.comment()))))
+                .map(rule ->
+                    Run.asRoot(
+                        with(
+                            List.of(("ufw " + rule + " comment").split(" ")),
+                            List.of(ruleSet.comment()))))
                 .toList());
     ufw.add(deleteUfwRules(ruleSet, allowed));
     var actions = new ArrayList<>(FIREWALLD.open(ruleSet));
@@ -149,12 +148,11 @@ final class DebianFirewall implements Firewall {
   /// Formats the rules as `ufw show added` prints them.
   private static List<String> allowed(RuleSet ruleSet) {
     return ruleSet.ports().stream()
-        .map(
-            port ->
-                port.from().isEmpty()
-                    ? "allow " + port
-                    : "allow from %s to any port %d proto %s"
-                        .formatted(port.from(), port.number(), port.protocol()))
+        .map(port ->
+            port.from().isEmpty()
+                ? "allow " + port
+                : "allow from %s to any port %d proto %s"
+                    .formatted(port.from(), port.number(), port.protocol()))
         .toList();
   }
 

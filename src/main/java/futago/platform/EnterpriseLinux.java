@@ -88,10 +88,9 @@ record EnterpriseLinux(Distribution distribution, int major) {
   private static Stream<EnterpriseLinux> all() {
     return IntStream.rangeClosed(OLDEST, NEWEST)
         .boxed()
-        .flatMap(
-            major ->
-                Arrays.stream(Distribution.values())
-                    .map(distribution -> new EnterpriseLinux(distribution, major)));
+        .flatMap(major ->
+            Arrays.stream(Distribution.values())
+                .map(distribution -> new EnterpriseLinux(distribution, major)));
   }
 
   /// Returns the release to assume when no host has been inspected.

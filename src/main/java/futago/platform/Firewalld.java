@@ -51,10 +51,9 @@ final class Firewalld implements Firewall {
 
   private static List<String> rules(List<Port> ports) {
     return ports.stream()
-        .map(
-            port ->
-                "rule %sport port=\"%d\" protocol=\"%s\" accept"
-                    .formatted(source(port), port.number(), port.protocol()))
+        .map(port ->
+            "rule %sport port=\"%d\" protocol=\"%s\" accept"
+                .formatted(source(port), port.number(), port.protocol()))
         .toList();
   }
 

@@ -81,14 +81,13 @@ record IptablesFile(String chain) implements Firewall {
 
   private List<String> rules(RuleSet ruleSet) {
     return ruleSet.ports().stream()
-        .map(
-            port ->
-                "%s %s-m state --state NEW -m %s -p %3$s --dport %d -j ACCEPT"
-                    .formatted(
-                        chain,
-                        port.from().isEmpty() ? "" : "-s " + port.from() + " ",
-                        port.protocol(),
-                        port.number()))
+        .map(port ->
+            "%s %s-m state --state NEW -m %s -p %3$s --dport %d -j ACCEPT"
+                .formatted(
+                    chain,
+                    port.from().isEmpty() ? "" : "-s " + port.from() + " ",
+                    port.protocol(),
+                    port.number()))
         .toList();
   }
 
@@ -117,13 +116,12 @@ record IptablesFile(String chain) implements Firewall {
   public Probe isOpen(RuleSet ruleSet) {
     String wanted =
         ruleSet.ports().stream()
-            .map(
-                port ->
-                    "%s:%d:%s"
-                        .formatted(
-                            port.protocol(),
-                            port.number(),
-                            port.from().isEmpty() ? "0.0.0.0/0" : port.from()))
+            .map(port ->
+                "%s:%d:%s"
+                    .formatted(
+                        port.protocol(),
+                        port.number(),
+                        port.from().isEmpty() ? "0.0.0.0/0" : port.from()))
             .collect(Collectors.joining(" "));
     return Probe.yesOrNo(
         "firewall",

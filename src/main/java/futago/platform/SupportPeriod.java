@@ -46,11 +46,9 @@ public record SupportPeriod(String product, LocalDate end, Optional<LocalDate> l
         .filter(release -> release.is(os))
         .findFirst()
         .flatMap(release -> of(release.title(), DEBIAN_AND_UBUNTU.get(release.title())))
-        .or(
-            () ->
-                EnterpriseLinux.of(os, EnterpriseLinux.MACHINE)
-                    .flatMap(
-                        release -> of(release.title(), ENTERPRISE_LINUX.get(release.major()))));
+        .or(() ->
+            EnterpriseLinux.of(os, EnterpriseLinux.MACHINE)
+                .flatMap(release -> of(release.title(), ENTERPRISE_LINUX.get(release.major()))));
   }
 
   private static Optional<SupportPeriod> of(String product, String end) {

@@ -188,18 +188,17 @@ public final class NodeLocks {
     }
     Thread release =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  for (NodeLock lock : locks.reversed()) {
-                    try {
-                      lock.release();
-                    } catch (RemoteException unreachable) {
-                      // The lock will go stale.
-                    } catch (InterruptedException never) {
-                      return;
-                    }
-                  }
-                });
+            .start(() -> {
+              for (NodeLock lock : locks.reversed()) {
+                try {
+                  lock.release();
+                } catch (RemoteException unreachable) {
+                  // The lock will go stale.
+                } catch (InterruptedException never) {
+                  return;
+                }
+              }
+            });
     Uninterrupted.await(release::join);
     locks.clear();
   }

@@ -74,15 +74,14 @@ final class AvailabilitySection {
   /// verify stage, whose duration is an upper bound on their downtime.
   private static List<Outage> outages(ReportSource source, ReportTexts texts) {
     return DrillSection.worst(source.drills())
-        .map(
-            drill ->
-                List.of(
-                    new Outage(
-                        texts.of(
-                            "report.availability.drill",
-                            texts.of(drill.drill().title()),
-                            texts.time(drill.started())),
-                        Duration.ofMillis(drill.downtimeMillis()))))
+        .map(drill ->
+            List.of(
+                new Outage(
+                    texts.of(
+                        "report.availability.drill",
+                        texts.of(drill.drill().title()),
+                        texts.time(drill.started())),
+                    Duration.ofMillis(drill.downtimeMillis()))))
         .orElseGet(() -> moves(source, texts));
   }
 
@@ -96,15 +95,12 @@ final class AvailabilitySection {
         .flatMap(run -> run.commands().stream())
         .filter(command -> command.step().value().startsWith("verify.switch"))
         .filter(command -> command.output().stream().anyMatch(AvailabilitySection::reportsMove))
-        .flatMap(
-            command ->
-                command.duration().stream()
-                    .map(
-                        time ->
-                            new Outage(
-                                texts.of(
-                                    "report.availability.switchover", texts.time(command.at())),
-                                time)))
+        .flatMap(command ->
+            command.duration().stream()
+                .map(time ->
+                    new Outage(
+                        texts.of("report.availability.switchover", texts.time(command.at())),
+                        time)))
         .toList();
   }
 
@@ -112,13 +108,12 @@ final class AvailabilitySection {
     return new Bars(
         texts.of("report.availability.outages"),
         outages.stream()
-            .map(
-                outage ->
-                    new Bar(
-                        outage.what(),
-                        outage.time().toMillis(),
-                        texts.duration(outage.time()),
-                        Emphasis.WARNING))
+            .map(outage ->
+                new Bar(
+                    outage.what(),
+                    outage.time().toMillis(),
+                    texts.duration(outage.time()),
+                    Emphasis.WARNING))
             .toList());
   }
 
@@ -129,11 +124,10 @@ final class AvailabilitySection {
     List<List<Cell>> rows =
         history.incidents().reversed().stream()
             .limit(MOST_INCIDENTS)
-            .map(
-                incident ->
-                    List.of(
-                        Cell.plain(texts.timeWithZone(incident.start())),
-                        Cell.plain(texts.of(incident.describe()))))
+            .map(incident ->
+                List.of(
+                    Cell.plain(texts.timeWithZone(incident.start())),
+                    Cell.plain(texts.of(incident.describe()))))
             .toList();
     blocks.add(
         rows.isEmpty()
@@ -167,13 +161,12 @@ final class AvailabilitySection {
                   Cell.number(each.percent()),
                   Cell.number(texts.duration(each.allowed())),
                   Cell.plain(texts.of(each.key()))));
-      longest.ifPresent(
-          outage ->
-              row.add(
-                  Cell.number(
-                      "%,d"
-                          .formatted(
-                              each.allowed().toMillis() / Math.max(1, outage.time().toMillis())))));
+      longest.ifPresent(outage ->
+          row.add(
+              Cell.number(
+                  "%,d"
+                      .formatted(
+                          each.allowed().toMillis() / Math.max(1, outage.time().toMillis())))));
       for (Uptime uptime : history.availability()) {
         row.add(
             Cell.plain(

@@ -157,9 +157,8 @@ public final class ClientSection {
         new Table(
             List.of(texts.of("report.clients.setting"), texts.of("report.clients.why")),
             driver.settings(spec).stream()
-                .map(
-                    setting ->
-                        List.of(Cell.code(setting.text()), Cell.plain(texts.of(setting.why()))))
+                .map(setting ->
+                    List.of(Cell.code(setting.text()), Cell.plain(texts.of(setting.why()))))
                 .toList(),
             false));
   }

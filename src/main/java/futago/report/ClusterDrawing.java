@@ -53,13 +53,12 @@ record ClusterDrawing(
         .filter(each -> each.nodes().contains(node.name()))
         .filter(each -> !each.id().equals(status.service().drbd()))
         .filter(each -> !each.id().equals(status.service().address()))
-        .forEach(
-            each ->
-                card.add(
-                    item(
-                        each.id(),
-                        each.agent() + " · " + texts.of(ResourceHealth.describe(each)),
-                        Emphasis.of(ResourceHealth.tone(each)))));
+        .forEach(each ->
+            card.add(
+                item(
+                    each.id(),
+                    each.agent() + " · " + texts.of(ResourceHealth.describe(each)),
+                    Emphasis.of(ResourceHealth.tone(each)))));
     if (node.drbd().isPresent()) {
       card.add(item(spec.drbd().device(), texts.of(node.data()), Emphasis.of(node.copy().tone())));
     }

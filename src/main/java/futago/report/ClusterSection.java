@@ -88,21 +88,19 @@ final class ClusterSection {
     facts.add(
         Fact.code(texts.of("report.spec.address"), node.address() + " · " + node.interfaceName()));
     node.replication()
-        .ifPresent(
-            link ->
-                facts.add(
-                    Fact.code(
-                        texts.of("report.spec.second"),
-                        link.address() + " · " + link.interfaceName())));
+        .ifPresent(link ->
+            facts.add(
+                Fact.code(
+                    texts.of("report.spec.second"),
+                    link.address() + " · " + link.interfaceName())));
     facts.add(Fact.code(texts.of("report.spec.disk"), disk));
     facts.add(Fact.code("SSH", login));
     node.fencing()
-        .ifPresent(
-            fencing ->
-                facts.add(
-                    Fact.code(
-                        texts.of("report.spec.fencing"),
-                        fencing.agent() + options(fencing.maskedOptions()))));
+        .ifPresent(fencing ->
+            facts.add(
+                Fact.code(
+                    texts.of("report.spec.fencing"),
+                    fencing.agent() + options(fencing.maskedOptions()))));
     return facts;
   }
 

@@ -76,13 +76,12 @@ final class DrillSection {
             : texts.of("report.drills.chart"),
         drills.stream()
             .skip(Math.max(0, drills.size() - CHARTED))
-            .map(
-                drill ->
-                    new Bar(
-                        name(drill, texts),
-                        drill.downtimeMillis(),
-                        downtime(drill, texts),
-                        tone(drill)))
+            .map(drill ->
+                new Bar(
+                    name(drill, texts),
+                    drill.downtimeMillis(),
+                    downtime(drill, texts),
+                    tone(drill)))
             .toList());
   }
 
@@ -149,11 +148,10 @@ final class DrillSection {
   private static Optional<ReportBlock> danger(Drill drill, ReportTexts texts) {
     return drill
         .danger()
-        .map(
-            danger ->
-                new Callout(
-                    Emphasis.WARNING,
-                    texts.of("report.drills.danger", texts.of(drill.title())),
-                    texts.of(danger)));
+        .map(danger ->
+            new Callout(
+                Emphasis.WARNING,
+                texts.of("report.drills.danger", texts.of(drill.title())),
+                texts.of(danger)));
   }
 }

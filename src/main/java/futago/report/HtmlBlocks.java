@@ -59,15 +59,14 @@ final class HtmlBlocks {
     Markup list = Markup.of("dl", "card");
     facts
         .facts()
-        .forEach(
-            fact ->
-                list.add(
-                    Markup.of("div", "fact")
-                        .add(
-                            Markup.of("dt").text(fact.name()),
-                            fact.code()
-                                ? Markup.of("dd").add(Markup.of("code").text(fact.value()))
-                                : Markup.of("dd").text(fact.value()))));
+        .forEach(fact ->
+            list.add(
+                Markup.of("div", "fact")
+                    .add(
+                        Markup.of("dt").text(fact.name()),
+                        fact.code()
+                            ? Markup.of("dd").add(Markup.of("code").text(fact.value()))
+                            : Markup.of("dd").text(fact.value()))));
     return list;
   }
 
@@ -118,18 +117,17 @@ final class HtmlBlocks {
     Markup list = Markup.of("ol", "commands card");
     commands
         .commands()
-        .forEach(
-            command -> {
-              Markup item =
-                  Markup.of("li")
-                      .add(
-                          Markup.of("span", "where").text(command.where()),
-                          Markup.of("pre").text(command.line()));
-              if (!command.remark().isEmpty()) {
-                item.add(Markup.of("p", "remark").text(command.remark()));
-              }
-              list.add(item);
-            });
+        .forEach(command -> {
+          Markup item =
+              Markup.of("li")
+                  .add(
+                      Markup.of("span", "where").text(command.where()),
+                      Markup.of("pre").text(command.line()));
+          if (!command.remark().isEmpty()) {
+            item.add(Markup.of("p", "remark").text(command.remark()));
+          }
+          list.add(item);
+        });
     return list;
   }
 

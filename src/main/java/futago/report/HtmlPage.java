@@ -71,14 +71,10 @@ final class HtmlPage {
     Markup list = Markup.of("ol");
     document
         .sections()
-        .forEach(
-            section ->
-                list.add(
-                    Markup.of("li")
-                        .add(
-                            Markup.of("a")
-                                .with("href", "#" + section.id())
-                                .text(section.title()))));
+        .forEach(section ->
+            list.add(
+                Markup.of("li")
+                    .add(Markup.of("a").with("href", "#" + section.id()).text(section.title()))));
     return Markup.of("nav").add(Markup.of("h2").text(document.contents()), list);
   }
 

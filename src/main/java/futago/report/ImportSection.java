@@ -44,13 +44,12 @@ final class ImportSection {
         run.proof().stream()
             .filter(line -> line.key().equals(TABLE))
             .map(line -> line.arguments().stream().map(Object::toString).toList())
-            .map(
-                values ->
-                    List.of(
-                        Cell.code(values.get(0)),
-                        Cell.code(values.get(1)),
-                        Cell.number(values.get(2)),
-                        Cell.code(values.get(3))))
+            .map(values ->
+                List.of(
+                    Cell.code(values.get(0)),
+                    Cell.code(values.get(1)),
+                    Cell.number(values.get(2)),
+                    Cell.code(values.get(3))))
             .toList();
     return new Table(
         List.of(

@@ -69,9 +69,8 @@ final class Markup {
 
   private void write(StringBuilder out) {
     out.append('<').append(name);
-    attributes.forEach(
-        (key, value) ->
-            out.append(' ').append(key).append("=\"").append(escape(value)).append('"'));
+    attributes.forEach((key, value) ->
+        out.append(' ').append(key).append("=\"").append(escape(value)).append('"'));
     out.append('>');
     for (Object child : children) {
       switch (child) {

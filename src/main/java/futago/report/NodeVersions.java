@@ -68,13 +68,12 @@ record NodeVersions(String system, String kernel, Map<String, String> packages) 
     facts
         .text(versions)
         .lines()
-        .forEach(
-            line -> {
-              int blank = line.indexOf(' ');
-              if (blank > 0) {
-                packages.put(line.substring(0, blank), line.substring(blank + 1));
-              }
-            });
+        .forEach(line -> {
+          int blank = line.indexOf(' ');
+          if (blank > 0) {
+            packages.put(line.substring(0, blank), line.substring(blank + 1));
+          }
+        });
     return new NodeVersions(Detection.os(facts).prettyName(), facts.text(KERNEL), packages);
   }
 }

@@ -88,12 +88,11 @@ public final class Report {
   private static String verdict(ReportSource source, ReportTexts reportTexts) {
     return source
         .status()
-        .map(
-            status ->
-                reportTexts.of(
-                    "report.verdict",
-                    status.cluster(),
-                    ClusterHealth.of(status).headline().summary().what()))
+        .map(status ->
+            reportTexts.of(
+                "report.verdict",
+                status.cluster(),
+                ClusterHealth.of(status).headline().summary().what()))
         .orElseGet(() -> reportTexts.of("report.verdict.unseen"));
   }
 

@@ -26,9 +26,8 @@ final class RiskSection {
         source
             .liveStatus()
             .map(status -> EndOfSupport.of(source.spec(), status, source.createdAt()))
-            .orElseGet(
-                () ->
-                    EndOfSupport.ofPostgresql(source.spec(), source.createdAt()).stream().toList());
+            .orElseGet(() ->
+                EndOfSupport.ofPostgresql(source.spec(), source.createdAt()).stream().toList());
     return Stream.concat(
             notices.stream()
                 .map(notice -> new Risk(Emphasis.WARNING, notice.what(), notice.remedy())),

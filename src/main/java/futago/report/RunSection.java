@@ -37,13 +37,12 @@ final class RunSection {
     source
         .history()
         .unreadable()
-        .forEach(
-            name ->
-                blocks.add(
-                    new Callout(
-                        Emphasis.WARNING,
-                        texts.of("report.runs.unreadable", name),
-                        texts.of("report.runs.unreadable.text"))));
+        .forEach(name ->
+            blocks.add(
+                new Callout(
+                    Emphasis.WARNING,
+                    texts.of("report.runs.unreadable", name),
+                    texts.of("report.runs.unreadable.text"))));
     return new Section("runs", texts.of("report.runs"), texts.of("report.runs.lead"), blocks);
   }
 
@@ -110,13 +109,12 @@ final class RunSection {
 
   private static Emphasis tone(PastRun run) {
     return run.outcome()
-        .map(
-            outcome ->
-                switch (outcome) {
-                  case RunOutcome.Done _ -> Emphasis.GOOD;
-                  case RunOutcome.Failed _ -> Emphasis.DANGER;
-                  case RunOutcome.Refused _, RunOutcome.Cancelled _ -> Emphasis.WARNING;
-                })
+        .map(outcome ->
+            switch (outcome) {
+              case RunOutcome.Done _ -> Emphasis.GOOD;
+              case RunOutcome.Failed _ -> Emphasis.DANGER;
+              case RunOutcome.Refused _, RunOutcome.Cancelled _ -> Emphasis.WARNING;
+            })
         .orElse(Emphasis.WARNING);
   }
 
@@ -131,13 +129,12 @@ final class RunSection {
     run.steps().forEach(step -> stages.merge(step.id().stage(), step.duration(), Duration::plus));
     List<Bar> bars =
         stages.entrySet().stream()
-            .map(
-                stage ->
-                    new Bar(
-                        texts.orElse("stage." + stage.getKey() + ".title", stage.getKey()),
-                        stage.getValue().toMillis(),
-                        texts.duration(stage.getValue()),
-                        Emphasis.ACTIVE))
+            .map(stage ->
+                new Bar(
+                    texts.orElse("stage." + stage.getKey() + ".title", stage.getKey()),
+                    stage.getValue().toMillis(),
+                    texts.duration(stage.getValue()),
+                    Emphasis.ACTIVE))
             .toList();
     return new Bars(texts.of("report.runs.times", texts.time(run.start())), bars);
   }

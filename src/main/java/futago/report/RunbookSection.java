@@ -174,13 +174,9 @@ final class RunbookSection {
     lines.add(both(runbook.drbdStatus(), "report.book.split.wait"));
     lines.add(either(runbook.cleanUp(ResourceNames.GROUP), "report.book.split.cleanup"));
     timeline()
-        .ifPresent(
-            it ->
-                lines.add(
-                    on(
-                        texts.of("report.book.active"),
-                        line(it.restart()),
-                        "timeline.book.restart")));
+        .ifPresent(it ->
+            lines.add(
+                on(texts.of("report.book.active"), line(it.restart()), "timeline.book.restart")));
     blocks.add(new Commands(lines));
   }
 

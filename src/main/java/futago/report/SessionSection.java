@@ -15,11 +15,10 @@ public record SessionSection(boolean simulated, List<Map.Entry<Instant, Message>
   Optional<Section> section(ReportTexts texts) {
     List<List<Cell>> rows =
         events.stream()
-            .map(
-                event ->
-                    List.of(
-                        Cell.plain(texts.timeWithZone(event.getKey())),
-                        Cell.plain(texts.of(event.getValue()))))
+            .map(event ->
+                List.of(
+                    Cell.plain(texts.timeWithZone(event.getKey())),
+                    Cell.plain(texts.of(event.getValue()))))
             .toList();
     var table =
         new ReportBlock.Table(

@@ -52,34 +52,31 @@ final class StateSection {
     }
     status
         .backups()
-        .ifPresent(
-            backups ->
-                blocks.add(
-                    new Callout(
-                        Emphasis.PLAIN,
-                        texts.of(BackupMessages.last(status.backups())),
-                        BackupMessages.recoverySummary(backups).stream()
-                            .map(texts::of)
-                            .collect(Collectors.joining(" ")))));
+        .ifPresent(backups ->
+            blocks.add(
+                new Callout(
+                    Emphasis.PLAIN,
+                    texts.of(BackupMessages.last(status.backups())),
+                    BackupMessages.recoverySummary(backups).stream()
+                        .map(texts::of)
+                        .collect(Collectors.joining(" ")))));
     status
         .alerts()
-        .ifPresent(
-            alerts ->
-                blocks.add(
-                    new Callout(
-                        Emphasis.PLAIN,
-                        texts.of(AlertMessages.channelSummary(source.spec())),
-                        alerts.ways().stream()
-                            .filter(channel -> channel.failure().isEmpty())
-                            .map(channel -> texts.of(AlertMessages.of(channel)))
-                            .collect(Collectors.joining(" ")))));
+        .ifPresent(alerts ->
+            blocks.add(
+                new Callout(
+                    Emphasis.PLAIN,
+                    texts.of(AlertMessages.channelSummary(source.spec())),
+                    alerts.ways().stream()
+                        .filter(channel -> channel.failure().isEmpty())
+                        .map(channel -> texts.of(AlertMessages.of(channel)))
+                        .collect(Collectors.joining(" ")))));
     status
         .pacemaker()
-        .ifPresent(
-            view ->
-                blocks.add(
-                    new Code(
-                        Optional.of(texts.of("report.state.text", view.seenFrom())), view.text())));
+        .ifPresent(view ->
+            blocks.add(
+                new Code(
+                    Optional.of(texts.of("report.state.text", view.seenFrom())), view.text())));
     return blocks;
   }
 

@@ -44,13 +44,12 @@ record GistPoints(GistRules rules, Texts texts, boolean waits) {
               format("slide.gist.file", file.path(), file.owner(), file.mode()));
       case SlideLine.Change change ->
           change.places().stream()
-              .flatMap(
-                  place ->
-                      file(
-                          change.path(),
-                          place.text(),
-                          captions,
-                          format("slide.gist.change", change.path())))
+              .flatMap(place ->
+                  file(
+                      change.path(),
+                      place.text(),
+                      captions,
+                      format("slide.gist.change", change.path())))
               .distinct();
       case SlideLine.Wait wait ->
           waits

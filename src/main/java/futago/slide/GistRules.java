@@ -77,12 +77,11 @@ record GistRules(List<Row> rows) {
           .lines()
           .filter(line -> !line.isBlank() && !line.startsWith("#"))
           .map(line -> line.split(" +", 3))
-          .map(
-              row ->
-                  new Row(
-                      Pattern.compile(row[0]),
-                      Kind.valueOf(row[1].toUpperCase(Locale.ROOT)),
-                      Pattern.compile(row[2])))
+          .map(row ->
+              new Row(
+                  Pattern.compile(row[0]),
+                  Kind.valueOf(row[1].toUpperCase(Locale.ROOT)),
+                  Pattern.compile(row[2])))
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -57,12 +57,11 @@ public record PlanJson(Plan plan, Texts texts) {
       name(part, node);
       ArrayNode probes = part.putArray("probes");
       step.probes(node)
-          .forEach(
-              probe ->
-                  probes
-                      .addObject()
-                      .put("name", probe.name())
-                      .put("script", mask().text(probe.script())));
+          .forEach(probe ->
+              probes
+                  .addObject()
+                  .put("name", probe.name())
+                  .put("script", mask().text(probe.script())));
       actions(part.putArray("actions"), step.actions(node));
       actions(part.putArray("verification"), step.verification(node));
     }

@@ -119,11 +119,10 @@ public record SlideText(Texts texts, boolean fullScripts) {
     }
     command
         .input()
-        .ifPresent(
-            input -> {
-              out.add(indent + format("slide.input"));
-              addQuoted(input, indent, out);
-            });
+        .ifPresent(input -> {
+          out.add(indent + format("slide.input"));
+          addQuoted(input, indent, out);
+        });
   }
 
   private static void addQuoted(String text, String indent, List<String> out) {

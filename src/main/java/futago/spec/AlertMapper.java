@@ -113,15 +113,14 @@ final class AlertMapper {
     return entry
         .parseSecret(
             field, typed -> WebhookUrl.parse(typed, field.equals("ntfy")), "spec.alert.address")
-        .map(
-            address ->
-                new AlertChannel(
-                    kind.map(word -> Kind.valueOf(word.toUpperCase(Locale.ROOT)))
-                        .orElseGet(() -> detectKind(address.redacted())),
-                    address.redacted(),
-                    Optional.empty(),
-                    address.secretUrl(),
-                    ""));
+        .map(address ->
+            new AlertChannel(
+                kind.map(word -> Kind.valueOf(word.toUpperCase(Locale.ROOT)))
+                    .orElseGet(() -> detectKind(address.redacted())),
+                address.redacted(),
+                Optional.empty(),
+                address.secretUrl(),
+                ""));
   }
 
   private static Kind detectKind(String redactedUrl) {

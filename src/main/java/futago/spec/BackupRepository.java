@@ -75,9 +75,8 @@ public record BackupRepository(Kind kind, String user, String host, int port, St
     return Optional.of(
             new BackupRepository(
                 s3 ? Kind.S3 : bySsh, remote.group("user"), host, port, remote.group("path")))
-        .filter(
-            repository ->
-                IntRange.PORT.contains(port) && (!s3 || repository.path.matches("[\\w./-]+")));
+        .filter(repository ->
+            IntRange.PORT.contains(port) && (!s3 || repository.path.matches("[\\w./-]+")));
   }
 
   private static String withBucketInPath(String text) {

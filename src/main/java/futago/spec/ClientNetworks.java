@@ -29,12 +29,10 @@ final class ClientNetworks {
     address
         .filter(it -> !networks.isEmpty())
         .filter(it -> networks.stream().noneMatch(each -> each.network().isIpv6() == it.isIpv6()))
-        .ifPresent(
-            it ->
-                postgresql.reject(
-                    "clients",
-                    Message.of(
-                        it.isIpv6() ? "spec.network.four" : "spec.network.six", it.toString())));
+        .ifPresent(it ->
+            postgresql.reject(
+                "clients",
+                Message.of(it.isIpv6() ? "spec.network.four" : "spec.network.six", it.toString())));
     return networks.stream().map(Subnet::toString).toList();
   }
 }

@@ -149,11 +149,10 @@ public record ClusterSpec(
             ? nodes.stream().map(NodeSpec::address)
             : Stream.of(virtualIp.address()))
         .flatMap(address -> Ip.parse(address).stream())
-        .allMatch(
-            address ->
-                postgresql.clients().stream()
-                    .flatMap(network -> NetworkRules.network(network).stream())
-                    .anyMatch(network -> network.contains(address)));
+        .allMatch(address ->
+            postgresql.clients().stream()
+                .flatMap(network -> NetworkRules.network(network).stream())
+                .anyMatch(network -> network.contains(address)));
   }
 
   /// Returns the virtual IP's network, which is the default of `postgresql.clients`.

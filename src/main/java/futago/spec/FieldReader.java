@@ -315,13 +315,8 @@ final class FieldReader {
 
   private List<FieldReader> items(String name, List<Json> values, int maxItems, String known) {
     return IntStream.range(0, Math.min(maxItems, values.size()))
-        .mapToObj(
-            i ->
-                of(
-                    JsonPath.item(pathOf(name), i),
-                    values.get(i),
-                    problems,
-                    List.of(known.split(" "))))
+        .mapToObj(i ->
+            of(JsonPath.item(pathOf(name), i), values.get(i), problems, List.of(known.split(" "))))
         .toList();
   }
 

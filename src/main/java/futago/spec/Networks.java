@@ -14,10 +14,9 @@ public final class Networks {
   /// Whether every address of `inner` is in `outer`.
   public static boolean covers(String outer, String inner) {
     return NetworkRules.network(outer)
-        .flatMap(
-            large ->
-                NetworkRules.network(inner)
-                    .map(small -> large.contains(small.network()) && large.contains(small.last())))
+        .flatMap(large ->
+            NetworkRules.network(inner)
+                .map(small -> large.contains(small.network()) && large.contains(small.last())))
         .orElse(false);
   }
 

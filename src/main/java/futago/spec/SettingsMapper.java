@@ -44,18 +44,17 @@ final class SettingsMapper {
       postgresql.reject(FIELD, Message.of("spec.list.long", members.size(), MAX_SETTINGS));
       return settings;
     }
-    members.forEach(
-        (typed, json) -> {
-          String name = typed.strip().toLowerCase(Locale.ROOT);
-          Optional<String> value = value(json);
-          Optional<Message> problem =
-              settings.containsKey(name)
-                  ? Optional.of(Message.of("spec.settings.twice", name))
-                  : validateName(name).or(() -> validateValue(name, value));
-          problem.ifPresentOrElse(
-              why -> postgresql.rejectMember(FIELD, typed, why),
-              () -> settings.put(name, value.orElseThrow()));
-        });
+    members.forEach((typed, json) -> {
+      String name = typed.strip().toLowerCase(Locale.ROOT);
+      Optional<String> value = value(json);
+      Optional<Message> problem =
+          settings.containsKey(name)
+              ? Optional.of(Message.of("spec.settings.twice", name))
+              : validateName(name).or(() -> validateValue(name, value));
+      problem.ifPresentOrElse(
+          why -> postgresql.rejectMember(FIELD, typed, why),
+          () -> settings.put(name, value.orElseThrow()));
+    });
     return settings;
   }
 
@@ -113,14 +112,12 @@ final class SettingsMapper {
   static void check(ClusterSpec spec, Problems problems) {
     spec.postgresql()
         .settings()
-        .forEach(
-            (name, value) ->
-                decidingField(spec, name, value)
-                    .ifPresent(
-                        field ->
-                            problems.add(
-                                JsonPath.member(PATH, name),
-                                Message.of("spec.settings.conflict", name, field))));
+        .forEach((name, value) ->
+            decidingField(spec, name, value)
+                .ifPresent(field ->
+                    problems.add(
+                        JsonPath.member(PATH, name),
+                        Message.of("spec.settings.conflict", name, field))));
   }
 
   private static Optional<String> decidingField(ClusterSpec spec, String name, String value) {

@@ -85,10 +85,9 @@ public record SortLanguage(Locale locale) {
 
   private static Optional<SortLanguage> fromName(String text) {
     return Stream.concat(all().stream(), KNOWN.stream().map(SortLanguage::new))
-        .filter(
-            language ->
-                Stream.of(Locale.ENGLISH, Locale.JAPANESE, language.locale)
-                    .anyMatch(reader -> folded(language.nameIn(reader)).equals(text)))
+        .filter(language ->
+            Stream.of(Locale.ENGLISH, Locale.JAPANESE, language.locale)
+                .anyMatch(reader -> folded(language.nameIn(reader)).equals(text)))
         .findFirst();
   }
 

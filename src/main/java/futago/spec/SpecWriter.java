@@ -69,11 +69,10 @@ public final class SpecWriter {
     write(node.ssh(), json.putObject("ssh"));
     node.disk().ifPresent(disk -> write(disk, json.putObject("disk")));
     node.replication()
-        .ifPresent(
-            link ->
-                json.putObject("replication")
-                    .put("address", link.address())
-                    .put("interface", link.interfaceName()));
+        .ifPresent(link ->
+            json.putObject("replication")
+                .put("address", link.address())
+                .put("interface", link.interfaceName()));
     node.fencing().ifPresent(fencing -> write(fencing, json.putObject("fencing")));
   }
 

@@ -35,9 +35,8 @@ public final class SshLogin {
     user.ifPresent(name -> ssh.put("user", name));
     Optional.ofNullable(parts.group("port"))
         .ifPresent(port -> ssh.put("port", Integer.parseInt(port)));
-    identity.ifPresent(
-        file ->
-            ssh.put("identity", file.startsWith("~") ? file : new File(file).getAbsolutePath()));
+    identity.ifPresent(file ->
+        ssh.put("identity", file.startsWith("~") ? file : new File(file).getAbsolutePath()));
     jump.ifPresent(hops -> ssh.put("jump", hops));
     ssh.put("sudo", !user.equals(Optional.of("root")));
     var problems = new Problems();

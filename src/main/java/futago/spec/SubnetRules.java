@@ -63,10 +63,9 @@ final class SubnetRules {
         return;
       }
     }
-    outside.forEach(
-        node ->
-            problems.add(
-                node.path(),
-                Message.of("spec.subnet.outside", node.address().toString(), subnet.toString())));
+    outside.forEach(node ->
+        problems.add(
+            node.path(),
+            Message.of("spec.subnet.outside", node.address().toString(), subnet.toString())));
   }
 }

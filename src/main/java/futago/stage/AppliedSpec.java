@@ -97,11 +97,8 @@ public record AppliedSpec(Map<String, String> fields, boolean complete) {
         answer.contains("pacemaker ")
             ? List.of(SINGLE_VALUES, LOADED_VALUES)
             : List.of(SINGLE_VALUES)) {
-      source.forEach(
-          (path, pattern) ->
-              all(pattern, answer).stream()
-                  .findFirst()
-                  .ifPresent(value -> fields.put(path, value)));
+      source.forEach((path, pattern) ->
+          all(pattern, answer).stream().findFirst().ifPresent(value -> fields.put(path, value)));
     }
     List<String> names = all(NODE_NAME, answer);
     List<String> disks = all(NODE_DISK, answer);

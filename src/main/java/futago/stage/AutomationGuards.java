@@ -104,10 +104,8 @@ public final class AutomationGuards {
         .runs(
             files.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .<Action>map(
-                    file ->
-                        WriteFile.text(
-                            file.getKey(), input.configuration(file.getValue(), Map.of())))
+                .<Action>map(file ->
+                    WriteFile.text(file.getKey(), input.configuration(file.getValue(), Map.of())))
                 .toList());
   }
 }

@@ -50,17 +50,15 @@ public record ChangeReview(PlanInput input) {
         StepBuilder.of("install.changes")
             .probing(portIsUsed(), diskIsAttached())
             .rule(context -> impossible.isEmpty() ? refuseAttachedDisk(context) : Optional.empty())
-            .rule(
-                context ->
-                    newPort && context.yes(portIsUsed())
-                        ? context.refused("change.conflict.port", Integer.toString(port()))
-                        : Optional.empty())
+            .rule(context ->
+                newPort && context.yes(portIsUsed())
+                    ? context.refused("change.conflict.port", Integer.toString(port()))
+                    : Optional.empty())
             .doneWhen(context -> !context.node().equals(input.act()))
-            .rule(
-                _ ->
-                    impossible.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(new StepState.Conflict(Change.list(impossible), "")))
+            .rule(_ ->
+                impossible.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new StepState.Conflict(Change.list(impossible), "")))
             .orMissing("change.value", Change.list(changes))
             .runs(Run.asRoot("crm_mon", "-1", "-r")));
   }

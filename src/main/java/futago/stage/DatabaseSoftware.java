@@ -55,11 +55,10 @@ public record DatabaseSoftware(Platform platform, String version) {
                 .withBrief(
                     Message.of("stage.brief.locales"),
                     wanted.stream()
-                        .map(
-                            locale ->
-                                locale
-                                    .recipe()
-                                    .replaceFirst("(.*):(.*):(.*)", "localedef -i $2 -f $3 $1"))
+                        .map(locale ->
+                            locale
+                                .recipe()
+                                .replaceFirst("(.*):(.*):(.*)", "localedef -i $2 -f $3 $1"))
                         .toArray(String[]::new)));
   }
 
@@ -98,14 +97,13 @@ public record DatabaseSoftware(Platform platform, String version) {
     return StepBuilder.of("install.extensions")
         .plannedIf(!extensions.isEmpty())
         .probing(missing)
-        .rule(
-            context ->
-                context
-                    .text(missing)
-                    .lines()
-                    .filter(name -> !packages().isKnown(name))
-                    .reduce((one, other) -> one + ", " + other)
-                    .flatMap(names -> context.refused("stage.conflict.extension", names)))
+        .rule(context ->
+            context
+                .text(missing)
+                .lines()
+                .filter(name -> !packages().isKnown(name))
+                .reduce((one, other) -> one + ", " + other)
+                .flatMap(names -> context.refused("stage.conflict.extension", names)))
         .missingIfOutput(missing, "stage.missing.extensions")
         .orDone()
         .readBy(new OutdatedServer(sameServer))

@@ -133,10 +133,9 @@ public record FenceDevice(NodeSpec node, FencingSpec spec) {
     spec.secret().ifPresent(option -> parameters.put(option, "lrm://"));
     parameters.put("pcmk_host_list", node.name());
     plug()
-        .ifPresent(
-            plug ->
-                parameters.put(
-                    "pcmk_host_map", node.name() + ":" + plug.replaceAll("[\\\\;:= ]", "\\\\$0")));
+        .ifPresent(plug ->
+            parameters.put(
+                "pcmk_host_map", node.name() + ":" + plug.replaceAll("[\\\\;:= ]", "\\\\$0")));
     return parameters.entrySet().stream()
         .map(each -> platform.shell().quoted(each.getKey(), each.getValue()))
         .collect(Collectors.joining(" "));

@@ -94,9 +94,8 @@ public record HostFacts(
   public static HostFacts of(
       ClusterSpec spec, Map<String, Facts> facts, String active, boolean hasDatabase) {
     var fullNames = new HashMap<String, String>();
-    facts.forEach(
-        (node, answers) ->
-            fullName(node, answers.text(NAMES)).ifPresent(name -> fullNames.put(node, name)));
+    facts.forEach((node, answers) ->
+        fullName(node, answers.text(NAMES)).ifPresent(name -> fullNames.put(node, name)));
     Optional<Long> memory =
         facts.values().stream()
             .map(answers -> answers.text(MEMORY))

@@ -44,18 +44,15 @@ public record Replacement(NodeSpec survivor, NodeSpec newcomer, Member old, Prog
   /// @param facts the answers to [HostFacts#PROBES] and [CommonProbes#resources], by node name
   static Optional<Replacement> find(ClusterSpec spec, Map<String, Facts> facts) {
     return spec.nodes().stream()
-        .flatMap(
-            node ->
-                find(
-                    node,
-                    facts.get(node.name()).text(AppliedSpec.PROBE),
-                    spec.peerOf(node),
-                    facts.get(spec.peerOf(node).name()).text(AppliedSpec.PROBE))
-                    .stream())
-        .filter(
-            found ->
-                CommonProbes.idsOf(facts.get(found.survivor().name()))
-                    .contains(ResourceNames.GROUP))
+        .flatMap(node ->
+            find(
+                node,
+                facts.get(node.name()).text(AppliedSpec.PROBE),
+                spec.peerOf(node),
+                facts.get(spec.peerOf(node).name()).text(AppliedSpec.PROBE))
+                .stream())
+        .filter(found ->
+            CommonProbes.idsOf(facts.get(found.survivor().name())).contains(ResourceNames.GROUP))
         .findFirst();
   }
 

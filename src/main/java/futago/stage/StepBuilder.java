@@ -194,11 +194,10 @@ public final class StepBuilder implements Step {
   /// @param arguments the message arguments. In all rules, a {@link Probe} argument is replaced by
   ///   its output
   public StepBuilder missingIf(Predicate<CheckContext> isMissing, String why, Object... arguments) {
-    return rule(
-        context ->
-            isMissing.test(context)
-                ? Optional.of(StepState.missing(why, context.resolveArguments(arguments)))
-                : Optional.empty());
+    return rule(context ->
+        isMissing.test(context)
+            ? Optional.of(StepState.missing(why, context.resolveArguments(arguments)))
+            : Optional.empty());
   }
 
   /// Adds a rule: the step must be applied if the probe prints anything. The output is the argument

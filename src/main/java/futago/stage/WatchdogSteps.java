@@ -124,16 +124,14 @@ public record WatchdogSteps(PlanInput input) {
     return StepBuilder.of("messaging.watchdog")
         .plannedIf(isWanted() || WatchdogUse.of(input.spec()) == WatchdogUse.ON)
         .probing(isUsable, state)
-        .rule(
-            context ->
-                isWanted()
-                    ? Optional.empty()
-                    : context.refused("stage.conflict.watchdog-platform", input.platform().title()))
-        .rule(
-            context ->
-                context.yes(isUsable)
-                    ? Optional.empty()
-                    : context.refused("stage.conflict.watchdog-device"))
+        .rule(context ->
+            isWanted()
+                ? Optional.empty()
+                : context.refused("stage.conflict.watchdog-platform", input.platform().title()))
+        .rule(context ->
+            context.yes(isUsable)
+                ? Optional.empty()
+                : context.refused("stage.conflict.watchdog-device"))
         .missingIf(
             context -> !context.text(state).endsWith(" enabled"), "stage.missing.service-off", SBD)
         .runs(this::installActions);
@@ -191,9 +189,8 @@ public record WatchdogSteps(PlanInput input) {
     String levels =
         input.spec().nodes().stream()
             .map(NodeSpec::name)
-            .map(
-                node ->
-                    level(node, 1, ResourceNames.fenceDevice(node)) + level(node, 2, "watchdog"))
+            .map(node ->
+                level(node, 1, ResourceNames.fenceDevice(node)) + level(node, 2, "watchdog"))
             .collect(Collectors.joining());
     return StepBuilder.of("pacemaker.watchdog-level")
         .plannedIf(isWanted())

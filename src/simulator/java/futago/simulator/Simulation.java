@@ -107,11 +107,10 @@ public final class Simulation implements SimulatedHosts {
         };
     Machine machine = Hosts.make(release, host, clock.own(), network);
     node.replication()
-        .ifPresent(
-            link ->
-                NetworkPrograms.plugIn(
-                    machine,
-                    new Addresses.Address(link.interfaceName(), link.address(), SECOND_PREFIX)));
+        .ifPresent(link ->
+            NetworkPrograms.plugIn(
+                machine,
+                new Addresses.Address(link.interfaceName(), link.address(), SECOND_PREFIX)));
     StandardTools.installOn(machine);
     switch (platform) {
       case EL6_HEARTBEAT -> stack.offerOnCentos(machine);
@@ -154,16 +153,15 @@ public final class Simulation implements SimulatedHosts {
   private ClusterSpec reachable(ClusterSpec wanted, PlatformName platform) {
     List<NodeSpec> nodes =
         wanted.nodes().stream()
-            .map(
-                node ->
-                    new NodeSpec(
-                        node.name(),
-                        node.address(),
-                        node.interfaceName(),
-                        loginTo(node.name()),
-                        node.disk(),
-                        node.replication(),
-                        node.fencing()))
+            .map(node ->
+                new NodeSpec(
+                    node.name(),
+                    node.address(),
+                    node.interfaceName(),
+                    loginTo(node.name()),
+                    node.disk(),
+                    node.replication(),
+                    node.fencing()))
             .toList();
     return new ClusterSpec(
         wanted.name(),
@@ -176,10 +174,9 @@ public final class Simulation implements SimulatedHosts {
         wanted.el6(),
         wanted
             .witness()
-            .map(
-                witness ->
-                    new WitnessSpec(
-                        witness.address(), witness.host().map(host -> loginTo(host.name())))),
+            .map(witness ->
+                new WitnessSpec(
+                    witness.address(), witness.host().map(host -> loginTo(host.name())))),
         wanted.backup(),
         wanted.alerts(),
         wanted.failover());

@@ -86,15 +86,14 @@ class CiSuiteRecordsTest {
 
     assertThat(script.runs())
         .isNotEmpty()
-        .allSatisfy(
-            (part, runs) ->
-                assertThat(
-                        tests.stream()
-                            .filter(test -> runs.stream().anyMatch(run -> run.selects(test)))
-                            .map(TaggedMethod::source))
-                    .as(part)
-                    .isNotEmpty()
-                    .isSubsetOf(inputs.get(part)));
+        .allSatisfy((part, runs) ->
+            assertThat(
+                    tests.stream()
+                        .filter(test -> runs.stream().anyMatch(run -> run.selects(test)))
+                        .map(TaggedMethod::source))
+                .as(part)
+                .isNotEmpty()
+                .isSubsetOf(inputs.get(part)));
   }
 
   @Test

@@ -82,11 +82,9 @@ class SupplyChainTest {
             .getDocumentElement();
     var properties = new LinkedHashMap<String, String>();
     each(pom, "properties")
-        .forEach(
-            all ->
-                children(all)
-                    .forEach(
-                        one -> properties.put(one.getTagName(), one.getTextContent().strip())));
+        .forEach(all ->
+            children(all)
+                .forEach(one -> properties.put(one.getTagName(), one.getTextContent().strip())));
     int versions = 0;
     for (String kind : List.of("dependency", "path", "plugin")) {
       for (Element one : each(pom, kind)) {
@@ -155,10 +153,9 @@ class SupplyChainTest {
     }
     var listed = new TreeMap<String, String>();
     Stream.of(listed(true), listed(false))
-        .forEach(
-            part ->
-                part.forEach(
-(name, library) -> listed.put(name.substring(name.indexOf(':') + 1), library.version())));
+        .forEach(part ->
+            part.forEach((name, library) ->
+                listed.put(name.substring(name.indexOf(':') + 1), library.version())));
     // After changing a dependency, regenerate the list from `mvn -Pbom package`.
     assertThat(listed).isEqualTo(real);
   }
@@ -167,9 +164,8 @@ class SupplyChainTest {
   void everyLicenceIsAllowed() throws IOException {
     assertThat(listed(true)).hasSizeGreaterThan(20);
     listed(true)
-        .forEach(
-            (name, library) ->
-                assertThat(library.licences()).as(name).containsAnyElementsOf(SHIPPED));
+        .forEach((name, library) ->
+            assertThat(library.licences()).as(name).containsAnyElementsOf(SHIPPED));
     var more = new TreeSet<>(SHIPPED);
     more.addAll(TESTED);
     listed(false)
@@ -182,9 +178,9 @@ class SupplyChainTest {
       Pattern.compile(
           "(?i)nogpgcheck|gpgcheck *="
               + " *0|--nosignature|--nodigest|--no-check-sig|allow-unauthenticated|AllowInsecure|AllowUnauthenticated|AllowWeak|trusted"
-              + " *[=:] *yes|\\[trusted|check-valid-until|--no-check-certificate|curl[^\\n"
-              + "]* (-k|--insecure)|sslverify *= *(0|false)|apt-key|(curl|wget)[^\\n"
-              + "]*\\| *(ba)?sh|force-yes|force-bad");
+              + " *[=:] *yes|\\[trusted|check-valid-until|--no-check-certificate|curl[^\\n]*"
+              + " (-k|--insecure)|sslverify *= *(0|false)|apt-key|(curl|wget)[^\\n]*\\|"
+              + " *(ba)?sh|force-yes|force-bad");
 
   @Tag("medium")
   @ParameterizedTest

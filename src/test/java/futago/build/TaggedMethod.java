@@ -33,9 +33,8 @@ record TaggedMethod(String className, String method, String tag) {
           ReflectionSupport.findMethods(type, _ -> true, HierarchyTraversalMode.TOP_DOWN)) {
         if (AnnotationSupport.isAnnotated(method, Testable.class)) {
           Stream.<AnnotatedElement>of(type, method)
-              .flatMap(
-                  element ->
-                      AnnotationSupport.findRepeatableAnnotations(element, Tag.class).stream())
+              .flatMap(element ->
+                  AnnotationSupport.findRepeatableAnnotations(element, Tag.class).stream())
               .forEach(tag -> tests.add(new TaggedMethod(name, method.getName(), tag.value())));
         }
       }

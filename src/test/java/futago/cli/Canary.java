@@ -45,21 +45,19 @@ public record Canary(String name, String value, String core) {
     String lower = text.toLowerCase(Locale.ROOT);
     List<String> found = new ArrayList<>();
     forms()
-        .forEach(
-            (form, words) -> {
-              boolean here =
-                  form.equals("in hexadecimal") ? lower.contains(words) : text.contains(words);
-              if (here) {
-                int at = Math.max(0, text.indexOf(words));
-                found.add(
-                    "%s %s: …%s…"
-                        .formatted(
-                            name,
-                            form,
-                            text.substring(
-                                Math.max(0, at - 60), Math.min(text.length(), at + 60))));
-              }
-            });
+        .forEach((form, words) -> {
+          boolean here =
+              form.equals("in hexadecimal") ? lower.contains(words) : text.contains(words);
+          if (here) {
+            int at = Math.max(0, text.indexOf(words));
+            found.add(
+                "%s %s: …%s…"
+                    .formatted(
+                        name,
+                        form,
+                        text.substring(Math.max(0, at - 60), Math.min(text.length(), at + 60))));
+          }
+        });
     return found.stream().findFirst();
   }
 }

@@ -52,11 +52,10 @@ class ConfirmOptionTest {
     ScriptedHosts hosts = ScriptedHosts.in("split-brain-detected");
 
     assertThat(run(hosts, new TestCli(home), words).status()).isEqualTo(status);
-    hosts.both(
-        node ->
-            assertThat(node.commands())
-                .noneMatch(
-                    command -> command.contains("--discard-my-data") || command.contains("wipe")));
+    hosts.both(node ->
+        assertThat(node.commands())
+            .noneMatch(
+                command -> command.contains("--discard-my-data") || command.contains("wipe")));
   }
 
   @Test
@@ -99,13 +98,12 @@ class ConfirmOptionTest {
   @Test
   void aFailedRehearsalIsRecognizedByItsMark() throws Exception {
     ScriptedHosts hosts = ScriptedHosts.afterDisaster();
-    hosts.both(
-        node ->
-            node.answers("pgbackrest-version", 0, "absent")
-                .answers("backups", 0, "end")
-                .answers("archiving", 0, "none")
-                .on("apt-get", 100, "")
-                .does("/etc/futago/rehearsal", () -> node.answers("rehearsal", 0, "")));
+    hosts.both(node ->
+        node.answers("pgbackrest-version", 0, "absent")
+            .answers("backups", 0, "end")
+            .answers("archiving", 0, "none")
+            .on("apt-get", 100, "")
+            .does("/etc/futago/rehearsal", () -> node.answers("rehearsal", 0, "")));
     TestCli.Result failed =
         run(hosts, new TestCli(home), "restore --everything --rehearse --confirm pgha");
     assertThat(failed.status()).as(failed.toString()).isOne();

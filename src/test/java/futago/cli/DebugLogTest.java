@@ -77,10 +77,9 @@ class DebugLogTest {
           Thread thread =
               Thread.ofVirtual()
                   .name("worker")
-                  .start(
-                      () -> {
-                        throw new IllegalStateException("in the background");
-                      });
+                  .start(() -> {
+                    throw new IllegalStateException("in the background");
+                  });
           join(thread);
           return Optional.empty();
         };

@@ -217,13 +217,11 @@ class HostileNodesTest {
   private static void harmless(String what, String text) {
     var found = java.util.regex.Pattern.compile(FORBIDDEN).matcher(text);
     assertThat(found.find())
-        .as(
-            () ->
-                what
-                    + ": U+%04X in ".formatted((int) text.charAt(found.start()))
-                    + text.substring(
-                        Math.max(0, found.start() - 80),
-                        Math.min(text.length(), found.start() + 20)))
+        .as(() ->
+            what
+                + ": U+%04X in ".formatted((int) text.charAt(found.start()))
+                + text.substring(
+                    Math.max(0, found.start() - 80), Math.min(text.length(), found.start() + 20)))
         .isFalse();
   }
 }

@@ -85,12 +85,11 @@ class UnattendedTest {
   void applyNeedsYesForARestartThatNoFieldShows() throws IOException {
     ScriptedHosts hosts =
         built("")
-            .both(
-                node ->
-                    node.answers(
-                        "services",
-                        0,
-                        "corosync.service active enabled\npacemaker.service active enabled"));
+            .both(node ->
+                node.answers(
+                    "services",
+                    0,
+                    "corosync.service active enabled\npacemaker.service active enabled"));
 
     TestCli.Result result = run(hosts, "apply");
 
@@ -104,10 +103,9 @@ class UnattendedTest {
   private static ScriptedHosts built(String differences) {
     ScriptedHosts hosts = ScriptedHosts.blank();
     String record = AppliedSpec.recordOf(hosts.spec()) + differences;
-    return hosts.both(
-        node ->
-            node.answers("cib-resources", 0, ResourceNames.GROUP + "\n.")
-                .answers("applied-spec", 0, record.replaceAll("(?m)^(?=.)", "record ") + "end"));
+    return hosts.both(node ->
+        node.answers("cib-resources", 0, ResourceNames.GROUP + "\n.")
+            .answers("applied-spec", 0, record.replaceAll("(?m)^(?=.)", "record ") + "end"));
   }
 
   private void assertRefusedWithoutARun(TestCli.Result result) throws IOException {

@@ -123,11 +123,10 @@ class UsageTest {
   private static void everyDescriptionIn(CommandLine command, HelpTexts texts) {
     command.getCommandSpec().args().stream()
         .filter(argument -> !argument.hidden())
-        .forEach(
-            argument ->
-                assertThat(argument.description())
-                    .as(command.getCommandSpec().qualifiedName() + " " + argument.paramLabel())
-                    .isNotEmpty());
+        .forEach(argument ->
+            assertThat(argument.description())
+                .as(command.getCommandSpec().qualifiedName() + " " + argument.paramLabel())
+                .isNotEmpty());
     assertThat(texts.keySet())
         .contains(command.getCommandSpec().qualifiedName(".") + ".usage.header");
     command.getSubcommands().values().forEach(sub -> everyDescriptionIn(sub, texts));
@@ -143,12 +142,11 @@ class UsageTest {
     all.add(words);
     command
         .getSubcommands()
-        .forEach(
-            (name, sub) -> {
-              var longer = new ArrayList<>(words);
-              longer.add(name);
-              collect(sub, longer, all);
-            });
+        .forEach((name, sub) -> {
+          var longer = new ArrayList<>(words);
+          longer.add(name);
+          collect(sub, longer, all);
+        });
   }
 
   private static CommandLine root() {

@@ -39,13 +39,12 @@ class EditFileTest {
     return Files.readAllLines(Path.of("src/test/resources/command/edits.txt")).stream()
         .filter(line -> !line.startsWith("#"))
         .map(line -> List.of(marked(line).split(" \\| ", -1)))
-        .map(
-            row ->
-                argumentSet(
-                    row.getFirst(),
-                    row.get(1),
-                    row.get(2),
-                    row.stream().skip(3).map(EditFileTest::edit).toList()));
+        .map(row ->
+            argumentSet(
+                row.getFirst(),
+                row.get(1),
+                row.get(2),
+                row.stream().skip(3).map(EditFileTest::edit).toList()));
   }
 
   private static Edit edit(String text) {

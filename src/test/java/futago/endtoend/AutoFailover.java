@@ -72,11 +72,10 @@ final class AutoFailover implements Contender {
   public String active() throws Exception {
     String state = state();
     return hosts.on().stream()
-        .filter(
-            host ->
-                state
-                    .lines()
-                    .anyMatch(line -> line.contains("read-write") && line.contains(host + ":")))
+        .filter(host ->
+            state
+                .lines()
+                .anyMatch(line -> line.contains("read-write") && line.contains(host + ":")))
         .findFirst()
         .orElseThrow(() -> new AssertionError(state));
   }

@@ -39,10 +39,8 @@ final class BuildInputs {
     }
     try (Stream<Path> scripts = Files.list(LabMachines.RESOURCES)) {
       scripts
-          .filter(
-              script ->
-                  constants.stream()
-                      .anyMatch(text -> text.contains(script.getFileName().toString())))
+          .filter(script ->
+              constants.stream().anyMatch(text -> text.contains(script.getFileName().toString())))
           .forEach(files::add);
     }
     return List.copyOf(files);

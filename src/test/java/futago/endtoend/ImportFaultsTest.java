@@ -54,21 +54,19 @@ class ImportFaultsTest {
   /// Lets the fault happen once, while the next import waits at the gate.
   private void duringTheLoad(Fault fault) throws Exception {
     host.sh("touch /run/gate");
-    host.intercept(
-        run -> {
-          if (run.argv().contains("poll")) {
-            host.intercept(_ -> {});
-            LabCluster.await(
-                "the load waits",
-                DEADLINE,
-                () ->
-                    !host.onCluster(
-                            "postgres",
-                            "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
-                        .isEmpty());
-            fault.happen();
-          }
-        });
+    host.intercept(run -> {
+      if (run.argv().contains("poll")) {
+        host.intercept(_ -> {});
+        LabCluster.await(
+            "the load waits",
+            DEADLINE,
+            () ->
+                !host.onCluster(
+                        "postgres", "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'")
+                    .isEmpty());
+        fault.happen();
+      }
+    });
   }
 
   private void openTheGate() throws Exception {
@@ -108,19 +106,17 @@ class ImportFaultsTest {
 
   @Test
   void aLostConnectionLeavesTheJobRunning() throws Exception {
-    duringTheLoad(
-        () -> {
-          throw lostConnection();
-        });
+    duringTheLoad(() -> {
+      throw lostConnection();
+    });
     assertThat(host.importFrom(URI).out()).contains("still running");
     assertThat(host.importFrom(URI, "--as", "other", "--wait", "0").err())
         .contains("An import is running");
-    host.intercept(
-        run -> {
-          if (run.argv().contains("poll")) {
-            openTheGate();
-          }
-        });
+    host.intercept(run -> {
+      if (run.argv().contains("poll")) {
+        openTheGate();
+      }
+    });
 
     assertThat(host.imports(URI))
         .contains("Continuing the import", "public.without_key is equal. Rows: 1000");
@@ -131,18 +127,16 @@ class ImportFaultsTest {
   @Test
   void aCancellationUndoesEverything() throws Exception {
     String before = host.fingerprint();
-    duringTheLoad(
-        () -> {
-          throw new InterruptedException();
-        });
+    duringTheLoad(() -> {
+      throw new InterruptedException();
+    });
     assertThat(host.importFrom(URI).status()).isEqualTo(130);
     boolean _ = Thread.interrupted();
     assertSourceIsAsBefore();
 
-    duringTheLoad(
-        () -> {
-          throw lostConnection();
-        });
+    duringTheLoad(() -> {
+      throw lostConnection();
+    });
     host.importFrom(URI);
     assertThat(sourceAcceptsWrites()).isFalse();
     assertThat(host.imports(URI, "--cancel", "--yes")).contains("accepts writes again");
@@ -163,14 +157,12 @@ class ImportFaultsTest {
 
   /// The job dies without a trace, and Futago cannot clean up either.
   private void killTheJobAndFutago() throws Exception {
-    duringTheLoad(
-        () -> {
-          host.sh("pkill -KILL -s " + JOB);
-          host.intercept(
-              _ -> {
-                throw lostConnection();
-              });
-        });
+    duringTheLoad(() -> {
+      host.sh("pkill -KILL -s " + JOB);
+      host.intercept(_ -> {
+        throw lostConnection();
+      });
+    });
     assertThat(host.importFrom(URI).status()).isOne();
     host.intercept(_ -> {});
   }
@@ -195,11 +187,10 @@ class ImportFaultsTest {
   void aWriteToADatabaseThatIsLoadedAlreadyIsFound() throws Exception {
     host.onSource("postgres", "CREATE DATABASE accounts");
     host.onSource("accounts", "CREATE TABLE entries AS SELECT 1 AS n");
-    duringTheLoad(
-        () -> {
-          host.onSource("accounts", "INSERT INTO entries VALUES (2)");
-          openTheGate();
-        });
+    duringTheLoad(() -> {
+      host.onSource("accounts", "INSERT INTO entries VALUES (2)");
+      openTheGate();
+    });
 
     assertThat(host.refuses(URI, "--writers-stopped")).contains("table public.entries 2");
   }
@@ -217,11 +208,10 @@ class ImportFaultsTest {
 
   @Test
   void theLoadStopsBeforeTheDiskIsFull() throws Exception {
-    duringTheLoad(
-        () ->
-            host.sh(
-                "fallocate -l $(($(stat -f -c '%a * %S' /mnt/pgsql-data) - (80 << 20)))"
-                    + " /mnt/pgsql-data/ballast"));
+    duringTheLoad(() ->
+        host.sh(
+            "fallocate -l $(($(stat -f -c '%a * %S' /mnt/pgsql-data) - (80 << 20)))"
+                + " /mnt/pgsql-data/ballast"));
 
     assertThat(host.refuses(URI)).contains("stopped before it could fill");
 
@@ -243,11 +233,10 @@ class ImportFaultsTest {
     String control =
         "runuser -u postgres -- %s/pg_ctl -s -D /srv/old/data -l /srv/old/log"
             .formatted(OldPostgresql.programs("11"));
-    duringTheLoad(
-        () ->
-            host.sh(
-                "%1$s stop -m fast; setsid sh -c 'sleep 5; %1$s start' >/dev/null 2>&1 &"
-                    .formatted(control)));
+    duringTheLoad(() ->
+        host.sh(
+            "%1$s stop -m fast; setsid sh -c 'sleep 5; %1$s start' >/dev/null 2>&1 &"
+                .formatted(control)));
 
     assertThat(host.refuses(URI)).contains("accepts writes again");
 
@@ -266,12 +255,11 @@ class ImportFaultsTest {
   /// Without its locks, a superuser could write to the source unnoticed.
   @Test
   void aLostLockFailsTheMove() throws Exception {
-    duringTheLoad(
-        () ->
-            host.onSource(
-                "postgres",
-                "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE mode = 'ShareLock' AND"
-                    + " locktype = 'relation'"));
+    duringTheLoad(() ->
+        host.onSource(
+            "postgres",
+            "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE mode = 'ShareLock' AND"
+                + " locktype = 'relation'"));
 
     assertThat(host.refuses(URI)).contains("holds the snapshot of app has ended");
 
@@ -280,11 +268,10 @@ class ImportFaultsTest {
 
   @Test
   void aDatabaseThatGetsDataDuringTheLoadIsNotReplaced() throws Exception {
-    duringTheLoad(
-        () -> {
-          host.onCluster("app", "CREATE TABLE early AS SELECT 'kept'");
-          openTheGate();
-        });
+    duringTheLoad(() -> {
+      host.onCluster("app", "CREATE TABLE early AS SELECT 'kept'");
+      openTheGate();
+    });
 
     assertThat(host.refuses(URI)).contains("no longer empty");
 
@@ -303,11 +290,10 @@ class ImportFaultsTest {
           REVOKE DELETE ON without_key FROM clerk             | DELETE to clerk
           """)
   void aChangeThatTheDumpHasMissedIsFound(String change, String difference) throws Exception {
-    duringTheLoad(
-        () -> {
-          host.onSource("app", change);
-          openTheGate();
-        });
+    duringTheLoad(() -> {
+      host.onSource("app", change);
+      openTheGate();
+    });
 
     assertThat(host.refuses(URI, "--writers-stopped"))
         .contains("differs from its source", difference);

@@ -23,17 +23,13 @@ final class JsonLines implements AutoCloseable {
     process = program.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     Thread.ofPlatform()
         .daemon()
-        .start(
-            () ->
-                process
-                    .inputReader(StandardCharsets.UTF_8)
-                    .lines()
-                    .forEach(
-                        line ->
-                            lines.add(
-                                new Line(
-                                    Instant.now(),
-                                    keep.apply(JsonMapper.shared().readTree(line))))));
+        .start(() ->
+            process
+                .inputReader(StandardCharsets.UTF_8)
+                .lines()
+                .forEach(line ->
+                    lines.add(
+                        new Line(Instant.now(), keep.apply(JsonMapper.shared().readTree(line))))));
   }
 
   List<Line> since(Instant moment) {

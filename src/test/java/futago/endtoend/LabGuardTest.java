@@ -140,11 +140,10 @@ class LabGuardTest {
         events.stream()
             .filter(RunEvent.ActionStarted.class::isInstance)
             .map(RunEvent.ActionStarted.class::cast)
-            .anyMatch(
-                event ->
-                    event.step().value().equals(step)
-                        && event.node().equals(node)
-                        && event.action().toString().contains(word));
+            .anyMatch(event ->
+                event.step().value().equals(step)
+                    && event.node().equals(node)
+                    && event.action().toString().contains(word));
   }
 
   @Test
@@ -197,12 +196,11 @@ class LabGuardTest {
     assertThat(status).as(run.output()).isEqualTo(1);
     RunOutcome outcome = ((RunEvent.RunFinished) run.events().getLast()).outcome();
     assertThat(((RunOutcome.Failed) outcome).failures())
-        .anySatisfy(
-            failure -> {
-              assertThat(failure.node()).isEqualTo("bob");
-              assertThat(failure.what().key()).startsWith("remote.");
-              log(Comes.said(failure.what()) + " " + Comes.said(failure.remedy()));
-            });
+        .anySatisfy(failure -> {
+          assertThat(failure.node()).isEqualTo("bob");
+          assertThat(failure.what().key()).startsWith("remote.");
+          log(Comes.said(failure.what()) + " " + Comes.said(failure.remedy()));
+        });
     await(
         "bob is back", Duration.ofMinutes(10), () -> cluster.on("bob", "echo here").equals("here"));
   }

@@ -94,12 +94,11 @@ final class LabMachines implements AutoCloseable {
   static void inParallel(List<String> machines, Task task) throws Exception {
     List<Callable<String>> calls =
         machines.stream()
-            .<Callable<String>>map(
-                machine ->
-                    () -> {
-                      task.on(machine);
-                      return machine;
-                    })
+            .<Callable<String>>map(machine ->
+                () -> {
+                  task.on(machine);
+                  return machine;
+                })
             .toList();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<String> call : threads.invokeAll(calls)) {

@@ -16,23 +16,21 @@ record LabReports(JsonLines webhook, JsonLines status) {
 
   List<OutcomeOracle.Alert> alerts(Instant since) {
     return webhook.since(since).stream()
-        .map(
-            line ->
-                new OutcomeOracle.Alert(
-                    line.time(),
-                    line.json().path("urgency").asString(),
-                    line.json().path("text").asString()))
+        .map(line ->
+            new OutcomeOracle.Alert(
+                line.time(),
+                line.json().path("urgency").asString(),
+                line.json().path("text").asString()))
         .toList();
   }
 
   List<OutcomeOracle.View> views(Instant since) {
     return status.since(since).stream()
-        .map(
-            line ->
-                new OutcomeOracle.View(
-                    line.time(),
-                    line.json().path("overall").asString(),
-                    line.json().path("now").asString()))
+        .map(line ->
+            new OutcomeOracle.View(
+                line.time(),
+                line.json().path("overall").asString(),
+                line.json().path("now").asString()))
         .toList();
   }
 
@@ -48,10 +46,9 @@ record LabReports(JsonLines webhook, JsonLines status) {
         RESOLUTION,
         () ->
             alerts(Instant.EPOCH).stream()
-                .filter(
-                    alert ->
-                        !alert.text().startsWith("[Delayed")
-                            && (alert.reportsOutage() || alert.endsOutage()))
+                .filter(alert ->
+                    !alert.text().startsWith("[Delayed")
+                        && (alert.reportsOutage() || alert.endsOutage()))
                 .reduce((_, last) -> last)
                 .filter(OutcomeOracle.Alert::reportsOutage)
                 .isEmpty());

@@ -96,12 +96,11 @@ final class LabSourceServer implements AutoCloseable {
   public void close() throws IOException {
     long pid = Long.parseLong(Files.readAllLines(home.resolve("data/postmaster.pid")).getFirst());
     ProcessHandle.of(pid)
-        .ifPresent(
-            server -> {
-              server.descendants().forEach(ProcessHandle::destroyForcibly);
-              server.destroyForcibly();
-              server.onExit().join();
-            });
+        .ifPresent(server -> {
+          server.descendants().forEach(ProcessHandle::destroyForcibly);
+          server.destroyForcibly();
+          server.onExit().join();
+        });
     try (Stream<Path> files = Files.walk(home)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(file);

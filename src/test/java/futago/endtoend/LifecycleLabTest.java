@@ -152,10 +152,8 @@ class LifecycleLabTest {
         () ->
             CLUSTER.alerts().stream()
                 .skip(earlierAlerts)
-                .anyMatch(
-                    alert ->
-                        alert.matches(
-                            ".*(database is down|has moved from %s).*".formatted(active))));
+                .anyMatch(alert ->
+                    alert.matches(".*(database is down|has moved from %s).*".formatted(active))));
     if (CLUSTER.hasFenceDevices()) {
       assertFencingIsReported(earlierAlerts);
     }

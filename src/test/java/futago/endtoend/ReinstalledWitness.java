@@ -31,18 +31,17 @@ record ReinstalledWitness(
     Path knownHosts = lab.files().knownHosts();
     String oldKeys = Files.readString(knownHosts);
     new ReinstalledWitness(lab, cluster.machines(), cluster.client(), cluster.nodes())
-        .run(
-            fingerprint -> {
-              // The alerts go to this machine too.
-              lab.addServices();
-              // The lab's own logins share this file, and work again once Futago has updated it.
-              Files.writeString(knownHosts, oldKeys);
-              LabCluster.Result refused = cluster.futago("apply", "--yes", "--accept-host-keys");
-              assertThat(refused.status()).isNotZero();
-              assertThat(refused.output()).contains("HAS CHANGED", fingerprint);
-              assertThat(knownHosts).hasContent(oldKeys);
-              return cluster.succeeds("apply", "--yes", "--confirm", fingerprint);
-            });
+        .run(fingerprint -> {
+          // The alerts go to this machine too.
+          lab.addServices();
+          // The lab's own logins share this file, and work again once Futago has updated it.
+          Files.writeString(knownHosts, oldKeys);
+          LabCluster.Result refused = cluster.futago("apply", "--yes", "--accept-host-keys");
+          assertThat(refused.status()).isNotZero();
+          assertThat(refused.output()).contains("HAS CHANGED", fingerprint);
+          assertThat(knownHosts).hasContent(oldKeys);
+          return cluster.succeeds("apply", "--yes", "--confirm", fingerprint);
+        });
     assertThat(cluster.succeeds("apply", "--yes")).contains("Nothing to do");
   }
 

@@ -83,14 +83,13 @@ class ReplicationCostBenchmark {
         results.computeIfAbsent(storage, _ -> new ArrayList<>()).add(Double.valueOf(throughput));
       }
     }
-    results.forEach(
-        (storage, runs) -> {
-          List<Double> sorted = runs.stream().sorted().toList();
-          log(
-              "| %s, %d clients | %.0f tps (%.0f to %.0f) |"
-                  .formatted(
-                      storage, clients, sorted.get(RUNS / 2), sorted.getFirst(), sorted.getLast()));
-        });
+    results.forEach((storage, runs) -> {
+      List<Double> sorted = runs.stream().sorted().toList();
+      log(
+          "| %s, %d clients | %.0f tps (%.0f to %.0f) |"
+              .formatted(
+                  storage, clients, sorted.get(RUNS / 2), sorted.getFirst(), sorted.getLast()));
+    });
   }
 
   private static String call(String node, String function, Object... arguments) throws Exception {

@@ -111,15 +111,13 @@ class RollbackLabTest extends RollbackFixture {
       signalRollbackService(standby, "STOP");
       snapshot
           .machine()
-          .whilePaused(
-              () -> {
-                // The write of the next stamp remains pending, unless DRBD has already timed out.
-                machines.outputOf(
-                    active, "timeout 2 sh -c 'until pgrep -x dd; do sleep 0.1; done'");
-                signalRollbackService(active, "STOP");
-                snapshot.restoreUnderPausedMachine();
-                awaitDrbd(active, "cs:WFConnection");
-              });
+          .whilePaused(() -> {
+            // The write of the next stamp remains pending, unless DRBD has already timed out.
+            machines.outputOf(active, "timeout 2 sh -c 'until pgrep -x dd; do sleep 0.1; done'");
+            signalRollbackService(active, "STOP");
+            snapshot.restoreUnderPausedMachine();
+            awaitDrbd(active, "cs:WFConnection");
+          });
       awaitDrbd(active, "cs:Connected");
       signalRollbackService(active, "CONT");
       signalRollbackService(standby, "CONT");
@@ -207,11 +205,10 @@ class RollbackLabTest extends RollbackFixture {
   private void restoreWithMemory(MachineSnapshot snapshot, String peerState) throws Exception {
     snapshot
         .machine()
-        .whilePaused(
-            () -> {
-              snapshot.restoreUnderPausedMachine();
-              awaitDrbd(peerOf(snapshot.machine().name()), peerState);
-            });
+        .whilePaused(() -> {
+          snapshot.restoreUnderPausedMachine();
+          awaitDrbd(peerOf(snapshot.machine().name()), peerState);
+        });
     awaitDrbd(peerOf(snapshot.machine().name()), "cs:SyncSource");
   }
 

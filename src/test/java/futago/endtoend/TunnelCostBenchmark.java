@@ -40,13 +40,12 @@ class TunnelCostBenchmark {
     assertThat(CLUSTER.client().serverStartTime()).isEqualTo(serverStart);
     measureAll("clear text");
     CLUSTER.application().assertHealthyAndComplete();
-    results.forEach(
-        (name, runs) -> {
-          List<Double> sorted = runs.stream().sorted().toList();
-          log(
-              "| %s | %.0f (%.0f to %.0f) |"
-                  .formatted(name, sorted.get(RUNS / 2), sorted.getFirst(), sorted.getLast()));
-        });
+    results.forEach((name, runs) -> {
+      List<Double> sorted = runs.stream().sorted().toList();
+      log(
+          "| %s | %.0f (%.0f to %.0f) |"
+              .formatted(name, sorted.get(RUNS / 2), sorted.getFirst(), sorted.getLast()));
+    });
   }
 
   private void measureAll(String link) throws Exception {

@@ -108,10 +108,9 @@ class UpdateLabTest {
         UpkeepLab.LONG,
         () ->
             rebooting.events().stream()
-                .anyMatch(
-                    event ->
-                        event instanceof RunEvent.Delayed delayed
-                            && delayed.step().equals(StepId.of(reboot))));
+                .anyMatch(event ->
+                    event instanceof RunEvent.Delayed delayed
+                        && delayed.step().equals(StepId.of(reboot))));
     killFutago(rebooting);
     LabCluster.await(
         standby + " is back",

@@ -90,17 +90,16 @@ class WalBenchmark {
     log(
         "| Rows | Setting | Transactions/s | WAL per transaction (KiB) | Downtime after a crash (s)"
             + " |");
-    results.forEach(
-        (setting, measured) ->
-            log(
-                "| %s | %s, %s | %s | %s | %s |"
-                    .formatted(
-                        workload,
-                        setting.maxWalSize(),
-                        setting.compression(),
-                        measured.transactions(),
-                        measured.walKib(),
-                        measured.recoverySeconds())));
+    results.forEach((setting, measured) ->
+        log(
+            "| %s | %s, %s | %s | %s | %s |"
+                .formatted(
+                    workload,
+                    setting.maxWalSize(),
+                    setting.compression(),
+                    measured.transactions(),
+                    measured.walKib(),
+                    measured.recoverySeconds())));
   }
 
   private void measure(Setting setting, Callable<Double> load, Results results) throws Exception {

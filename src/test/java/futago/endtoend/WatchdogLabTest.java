@@ -81,12 +81,11 @@ class WatchdogLabTest {
     application.awaitWrites();
 
     new VirtualMachine(CLUSTER.lab(), "witness")
-        .whilePaused(
-            () ->
-                await(
-                    "the watchdog has reset the survivor",
-                    RECOVERY_TIMEOUT,
-                    () -> machines.bootId(active).filter(id -> !boots.contains(id)).isPresent()));
+        .whilePaused(() ->
+            await(
+                "the watchdog has reset the survivor",
+                RECOVERY_TIMEOUT,
+                () -> machines.bootId(active).filter(id -> !boots.contains(id)).isPresent()));
 
     application.awaitWrites();
     CLUSTER.lab().powerOn(standby);

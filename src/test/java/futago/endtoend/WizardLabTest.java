@@ -143,11 +143,10 @@ class WizardLabTest {
     window.awaitAllIsWell();
 
     new ReinstalledWitness(LAB.lab(), machines, client, NODES)
-        .run(
-            fingerprint -> {
-              machines.runScript("witness", "mail-server.sh");
-              return window.applyAgain(fingerprint);
-            });
+        .run(fingerprint -> {
+          machines.runScript("witness", "mail-server.sh");
+          return window.applyAgain(fingerprint);
+        });
 
     window.awaitAllIsWell();
   }

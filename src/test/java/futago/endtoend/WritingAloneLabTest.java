@@ -62,15 +62,14 @@ class WritingAloneLabTest {
     String boot = machines.bootId(stale).orElseThrow();
     machines.run(stale, NOTICE_LATE);
     new VirtualMachine(lab, stale)
-        .whilePaused(
-            () -> {
-              clients.awaitWrites();
-              lab.powerOff(current);
-              await(
-                  "the witness has dropped both nodes",
-                  RECOVERY_TIMEOUT,
-                  () -> !machines.run("witness", "corosync-qnetd-tool -l").contains("Node ID"));
-            });
+        .whilePaused(() -> {
+          clients.awaitWrites();
+          lab.powerOff(current);
+          await(
+              "the witness has dropped both nodes",
+              RECOVERY_TIMEOUT,
+              () -> !machines.run("witness", "corosync-qnetd-tool -l").contains("Node ID"));
+        });
     Instant resumed = Instant.now();
     await(
         "the stale node has given up",

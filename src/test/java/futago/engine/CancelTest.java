@@ -103,11 +103,10 @@ class CancelTest extends RunnerFixture {
     var interrupted = new CompletableFuture<Boolean>();
     Thread caller =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  outcome.complete(runner.run());
-                  interrupted.complete(Thread.currentThread().isInterrupted());
-                });
+            .start(() -> {
+              outcome.complete(runner.run());
+              interrupted.complete(Thread.currentThread().isInterrupted());
+            });
     runs.await();
 
     caller.interrupt();

@@ -138,13 +138,12 @@ class GuardedRunTest extends RunnerFixture {
         });
     var lockedAfter = new ArrayList<Integer>();
     RemoteNode watched =
-        intercepting(
-            run -> {
-              if (script(run).contains("echo taken")) {
-                lockedAfter.add(bob.commands().size());
-              }
-              return Optional.empty();
-            });
+        intercepting(run -> {
+          if (script(run).contains("echo taken")) {
+            lockedAfter.add(bob.commands().size());
+          }
+          return Optional.empty();
+        });
     var run = fastRun(onBob("test.one", new Reboot(Duration.ofHours(1)), cmd("after")));
     assertThat(run.run(alice, watched)).isInstanceOf(RunOutcome.Done.class);
     assertThat(bob.commands()).hasSize(6).endsWith("after");
@@ -162,10 +161,8 @@ class GuardedRunTest extends RunnerFixture {
   @Test
   void aLostLockStopsTheRunWithAReasonAndWithoutCleanup() {
     RemoteNode restarted =
-        intercepting(
-            run ->
-                Optional.of(new CommandResult(1, "", ""))
-                    .filter(_ -> script(run).contains("touch")));
+        intercepting(run ->
+            Optional.of(new CommandResult(1, "", "")).filter(_ -> script(run).contains("touch")));
     var forever = new TestGuard(Duration.ofDays(10_000), () -> obstacle(true));
     var run =
         fastRun(

@@ -65,16 +65,15 @@ class OutputTest extends RunnerFixture {
             Run.asRoot("psql").withInput(new Content.Confidential(PASSWORD)));
     Step leaks =
         TestStep.both("a.two")
-            .doing(
-                node ->
-                    List.of(
-                        node.name().equals("alice")
-                            ? Run.asRoot("leak").alsoSucceedingWith(2)
-                            : new WaitFor(
-                                Message.of("wait", all),
-                                Run.asRoot("look"),
-                                Duration.ZERO,
-                                Duration.ofMillis(1))));
+            .doing(node ->
+                List.of(
+                    node.name().equals("alice")
+                        ? Run.asRoot("leak").alsoSucceedingWith(2)
+                        : new WaitFor(
+                            Message.of("wait", all),
+                            Run.asRoot("look"),
+                            Duration.ZERO,
+                            Duration.ofMillis(1))));
     var shown = new StringBuilder();
     for (Step[] steps : new Step[][] {{one, leaks}, {one, leaks, TestStep.both("b.two")}}) {
       try (var journal = Journal.begin(state, "pgha", Instant.now())) {

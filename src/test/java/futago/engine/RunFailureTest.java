@@ -79,10 +79,9 @@ class RunFailureTest extends RunnerFixture {
   @Test
   void reportsANodeThatCannotBeReached() {
     RemoteException gone = CapturedNode.unreachable("bob");
-    bob.whenAsked(
-        (_, _) -> {
-          throw gone;
-        });
+    bob.whenAsked((_, _) -> {
+      throw gone;
+    });
     var run = new TestRun(TestStep.both("a.one", cmd("x")));
 
     RunOutcome outcome = run.run(alice, bob);

@@ -157,9 +157,8 @@ class RunnerOnShellTest {
     @Override
     public List<Probe> probes(NodeSpec node) {
       return IntStream.range(0, number)
-          .mapToObj(
-              i ->
-                  Probe.unchecked("q" + i, "echo " + i + "; head -c 300000 /dev/zero | tr '\\0' x"))
+          .mapToObj(i ->
+              Probe.unchecked("q" + i, "echo " + i + "; head -c 300000 /dev/zero | tr '\\0' x"))
           .toList();
     }
 
@@ -168,11 +167,9 @@ class RunnerOnShellTest {
       List<Probe> probes = probes(node);
       boolean right =
           IntStream.range(0, number)
-              .allMatch(
-                  i ->
-                      facts.of(probes.get(i)).output().startsWith(i + "\n")
-                          && facts.of(probes.get(i)).output().length()
-                              == ProbeScript.LONGEST_ANSWER);
+              .allMatch(i ->
+                  facts.of(probes.get(i)).output().startsWith(i + "\n")
+                      && facts.of(probes.get(i)).output().length() == ProbeScript.LONGEST_ANSWER);
       return right ? StepState.satisfied() : StepState.missing("test.wrong");
     }
   }

@@ -64,19 +64,18 @@ record JudgeRoot(Path directory, Optional<NodeSpec> node) {
   /// Wraps a command so that it runs as root in the chroot.
   private List<String> inside(List<String> argv) {
     var words = new ArrayList<String>();
-    node.ifPresent(
-        host ->
-            words.addAll(
-                List.of(
-                    "unshare",
-                    "--uts",
-                    "--net",
-                    "sh",
-                    "-c",
-                    BECOME_NODE,
-                    "sh",
-                    host.name(),
-                    host.address())));
+    node.ifPresent(host ->
+        words.addAll(
+            List.of(
+                "unshare",
+                "--uts",
+                "--net",
+                "sh",
+                "-c",
+                BECOME_NODE,
+                "sh",
+                host.name(),
+                host.address())));
     words.addAll(List.of("unshare", "--mount", "sh", "-c", ENTER, "sh", directory.toString()));
     words.addAll(argv);
     return words;

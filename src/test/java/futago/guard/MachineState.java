@@ -48,12 +48,11 @@ final class MachineState {
       // Skip services whose unit file has been removed.
       services
           .find(name)
-          .ifPresent(
-              service ->
-                  state.lines.put(
-                      "service " + name,
-                      (service.isRunning() ? "runs" : "stopped")
-                          + (atBoot.contains(name) ? ", at boot" : "")));
+          .ifPresent(service ->
+              state.lines.put(
+                  "service " + name,
+                  (service.isRunning() ? "runs" : "stopped")
+                      + (atBoot.contains(name) ? ", at boot" : "")));
     }
     state.said("mounts", "sort", "/proc/mounts");
     state.said("DRBD", "grep", "-o", "cs:.* ro:.* ds:.* C r-*", "/proc/drbd");
@@ -84,9 +83,8 @@ final class MachineState {
     keys.addAll(actual.keySet());
     return keys.stream()
         .filter(key -> !Objects.equals(expected.get(key), actual.get(key)))
-        .map(
-            key ->
-                "%s: expected <%s> but was <%s>".formatted(key, expected.get(key), actual.get(key)))
+        .map(key ->
+            "%s: expected <%s> but was <%s>".formatted(key, expected.get(key), actual.get(key)))
         .toList();
   }
 

@@ -23,11 +23,9 @@ public record PairState(Map<String, Map<String, String>> nodes) {
   /// Lists the differences from the expected state, one per line, prefixed with the node name.
   public List<String> differencesFrom(PairState expected) {
     return nodes.entrySet().stream()
-        .flatMap(
-            node ->
-                MachineState.differences(expected.nodes().get(node.getKey()), node.getValue())
-                    .stream()
-                    .map(line -> node.getKey() + ": " + line))
+        .flatMap(node ->
+            MachineState.differences(expected.nodes().get(node.getKey()), node.getValue()).stream()
+                .map(line -> node.getKey() + ": " + line))
         .toList();
   }
 }

@@ -71,10 +71,9 @@ class RemovalTest {
             .isEmpty();
         assertThat(after)
             .extractingFromEntries(each -> each.getKey() + " " + each.getValue())
-            .filteredOn(
-                each ->
-                    each.toString()
-                        .matches("service (corosync|pacemaker|heartbeat|drbd|postgres.*) .*"))
+            .filteredOn(each ->
+                each.toString()
+                    .matches("service (corosync|pacemaker|heartbeat|drbd|postgres.*) .*"))
             .allMatch(each -> each.toString().endsWith(" stopped"));
       }
       assertThat(built.get("alice")).isNotEqualTo(removed.get("alice"));

@@ -139,9 +139,8 @@ class AddressCheckTest {
     assertThat(result.status()).as(result.toString()).isEqualTo(ExitStatus.REFUSED);
     for (Path journal : JournalReader.all(home.resolve(".local/state/futago"), "pgha")) {
       assertThat(JournalReader.read(journal))
-          .noneMatch(
-              event ->
-                  event instanceof RunEvent.Finished step && step.outcome() == StepOutcome.APPLIED);
+          .noneMatch(event ->
+              event instanceof RunEvent.Finished step && step.outcome() == StepOutcome.APPLIED);
     }
   }
 

@@ -40,10 +40,9 @@ final class EveryUpgrade {
             phase
                 .hosts()
                 .call()
-                .both(
-                    node ->
-                        node.on("/run/futago-upgrade/program", 1, "not scripted")
-                            .on("release-download", 1, "not scripted")),
+                .both(node ->
+                    node.on("/run/futago-upgrade/program", 1, "not scripted")
+                        .on("release-download", 1, "not scripted")),
         phase.commandWith("--confirm", "pgha"),
         List.of(clicks.split(" ")));
   }
@@ -54,13 +53,12 @@ final class EveryUpgrade {
         "upgrade-os-" + phase,
         () ->
             hosts("")
-                .both(
-                    node ->
-                        node.on(
-                            "release-state",
-                            (_, _) ->
-                                new CommandResult(
-                                    0, node.name().equals("alice") ? active : standby, ""))),
+                .both(node ->
+                    node.on(
+                        "release-state",
+                        (_, _) ->
+                            new CommandResult(
+                                0, node.name().equals("alice") ? active : standby, ""))),
         command(options),
         List.of());
   }
@@ -78,10 +76,9 @@ final class EveryUpgrade {
     return ScriptedHosts.in("healthy")
         .prints("", "end")
         .prints("-s state", "result: version\t15\n" + state + "end")
-        .both(
-            node ->
-                node.answers("server-installed", state.contains(KEPT) ? 0 : 1, "")
-                    .answers("missing-extensions", 0, "")
-                    .answers("pgbackrest-version", 0, "2.55.1"));
+        .both(node ->
+            node.answers("server-installed", state.contains(KEPT) ? 0 : 1, "")
+                .answers("missing-extensions", 0, "")
+                .answers("pgbackrest-version", 0, "2.55.1"));
   }
 }

@@ -32,13 +32,12 @@ public final class PoweredHosts {
   /// Creates hosts in a captured state, with all services active.
   public PoweredHosts(String state) {
     hosts = ScriptedHosts.in(state);
-    hosts.both(
-        node -> {
-          active.put(node.name(), new ConcurrentSkipListSet<>(SERVICES));
-          node.answers("cluster-built", 0, "")
-              .on("systemctl st", (run, _) -> systemctl(node, run.argv()));
-          publish(node);
-        });
+    hosts.both(node -> {
+      active.put(node.name(), new ConcurrentSkipListSet<>(SERVICES));
+      node.answers("cluster-built", 0, "")
+          .on("systemctl st", (run, _) -> systemctl(node, run.argv()));
+      publish(node);
+    });
   }
 
   /// Returns hosts on which nothing runs.
@@ -80,11 +79,10 @@ public final class PoweredHosts {
         "services",
         0,
         SERVICES.stream()
-            .map(
-                name ->
-                    name
-                        + (active.get(node.name()).contains(name) ? " active" : " inactive")
-                        + " enabled\n")
+            .map(name ->
+                name
+                    + (active.get(node.name()).contains(name) ? " active" : " inactive")
+                    + " enabled\n")
             .collect(Collectors.joining("", "", "corosync-qdevice inactive not-found")));
   }
 }

@@ -70,11 +70,10 @@ public final class ScriptedHosts {
             .withBackupSection()
             .prints("conf.d/key.conf", "\n\n.\n")
             .prints("futago-trial-", "db-system-id=7001\ndb-version=15");
-    return hosts.both(
-        node ->
-            node.answers("backups", 0, "absent")
-                .answers("share-owner", 0, "free 105 111")
-                .answers("backup-database", 0, ""));
+    return hosts.both(node ->
+        node.answers("backups", 0, "absent")
+            .answers("share-owner", 0, "free 105 111")
+            .answers("backup-database", 0, ""));
   }
 
   /// Returns a healthy cluster whose nodes can reach an old server on Windows.
@@ -90,9 +89,8 @@ public final class ScriptedHosts {
             "result: table\tshop\tpublic.orders\t20000\tda9023af1f497b6d\n"
                 + "result: equal\tshop\t23\t20500\t2\t0\t41\t96\n"
                 + "result: moved\t48")
-        .both(
-            node ->
-                node.answers("unavailable", 0, "end").answers("missing-locales", 0, "ja_JP.UTF-8"));
+        .both(node ->
+            node.answers("unavailable", 0, "end").answers("missing-locales", 0, "ja_JP.UTF-8"));
   }
 
   public ScriptedHosts withWitness() {
@@ -133,10 +131,9 @@ public final class ScriptedHosts {
   ScriptedHosts withReinstalledBob() {
     String members =
         spec.nodes().stream()
-            .map(
-                node ->
-                    "corosync name: %s\ncorosync ring0_addr: %s\n"
-                        .formatted(node.name(), node.address()))
+            .map(node ->
+                "corosync name: %s\ncorosync ring0_addr: %s\n"
+                    .formatted(node.name(), node.address()))
             .collect(Collectors.joining());
     alice
         .answers("applied-spec", 0, members + "end")

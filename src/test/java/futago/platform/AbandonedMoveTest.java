@@ -38,18 +38,13 @@ class AbandonedMoveTest {
 
   static Stream<Arguments> all() {
     return Stream.of("dash", "bash")
-        .flatMap(
-            sh ->
-                Stream.of("bob", "alice")
-                    .flatMap(
-                        comesTo ->
-                            Stream.of(
-                                Arguments.of(
-                                    sh,
-                                    new PacemakerShell(ConfigurationTool.CRMSH),
-                                    CLEAR,
-                                    comesTo),
-                                Arguments.of(sh, new CrmShell10(), UNMIGRATE, comesTo))));
+        .flatMap(sh ->
+            Stream.of("bob", "alice")
+                .flatMap(comesTo ->
+                    Stream.of(
+                        Arguments.of(
+                            sh, new PacemakerShell(ConfigurationTool.CRMSH), CLEAR, comesTo),
+                        Arguments.of(sh, new CrmShell10(), UNMIGRATE, comesTo))));
   }
 
   @ParameterizedTest

@@ -35,11 +35,10 @@ class CrmShell10Test {
   static Stream<String> complaints() throws IOException {
     return Stream.of(Files.readString(CAPTURED.resolve("t-bad.txt")).split("(?m)^--- "))
         .filter(text -> text.contains("rc=0"))
-        .filter(
-            text ->
-                !text.isBlank()
-                    && !text.startsWith("duplicate monitor")
-                    && !text.startsWith("no timeouts"));
+        .filter(text ->
+            !text.isBlank()
+                && !text.startsWith("duplicate monitor")
+                && !text.startsWith("no timeouts"));
   }
 
   @ParameterizedTest

@@ -40,9 +40,7 @@ class DataHistoryTest {
     Instant expected = Instant.now().minusSeconds(Long.parseLong(up[0]) - 7);
     assertThat(DataHistory.time(said).isPresent()).isEqualTo(told);
     DataHistory.time(said)
-        .ifPresent(
-            time ->
-                assertThat(Duration.between(time, expected).abs())
-                    .isLessThan(Duration.ofSeconds(5)));
+        .ifPresent(time ->
+            assertThat(Duration.between(time, expected).abs()).isLessThan(Duration.ofSeconds(5)));
   }
 }

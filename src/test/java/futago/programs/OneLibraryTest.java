@@ -55,12 +55,11 @@ class OneLibraryTest {
             .flatMap(name -> functions(sources.get("library/" + name + ".sh")))
             .collect(Collectors.toSet());
     var found = new TreeSet<String>();
-    sources.forEach(
-        (path, text) -> {
-          if (path.matches(PROGRAMS)) {
-            ownWork(text, library).forEach(work -> found.add(path + ": " + work));
-          }
-        });
+    sources.forEach((path, text) -> {
+      if (path.matches(PROGRAMS)) {
+        ownWork(text, library).forEach(work -> found.add(path + ": " + work));
+      }
+    });
 
     assertThat(found).containsExactlyInAnyOrderElementsOf(exceptions().toList());
   }

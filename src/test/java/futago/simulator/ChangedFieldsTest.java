@@ -244,9 +244,8 @@ class ChangedFieldsTest {
         Site site = access.open()) {
       assertThat(new Changes(site.survey().hostFacts().applied(), renamed).all())
           .singleElement()
-          .matches(
-              change ->
-                  change.field().equals("nodes[1].name") && change.impact() == Impact.IMPOSSIBLE);
+          .matches(change ->
+              change.field().equals("nodes[1].name") && change.impact() == Impact.IMPOSSIBLE);
     }
   }
 

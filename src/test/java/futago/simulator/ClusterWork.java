@@ -79,9 +79,8 @@ record ClusterWork(SimulatedCluster cluster, Secret switches) {
         assertThat(PairState.of(cluster.simulation).differencesFrom(before)).isEmpty();
         yield refused(
             refused.refusals().stream()
-                .map(
-                    each ->
-                        each.conflict().subject() + " " + TEXTS.format(each.conflict().found())));
+                .map(each ->
+                    each.conflict().subject() + " " + TEXTS.format(each.conflict().found())));
       }
       case RunOutcome.Failed failed ->
           refused(

@@ -225,12 +225,11 @@ class DrillsTest {
     int port = cluster.simulation.spec().drbd().port();
     ClusterSpec spec = cluster.simulation.spec();
     return spec.nodes().stream()
-        .allMatch(
-            node ->
-                cluster
-                    .simulation
-                    .machine(node.name())
-                    .part(PacketFilter.class)
-                    .lets("tcp", port, spec.peerOf(node).replicationAddress()));
+        .allMatch(node ->
+            cluster
+                .simulation
+                .machine(node.name())
+                .part(PacketFilter.class)
+                .lets("tcp", port, spec.peerOf(node).replicationAddress()));
   }
 }

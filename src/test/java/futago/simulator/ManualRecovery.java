@@ -111,10 +111,8 @@ final class ManualRecovery {
     return !status.partitioned()
         && status
             .pacemaker()
-            .filter(
-                view ->
-                    view.nodes().stream()
-                        .allMatch(node -> node.condition() == NodeCondition.ONLINE))
+            .filter(view ->
+                view.nodes().stream().allMatch(node -> node.condition() == NodeCondition.ONLINE))
             .isPresent();
   }
 }

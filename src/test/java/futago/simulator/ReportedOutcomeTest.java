@@ -190,11 +190,10 @@ class ReportedOutcomeTest {
       }
       programs
           .after(pause)
-          .forEach(
-              sent ->
-                  alerts.add(
-                      new OutcomeOracle.Alert(
-                          snapshot.time(), sent.isUrgent() ? "now" : "", sent.text())));
+          .forEach(sent ->
+              alerts.add(
+                  new OutcomeOracle.Alert(
+                      snapshot.time(), sent.isUrgent() ? "now" : "", sent.text())));
     }
     return alerts;
   }
@@ -211,12 +210,11 @@ class ReportedOutcomeTest {
         .filter(check -> check.node().equals(node))
         .filter(check -> isServing || check.result() != ClientCheck.Result.OK)
         .findFirst()
-        .map(
-            check ->
-                check.result().name().toLowerCase(Locale.ROOT).replace('_', '-')
-                    + " "
-                    + check.active()
-                    + " ok")
+        .map(check ->
+            check.result().name().toLowerCase(Locale.ROOT).replace('_', '-')
+                + " "
+                + check.active()
+                + " ok")
         .orElse("no-answer false ok");
   }
 }

@@ -49,16 +49,15 @@ final class Troubles {
   /// @return the actions that remove the faults
   static List<Runnable> begin(SimulatedCluster cluster, String program, Trouble trouble) {
     return machines(cluster)
-        .<Runnable>map(
-            machine -> {
-              Faults.Fault fault =
-                  machine
-                      .faults()
-                      .addTo(
-                          process -> isOurs(process) && process.argv().getFirst().equals(program),
-                          trouble.effect());
-              return () -> machine.faults().remove(fault);
-            })
+        .<Runnable>map(machine -> {
+          Faults.Fault fault =
+              machine
+                  .faults()
+                  .addTo(
+                      process -> isOurs(process) && process.argv().getFirst().equals(program),
+                      trouble.effect());
+          return () -> machine.faults().remove(fault);
+        })
         .toList();
   }
 
@@ -67,12 +66,11 @@ final class Troubles {
     var programs = new ConcurrentSkipListSet<String>();
     List<Runnable> undo =
         machines(cluster)
-            .<Runnable>map(
-                machine -> {
-                  Faults.Fault fault =
-                      machine.faults().addTo(process -> note(process, programs), new Faults.Hang());
-                  return () -> machine.faults().remove(fault);
-                })
+            .<Runnable>map(machine -> {
+              Faults.Fault fault =
+                  machine.faults().addTo(process -> note(process, programs), new Faults.Hang());
+              return () -> machine.faults().remove(fault);
+            })
             .toList();
     what.holds();
     undo.forEach(Runnable::run);

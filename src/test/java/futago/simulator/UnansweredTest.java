@@ -169,16 +169,15 @@ class UnansweredTest {
 
   private static void everyDiskHas(SimulatedCluster cluster, String file) {
     assertThat(Troubles.machines(cluster))
-        .allSatisfy(
-            machine ->
-                assertThat(
-                        machine
-                            .part(BlockDevices.class)
-                            .find(DISK)
-                            .flatMap(disk -> disk.fileSystem())
-                            .flatMap(tree -> tree.text(file)))
-                    .as(machine.name())
-                    .isPresent());
+        .allSatisfy(machine ->
+            assertThat(
+                    machine
+                        .part(BlockDevices.class)
+                        .find(DISK)
+                        .flatMap(disk -> disk.fileSystem())
+                        .flatMap(tree -> tree.text(file)))
+                .as(machine.name())
+                .isPresent());
   }
 
   /// @param looks whether to do a dry run

@@ -121,13 +121,12 @@ final class WorldCase {
     Duration took;
     try {
       took =
-          scene.until(
-              () -> {
-                last[0] = done.call();
-                return expected.isEmpty()
-                    ? !FAILED.matcher(last[0]).find()
-                    : wanted.matcher(last[0]).matches();
-              });
+          scene.until(() -> {
+            last[0] = done.call();
+            return expected.isEmpty()
+                ? !FAILED.matcher(last[0]).find()
+                : wanted.matcher(last[0]).matches();
+          });
     } catch (AssertionError e) {
       throw new AssertionError(parts.group() + ": " + e.getMessage() + ":\n" + last[0], e);
     }

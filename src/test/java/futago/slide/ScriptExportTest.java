@@ -99,12 +99,11 @@ class ScriptExportTest {
     Files.writeString(own, "mine");
     Path other = directory.resolve("1-drbd-bob.sh");
     String before = Files.readString(other);
-    assertThatThrownBy(
-            () ->
-                ScriptExport.write(
-                    SamplePlan.of(SampleStep.both("drbd.mount", Run.asRoot("other"))),
-                    ENGLISH,
-                    directory))
+    assertThatThrownBy(() ->
+            ScriptExport.write(
+                SamplePlan.of(SampleStep.both("drbd.mount", Run.asRoot("other"))),
+                ENGLISH,
+                directory))
         .isInstanceOfSatisfying(
             ScriptExport.ForeignFilesException.class,
             refused -> assertThat(refused.files()).containsExactly(own));

@@ -30,12 +30,11 @@ class SlidesTest {
     assertThat(
             text(
                 SampleStep.both("drbd.mount-point")
-                    .doing(
-                        node ->
-                            List.of(
-                                Run.asRoot("modprobe", "drbd"),
-                                Run.asRoot("hostname", node.name()),
-                                Run.asRoot("drbdadm", "up", "pgsql")))))
+                    .doing(node ->
+                        List.of(
+                            Run.asRoot("modprobe", "drbd"),
+                            Run.asRoot("hostname", node.name()),
+                            Run.asRoot("drbdadm", "up", "pgsql")))))
         .isEqualTo(
             """
                 [ACT alice] [SBY bob]

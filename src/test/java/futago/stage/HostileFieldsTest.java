@@ -133,18 +133,16 @@ class HostileFieldsTest {
       assertThat(e.problems())
           .as(leaf + " = " + value)
           // A cross-field check might report the problem on a related field.
-          .anyMatch(
-              problem ->
-                  problem.path().equals(field)
-                      || field.startsWith(problem.path() + ".")
-                      || problem.path().startsWith(field.replaceFirst("[.\\[].*", "")));
+          .anyMatch(problem ->
+              problem.path().equals(field)
+                  || field.startsWith(problem.path() + ".")
+                  || problem.path().startsWith(field.replaceFirst("[.\\[].*", "")));
       for (Locale locale : List.of(Locale.ENGLISH, Locale.JAPANESE)) {
         e.problems()
-            .forEach(
-                problem ->
-                    assertThat(problem.path() + Texts.in(locale).format(problem.message()))
-                        .hasSizeLessThan(600)
-                        .doesNotContainPattern("[\\p{Cc}\\p{Cf}\\p{Cs}]"));
+            .forEach(problem ->
+                assertThat(problem.path() + Texts.in(locale).format(problem.message()))
+                    .hasSizeLessThan(600)
+                    .doesNotContainPattern("[\\p{Cc}\\p{Cf}\\p{Cs}]"));
       }
       return Optional.empty();
     }
@@ -162,11 +160,10 @@ class HostileFieldsTest {
           actions.addAll(step.conflictCleanup(node));
           actions.addAll(step.verification(node));
           var shell = new ShellScript(message -> Texts.in(Locale.ENGLISH).format(message));
-          actions.forEach(
-              action -> {
-                note(String.join("\n", shell.lines(action)), value, scripts);
-                passedOn(action, value, scripts);
-              });
+          actions.forEach(action -> {
+            note(String.join("\n", shell.lines(action)), value, scripts);
+            passedOn(action, value, scripts);
+          });
         }
       }
     }

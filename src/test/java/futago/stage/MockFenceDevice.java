@@ -110,10 +110,9 @@ final class MockFenceDevice implements AutoCloseable {
         Base64.getEncoder().encodeToString(("admin:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
     return form.contains("password=" + PASSWORD)
         || exchange.getRequestHeaders().values().stream()
-            .anyMatch(
-                values ->
-                    values.contains("Basic " + basic)
-                        || values.getFirst().startsWith("PVEAuthCookie=session"));
+            .anyMatch(values ->
+                values.contains("Basic " + basic)
+                    || values.getFirst().startsWith("PVEAuthCookie=session"));
   }
 
   @Override

@@ -25,10 +25,8 @@ class ReplacementTest {
   /// The probe's lines for a `corosync.conf` with these nodes.
   private static String corosync(NodeSpec... nodes) {
     return Stream.of(nodes)
-        .map(
-            node ->
-                "corosync name: %s\ncorosync ring0_addr: %s\n"
-                    .formatted(node.name(), node.address()))
+        .map(node ->
+            "corosync name: %s\ncorosync ring0_addr: %s\n".formatted(node.name(), node.address()))
         .collect(Collectors.joining("", "corosync cluster_name: pgha\n", ""));
   }
 

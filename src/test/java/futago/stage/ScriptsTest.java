@@ -58,57 +58,51 @@ class ScriptsTest {
 
     assertThat(pieces).hasSizeGreaterThan(100);
     assertThat(pieces)
-        .allSatisfy(
-            piece ->
-                assertThat(shell.run(Run.asRoot("sh", "-n", "-c", piece)))
-                    .isEqualTo(new LocalShell.Result(0, "", "")));
+        .allSatisfy(piece ->
+            assertThat(shell.run(Run.asRoot("sh", "-n", "-c", piece)))
+                .isEqualTo(new LocalShell.Result(0, "", "")));
   }
 
   /// The log shows commands on one line so that users can copy them.
   @Test
   void everyPieceStaysShellOnOneLine() {
     var pieces = new LinkedHashSet<String>();
-    forEachStep(
-        (step, node) ->
-            Stream.concat(step.actions(node).stream(), step.conflictCleanup(node).stream())
-                .filter(action -> !(action instanceof WaitFor))
-                .forEach(action -> collect(action, pieces)));
+    forEachStep((step, node) ->
+        Stream.concat(step.actions(node).stream(), step.conflictCleanup(node).stream())
+            .filter(action -> !(action instanceof WaitFor))
+            .forEach(action -> collect(action, pieces)));
     pieces.removeIf(piece -> piece.lines().count() < 2);
 
     assertThat(pieces).hasSizeGreaterThan(15);
     assertThat(pieces)
-        .allSatisfy(
-            piece -> {
-              String line = Shell.onOneLine(Shell.quote(Run.script(piece).argv()));
-              assertThat(line.lines()).as(line).hasSize(1);
-              assertThat(line).doesNotContain(" # ", "; do;", "then;", "<<");
-              var outer = SHELL.run(Run.asRoot("sh", "-c", "sh() { printf %s \"$2\"; }; " + line));
-              assertThat(outer.status()).as(line).isZero();
-              assertThat(SHELL.run(Run.asRoot("sh", "-n", "-c", outer.output())))
-                  .as(line)
-                  .isEqualTo(new LocalShell.Result(0, "", ""));
-            });
+        .allSatisfy(piece -> {
+          String line = Shell.onOneLine(Shell.quote(Run.script(piece).argv()));
+          assertThat(line.lines()).as(line).hasSize(1);
+          assertThat(line).doesNotContain(" # ", "; do;", "then;", "<<");
+          var outer = SHELL.run(Run.asRoot("sh", "-c", "sh() { printf %s \"$2\"; }; " + line));
+          assertThat(outer.status()).as(line).isZero();
+          assertThat(SHELL.run(Run.asRoot("sh", "-n", "-c", outer.output())))
+              .as(line)
+              .isEqualTo(new LocalShell.Result(0, "", ""));
+        });
   }
 
   /// Backups of replaced secrets must not be kept. Root must not edit files in directories where
   /// the postgres user could plant symlinks.
   @Test
   void everySecretIsKnownAndTheDatabasesFilesAreItsOwn() {
-    forEachStep(
-        (step, node) -> {
-          for (Action action : step.actions(node)) {
-            if (action instanceof WriteFile file && file.content() instanceof Confidential) {
-              Path copy = Path.of("/var/lib/futago/backup" + file.path() + ".20261224T193416Z");
-              assertThat(FileScripts.oldSecrets().split(" "))
-                  .anyMatch(
-                      each -> copy.getFileSystem().getPathMatcher("glob:" + each).matches(copy));
-            }
-            if (action instanceof EditFile file) {
-              assertThat(file.user())
-                  .isEqualTo(file.path().startsWith("/mnt/") ? "postgres" : "root");
-            }
-          }
-        });
+    forEachStep((step, node) -> {
+      for (Action action : step.actions(node)) {
+        if (action instanceof WriteFile file && file.content() instanceof Confidential) {
+          Path copy = Path.of("/var/lib/futago/backup" + file.path() + ".20261224T193416Z");
+          assertThat(FileScripts.oldSecrets().split(" "))
+              .anyMatch(each -> copy.getFileSystem().getPathMatcher("glob:" + each).matches(copy));
+        }
+        if (action instanceof EditFile file) {
+          assertThat(file.user()).isEqualTo(file.path().startsWith("/mnt/") ? "postgres" : "root");
+        }
+      }
+    });
   }
 
   private static Set<String> pieces() {

@@ -88,11 +88,9 @@ public final class StageFixture {
               .orElse("1");
       given.put(probe.name(), whole(probe, answer));
     }
-    answers.forEach(
-        (beginning, answer) ->
-            given.replaceAll(
-                (name, old) ->
-                    beginning.equals("file") && name.startsWith("file:") ? parsed(answer) : old));
+    answers.forEach((beginning, answer) ->
+        given.replaceAll((name, old) ->
+            beginning.equals("file") && name.startsWith("file:") ? parsed(answer) : old));
     return new Facts(node.name(), given);
   }
 

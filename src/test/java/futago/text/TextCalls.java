@@ -92,11 +92,10 @@ record TextCalls(Trees trees, Flows flows) {
     List<TreePath> origins = flows.origins(value, each -> !type(each).contains("Object"));
     return origins.stream()
         .map(this::type)
-        .map(
-            type ->
-                type.equals("Probe") && method.matches("(CheckContext|StepBuilder)\\..*")
-                    ? "String"
-                    : type)
+        .map(type ->
+            type.equals("Probe") && method.matches("(CheckContext|StepBuilder)\\..*")
+                ? "String"
+                : type)
         .collect(Collectors.toSet());
   }
 

@@ -43,12 +43,9 @@ class TextValuesTest {
         try (Reader reader = Files.newBufferedReader(file)) {
           texts.load(reader);
         }
-        texts.forEach(
-            (key, text) ->
-                TEXTS.merge(
-                    key.toString().replaceFirst("\\.window$", ""),
-                    text.toString(),
-                    String::concat));
+        texts.forEach((key, text) ->
+            TEXTS.merge(
+                key.toString().replaceFirst("\\.window$", ""), text.toString(), String::concat));
       }
     }
     TEXTS.values().removeIf(text -> !PLACEHOLDER.matcher(text).find());

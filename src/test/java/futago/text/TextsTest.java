@@ -102,43 +102,38 @@ class TextsTest {
   @Test
   void bothLanguagesHaveTheSameKeys() {
     assertThat(JAPANESE.keySet()).isEqualTo(ENGLISH.keySet());
-    ENGLISH.forEach(
-        (room, english) ->
-            assertThat(JAPANESE.get(room).stringPropertyNames())
-                .as(room)
-                .containsExactlyInAnyOrderElementsOf(english.stringPropertyNames()));
+    ENGLISH.forEach((room, english) ->
+        assertThat(JAPANESE.get(room).stringPropertyNames())
+            .as(room)
+            .containsExactlyInAnyOrderElementsOf(english.stringPropertyNames()));
   }
 
   @Test
   void everyKeyStandsInTheBundleOfItsRoom() {
-    ENGLISH.forEach(
-        (room, texts) ->
-            assertThat(texts.stringPropertyNames()).allMatch(key -> key.startsWith(room + ".")));
+    ENGLISH.forEach((room, texts) ->
+        assertThat(texts.stringPropertyNames()).allMatch(key -> key.startsWith(room + ".")));
   }
 
   @Test
   void bothLanguagesFillInTheSamePlaceholders() {
-    ENGLISH.forEach(
-        (room, english) ->
-            assertThat(placeholders(JAPANESE.get(room))).as(room).isEqualTo(placeholders(english)));
+    ENGLISH.forEach((room, english) ->
+        assertThat(placeholders(JAPANESE.get(room))).as(room).isEqualTo(placeholders(english)));
   }
 
   @Test
   void theWindowNeverTellsAPersonToTypeACommandOfFutago() {
     for (Map<String, Properties> language : List.of(ENGLISH, JAPANESE)) {
-      language.forEach(
-          (room, texts) -> {
-            if (!NEVER_IN_THE_WINDOW.contains(room)) {
-              assertThat(texts.stringPropertyNames())
-                  .filteredOn(key -> !key.startsWith("slide.read-me"))
-                  .filteredOn(key -> !texts.containsKey(key + WINDOW))
-                  .allSatisfy(
-                      key ->
-                          assertThat(TYPED.matcher(texts.getProperty(key)).find())
-                              .as("%s: %s", key, texts.getProperty(key))
-                              .isFalse());
-            }
-          });
+      language.forEach((room, texts) -> {
+        if (!NEVER_IN_THE_WINDOW.contains(room)) {
+          assertThat(texts.stringPropertyNames())
+              .filteredOn(key -> !key.startsWith("slide.read-me"))
+              .filteredOn(key -> !texts.containsKey(key + WINDOW))
+              .allSatisfy(key ->
+                  assertThat(TYPED.matcher(texts.getProperty(key)).find())
+                      .as("%s: %s", key, texts.getProperty(key))
+                      .isFalse());
+        }
+      });
     }
   }
 
@@ -147,11 +142,10 @@ class TextsTest {
     for (Map<String, Properties> language : List.of(ENGLISH, JAPANESE)) {
       language
           .values()
-          .forEach(
-              texts ->
-                  assertThat(texts.stringPropertyNames())
-                      .filteredOn(key -> key.endsWith(WINDOW))
-                      .allMatch(key -> texts.containsKey(base(key))));
+          .forEach(texts ->
+              assertThat(texts.stringPropertyNames())
+                  .filteredOn(key -> key.endsWith(WINDOW))
+                  .allMatch(key -> texts.containsKey(base(key))));
     }
   }
 
@@ -169,14 +163,12 @@ class TextsTest {
   @Test
   void noTextIsEmptyOrQuotesByAccident() {
     Stream.concat(ENGLISH.values().stream(), JAPANESE.values().stream())
-        .forEach(
-            texts ->
-                texts.forEach(
-                    (key, text) ->
-                        assertThat(text.toString().replaceAll("''|'[{}]'", ""))
-                            .as("%s: not empty, apostrophes doubled", key)
-                            .isNotEmpty()
-                            .doesNotContain("'")));
+        .forEach(texts ->
+            texts.forEach((key, text) ->
+                assertThat(text.toString().replaceAll("''|'[{}]'", ""))
+                    .as("%s: not empty, apostrophes doubled", key)
+                    .isNotEmpty()
+                    .doesNotContain("'")));
   }
 
   @Test
@@ -224,18 +216,17 @@ class TextsTest {
   /// Returns the placeholder indexes of each message, including nested placeholders.
   private static Map<String, Set<String>> placeholders(Properties texts) {
     Map<String, Set<String>> placeholders = new TreeMap<>();
-    texts.forEach(
-        (key, text) -> {
-          // Throws if the pattern is invalid.
-          new MessageFormat(text.toString());
-          placeholders.put(
-              key.toString(),
-              Pattern.compile("(?<!')\\{([0-9]+)")
-                  .matcher(text.toString())
-                  .results()
-                  .map(MatchResult::group)
-                  .collect(Collectors.toCollection(TreeSet::new)));
-        });
+    texts.forEach((key, text) -> {
+      // Throws if the pattern is invalid.
+      new MessageFormat(text.toString());
+      placeholders.put(
+          key.toString(),
+          Pattern.compile("(?<!')\\{([0-9]+)")
+              .matcher(text.toString())
+              .results()
+              .map(MatchResult::group)
+              .collect(Collectors.toCollection(TreeSet::new)));
+    });
     return placeholders;
   }
 

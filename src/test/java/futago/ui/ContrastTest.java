@@ -37,13 +37,12 @@ class ContrastTest {
     COLOUR
         .matcher(rules)
         .results()
-        .forEach(
-            it ->
-                found.put(
-                    it.group("name"),
-                    0.2126 * light(it.group("red"))
-                        + 0.7152 * light(it.group("green"))
-                        + 0.0722 * light(it.group("blue"))));
+        .forEach(it ->
+            found.put(
+                it.group("name"),
+                0.2126 * light(it.group("red"))
+                    + 0.7152 * light(it.group("green"))
+                    + 0.0722 * light(it.group("blue"))));
   }
 
   private static double light(String hex) {

@@ -86,28 +86,26 @@ public final class Picturing {
   private static void of(String name, Shown shown) throws Exception {
     StackPane root = get(() -> new StackPane(shown.view()));
     Stage stage =
-        get(
-            () -> {
-              Stylesheets.applyTo(root);
-              var window = new Stage();
-              window.setScene(new Scene(root, 1280, 800 - BAR));
-              window.show();
-              return window;
-            });
+        get(() -> {
+          Stylesheets.applyTo(root);
+          var window = new Stage();
+          window.setScene(new Scene(root, 1280, 800 - BAR));
+          window.show();
+          return window;
+        });
     try {
       for (int[] size : SIZES) {
         inAllLooks(
             name,
             size,
             (language, theme) -> {
-              on(
-                  () -> {
-                    for (Theme each : Theme.values()) {
-                      Widgets.toggleStyle(root, each.styleClass(), each == theme);
-                    }
-                    shown.language().setLocale(language);
-                    root.resize(size[0], size[1] - BAR);
-                  });
+              on(() -> {
+                for (Theme each : Theme.values()) {
+                  Widgets.toggleStyle(root, each.styleClass(), each == theme);
+                }
+                shown.language().setLocale(language);
+                root.resize(size[0], size[1] - BAR);
+              });
               on(shown.before());
               return get(() -> snapshot(root));
             });
@@ -132,11 +130,10 @@ public final class Picturing {
   }
 
   private static void on(Runnable action) {
-    get(
-        () -> {
-          action.run();
-          return true;
-        });
+    get(() -> {
+      action.run();
+      return true;
+    });
     WaitForAsyncUtils.waitForFxEvents();
   }
 

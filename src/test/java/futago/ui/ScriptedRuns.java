@@ -99,15 +99,14 @@ public final class ScriptedRuns implements Runs {
     Thread.ofPlatform()
         .daemon()
         .name("scripted-run")
-        .start(
-            () -> {
-              try {
-                run(options.stepsOf(plan), options.erase(), onlyLook);
-                ended.accept(Optional.empty());
-              } catch (NoSuchStepException e) {
-                ended.accept(Optional.of(e.userMessage()));
-              }
-            });
+        .start(() -> {
+          try {
+            run(options.stepsOf(plan), options.erase(), onlyLook);
+            ended.accept(Optional.empty());
+          } catch (NoSuchStepException e) {
+            ended.accept(Optional.of(e.userMessage()));
+          }
+        });
     return () -> {
       stop = true;
       halted.countDown();
@@ -177,10 +176,8 @@ public final class ScriptedRuns implements Runs {
         }
         int status = failing.remove(step.id()) ? 1 : 0;
         Duration took = Duration.ofMillis(800);
-        tell(
-            at ->
-                new RunEvent.ActionFinished(
-                    at, step.id(), node.name(), number, status, took, true));
+        tell(at ->
+            new RunEvent.ActionFinished(at, step.id(), node.name(), number, status, took, true));
         if (status != 0) {
           StepFailure failure = failure(step, node, shown);
           tell(at -> new RunEvent.Failed(at, failure));

@@ -107,11 +107,10 @@ public final class CheckCommand implements Callable<Integer> {
             .collect(
                 Collectors.groupingBy(
                     RunEvent.Checked::step, LinkedHashMap::new, Collectors.toList()));
-    bySteps.forEach(
-        (step, found) -> {
-          cli.out(mark(found) + " " + names.of(step));
-          found.forEach(this::print);
-        });
+    bySteps.forEach((step, found) -> {
+      cli.out(mark(found) + " " + names.of(step));
+      found.forEach(this::print);
+    });
   }
 
   /// Prints the problems that `futago status` would report, if the cluster already exists.

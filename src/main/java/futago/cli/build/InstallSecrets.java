@@ -106,12 +106,11 @@ final class InstallSecrets {
     var secrets = new AlertSecrets(site, resolver.environment());
     secrets
         .resolve(resolver)
-        .forEach(
-            (question, problem) ->
-                errors.accept(
-                    CliError.of(
-                        problem.orElse(Message.of("cli.alerts.unasked", question.prompt())),
-                        Message.of("cli.alerts.variable", question.variable()))));
+        .forEach((question, problem) ->
+            errors.accept(
+                CliError.of(
+                    problem.orElse(Message.of("cli.alerts.unasked", question.prompt())),
+                    Message.of("cli.alerts.variable", question.variable()))));
     return secrets.fresh();
   }
 

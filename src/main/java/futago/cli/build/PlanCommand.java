@@ -71,9 +71,8 @@ public final class PlanCommand implements Callable<Integer> {
   private static Plan plan(ClusterSpec spec, Optional<PlatformName> platform)
       throws CliFailure, PlanningException {
     PlatformName name =
-        platform.orElseThrow(
-            () ->
-                new CliFailure(ExitStatus.BAD_INPUT, "cli.platform.missing", PlatformOption.all()));
+        platform.orElseThrow(() ->
+            new CliFailure(ExitStatus.BAD_INPUT, "cli.platform.missing", PlatformOption.all()));
     IncompatibleSpecException.requireCompatible(spec, name);
     // Dummy secrets are enough, because secrets are never shown.
     return Plans.installation(

@@ -88,11 +88,10 @@ public final class AlertsCommand implements Callable<Integer> {
     var failures = new ArrayList<>(result.failures());
     result
         .question()
-        .flatMap(
-            question ->
-                cli.context()
-                    .prompter()
-                    .map(it -> it.line(cli.text("cli.alerts.come", question) + " ").orElse("")))
+        .flatMap(question ->
+            cli.context()
+                .prompter()
+                .map(it -> it.line(cli.text("cli.alerts.come", question) + " ").orElse("")))
         .filter(answer -> !AsciiNormalizer.text(answer).matches("(?i)y|yes|はい"))
         .ifPresent(_ -> failures.add(AlertSendResult.NOT_RECEIVED));
     return failures;

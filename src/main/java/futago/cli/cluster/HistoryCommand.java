@@ -95,10 +95,8 @@ public final class HistoryCommand implements Callable<Integer> {
     for (Availability target : Availability.values()) {
       List<Message> verdicts =
           history.availability().stream()
-              .map(
-                  uptime ->
-                      Message.of(
-                          uptime.reaches(target.percent()) ? "history.met" : "history.missed"))
+              .map(uptime ->
+                  Message.of(uptime.reaches(target.percent()) ? "history.met" : "history.missed"))
               .toList();
       String allowed = Durations.format(Duration.ofMillis(target.downMillis()), cli.texts());
       cli.out(

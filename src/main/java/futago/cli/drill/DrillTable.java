@@ -89,11 +89,10 @@ record DrillTable(Cli cli) {
     List<String> heads = columns.stream().map(column -> cli.text(column)).toList();
     int[] widths =
         IntStream.range(0, columns.size())
-            .map(
-                column ->
-                    rows.stream()
-                        .mapToInt(row -> TerminalLines.width(row.get(column)))
-                        .reduce(TerminalLines.width(heads.get(column)), Math::max))
+            .map(column ->
+                rows.stream()
+                    .mapToInt(row -> TerminalLines.width(row.get(column)))
+                    .reduce(TerminalLines.width(heads.get(column)), Math::max))
             .toArray();
     var lines = new ArrayList<String>();
     lines.add(line(heads, widths));

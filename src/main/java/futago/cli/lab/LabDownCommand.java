@@ -26,10 +26,9 @@ final class LabDownCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     Lab lab = option.lab(cli);
     return new AsRoot(cli, lab)
-        .takeDown(
-            () -> {
-              lab.down(keepDisks);
-              return ExitStatus.DONE;
-            });
+        .takeDown(() -> {
+          lab.down(keepDisks);
+          return ExitStatus.DONE;
+        });
   }
 }

@@ -34,10 +34,9 @@ final class LabNetworkCommand implements Callable<Integer> {
     }
     Lab lab = option.lab(cli);
     return new AsRoot(cli, lab)
-        .run(
-            () -> {
-              lab.links().partition(change.equals("cut"), !change.equals("restore"));
-              return ExitStatus.DONE;
-            });
+        .run(() -> {
+          lab.links().partition(change.equals("cut"), !change.equals("restore"));
+          return ExitStatus.DONE;
+        });
   }
 }

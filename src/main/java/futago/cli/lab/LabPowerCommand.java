@@ -38,17 +38,16 @@ final class LabPowerCommand implements Callable<Integer> {
     }
     Lab lab = option.lab(cli);
     return new AsRoot(cli, lab)
-        .run(
-            () -> {
-              if (blank) {
-                lab.blank(node);
-              }
-              if (state.equals("on")) {
-                lab.powerOn(node);
-              } else {
-                lab.powerOff(node);
-              }
-              return ExitStatus.DONE;
-            });
+        .run(() -> {
+          if (blank) {
+            lab.blank(node);
+          }
+          if (state.equals("on")) {
+            lab.powerOn(node);
+          } else {
+            lab.powerOff(node);
+          }
+          return ExitStatus.DONE;
+        });
   }
 }

@@ -126,28 +126,26 @@ final class LabUpCommand implements Callable<Integer> {
 
   private static Suite suite(String name) throws CliFailure {
     return Suite.of(name)
-        .orElseThrow(
-            () ->
-                new CliFailure(
-                    ExitStatus.BAD_INPUT,
-                    "cli.lab.suite",
-                    name,
-                    Arrays.stream(Suite.values())
-                        .map(Suite::codename)
-                        .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            new CliFailure(
+                ExitStatus.BAD_INPUT,
+                "cli.lab.suite",
+                name,
+                Arrays.stream(Suite.values())
+                    .map(Suite::codename)
+                    .collect(Collectors.joining(", "))));
   }
 
   private static MachineType machine(String name) throws CliFailure {
     return MachineType.of(name)
-        .orElseThrow(
-            () ->
-                new CliFailure(
-                    ExitStatus.BAD_INPUT,
-                    "cli.lab.machine",
-                    name,
-                    Arrays.stream(MachineType.values())
-                        .map(MachineType::id)
-                        .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            new CliFailure(
+                ExitStatus.BAD_INPUT,
+                "cli.lab.machine",
+                name,
+                Arrays.stream(MachineType.values())
+                    .map(MachineType::id)
+                    .collect(Collectors.joining(", "))));
   }
 
   private static LabNetwork network(String cidr) throws CliFailure {

@@ -74,9 +74,8 @@ public record DryRunResult(List<RunEvent.Checked> found, RunOutcome outcome) {
             .filter(conflict -> tokens.contains(conflict.subject()))
             .distinct()
             .toList();
-    conflicts.forEach(
-        conflict ->
-            print.accept(cli.text("operation.erasing", conflict.subject(), conflict.found())));
+    conflicts.forEach(conflict ->
+        print.accept(cli.text("operation.erasing", conflict.subject(), conflict.found())));
     return Confirmations.of(tokens).asShown(conflicts);
   }
 

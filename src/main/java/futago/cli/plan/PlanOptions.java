@@ -97,8 +97,7 @@ public class PlanOptions {
   }
 
   final String resumeCommand() {
-    return resumeCommand.orElseGet(
-        () ->
-            "futago " + Shell.quote(command.root().commandLine().getParseResult().originalArgs()));
+    return resumeCommand.orElseGet(() ->
+        "futago " + Shell.quote(command.root().commandLine().getParseResult().originalArgs()));
   }
 }

@@ -175,20 +175,18 @@ public final class LiveProgress implements Progress {
     String title = pane.fit(names.of(now).toString(), 7 + time.length());
     lines.add(phrases.markOfRunning() + " " + title + phrases.style().faint(time));
     int longest = nodes.keySet().stream().mapToInt(String::length).max().orElse(0);
-    nodes.forEach(
-        (node, line) -> {
-          if (!line.equals(NodeLine.IDLE)) {
-            String head = "       " + node + " ".repeat(longest - node.length()) + "  ";
-            String text =
-                line.progress().isEmpty() ? line.action() : line.progress() + "  " + line.action();
-            lines.add(phrases.style().bold(head) + pane.fit(text, head.length()));
-            if (!line.output().isEmpty()) {
-              String indent = " ".repeat(head.length());
-              lines.add(
-                  indent + phrases.style().faint(pane.fit("| " + line.output(), head.length())));
-            }
-          }
-        });
+    nodes.forEach((node, line) -> {
+      if (!line.equals(NodeLine.IDLE)) {
+        String head = "       " + node + " ".repeat(longest - node.length()) + "  ";
+        String text =
+            line.progress().isEmpty() ? line.action() : line.progress() + "  " + line.action();
+        lines.add(phrases.style().bold(head) + pane.fit(text, head.length()));
+        if (!line.output().isEmpty()) {
+          String indent = " ".repeat(head.length());
+          lines.add(indent + phrases.style().faint(pane.fit("| " + line.output(), head.length())));
+        }
+      }
+    });
     return lines;
   }
 

@@ -49,14 +49,13 @@ public final class AlertMessages {
   private static Optional<Finding> failure(Alerts.Way channel) {
     return channel
         .failure()
-        .map(
-            failure ->
-                AlertStatusQuery.unsent(
-                    channel.node(),
-                    channel.shown(),
-                    BackupMessages.time(failure.since()),
-                    failure.cause(),
-                    failure.code()));
+        .map(failure ->
+            AlertStatusQuery.unsent(
+                channel.node(),
+                channel.shown(),
+                BackupMessages.time(failure.since()),
+                failure.cause(),
+                failure.code()));
   }
 
   /// Warnings about settings that are valid, but known to cause problems.
@@ -96,16 +95,12 @@ public final class AlertMessages {
   public static Optional<Message> targets(ClusterSpec spec) {
     String all =
         Stream.of(Exporter.values())
-            .flatMap(
-                exporter ->
-                    (exporter == Exporter.POSTGRES
-                            ? Stream.of(spec.virtualIp().address())
-                            : spec.nodes().stream().map(NodeSpec::address))
-                        .map(
-                            host ->
-                                (host.contains(":") ? "[" + host + "]" : host)
-                                    + ":"
-                                    + exporter.port()))
+            .flatMap(exporter ->
+                (exporter == Exporter.POSTGRES
+                        ? Stream.of(spec.virtualIp().address())
+                        : spec.nodes().stream().map(NodeSpec::address))
+                    .map(host ->
+                        (host.contains(":") ? "[" + host + "]" : host) + ":" + exporter.port()))
             .collect(Collectors.joining(", "));
     return Optional.of(Message.of("alerts.targets", all))
         .filter(_ -> !spec.alerts().prometheus().isEmpty());

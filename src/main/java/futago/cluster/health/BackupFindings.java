@@ -44,41 +44,35 @@ public final class BackupFindings {
     backups.gaps().stream()
         .filter(gap -> backups.after(gap).isEmpty())
         .findFirst()
-        .ifPresent(
-            gap ->
-                findings.add(
-                    Finding.of(
-                        "backups.open-gap",
-                        BackupMessages.time(gap.from()),
-                        BackupMessages.cause(gap))));
+        .ifPresent(gap ->
+            findings.add(
+                Finding.of(
+                    "backups.open-gap",
+                    BackupMessages.time(gap.from()),
+                    BackupMessages.cause(gap))));
     backups
         .failureOf("drill")
         .ifPresent(failure -> findings.add(of("backups.fails.drill", failure, "")));
     backups
         .clocks()
-        .forEach(
-            (node, time) -> {
-              if (Duration.between(time, taken).abs().compareTo(SKEW) > 0) {
-                findings.add(
-                    Finding.of(
-                        "backups.clock",
-                        node,
-                        BackupMessages.time(time),
-                        BackupMessages.time(taken)));
-              }
-            });
+        .forEach((node, time) -> {
+          if (Duration.between(time, taken).abs().compareTo(SKEW) > 0) {
+            findings.add(
+                Finding.of(
+                    "backups.clock", node, BackupMessages.time(time), BackupMessages.time(taken)));
+          }
+        });
     if (findings.isEmpty()) {
       backups.now().flatMap(now -> overdue(backups, now)).ifPresent(findings::add);
     }
     backups
         .space()
         .tightDataDisk()
-        .map(
-            room ->
-                Finding.of(
-                    "backups.tight",
-                    StorageMessages.size(backups.space().copyBytes()),
-                    StorageMessages.size(room)))
+        .map(room ->
+            Finding.of(
+                "backups.tight",
+                StorageMessages.size(backups.space().copyBytes()),
+                StorageMessages.size(room)))
         .ifPresent(findings::add);
     unprotectedOrTight(backups.vault()).ifPresent(findings::add);
     return findings;
@@ -89,16 +83,14 @@ public final class BackupFindings {
     return vault
         .stoppedSince()
         .map(since -> Finding.of("backups.vault.stopped", BackupMessages.time(since)))
-        .or(
-            () ->
-                vault
-                    .shortage()
-                    .map(
-                        disk ->
-                            Finding.of(
-                                "backups.vault.tight",
-                                StorageMessages.size(disk.free()),
-                                StorageMessages.size(disk.needed()))));
+        .or(() ->
+            vault
+                .shortage()
+                .map(disk ->
+                    Finding.of(
+                        "backups.vault.tight",
+                        StorageMessages.size(disk.free()),
+                        StorageMessages.size(disk.needed()))));
   }
 
   /// Reports only the first failure, because an unreachable repository makes all operations fail.
@@ -107,20 +99,14 @@ public final class BackupFindings {
     return backups
         .failureOf("archive")
         .map(failure -> of("backups.fails.archive", failure, until))
-        .or(
-            () ->
-                backups.failureOf("list").map(failure -> of("backups.fails.list", failure, until)))
-        .or(
-            () ->
-                backups
-                    .failureOf("backup")
-                    .map(failure -> of("backups.fails.backup", failure, until)))
-        .or(
-            () ->
-                backups
-                    .lagging()
-                    .map(
-                        since -> Finding.of("backups.lagging", BackupMessages.time(since), until)));
+        .or(() ->
+            backups.failureOf("list").map(failure -> of("backups.fails.list", failure, until)))
+        .or(() ->
+            backups.failureOf("backup").map(failure -> of("backups.fails.backup", failure, until)))
+        .or(() ->
+            backups
+                .lagging()
+                .map(since -> Finding.of("backups.lagging", BackupMessages.time(since), until)));
   }
 
   private static Optional<Finding> overdue(Backups backups, Instant now) {

@@ -42,12 +42,9 @@ public final class BackupMessages {
         .proven()
         // The drill restored a backup that the repository no longer has.
         .filter(time -> !time.isBefore(backups.made().getFirst().began()))
-        .map(
-            time ->
-                Message.of(
-                    "backups.last",
-                    age,
-                    LocalDate.ofInstant(time, ZoneId.systemDefault()).toString()))
+        .map(time ->
+            Message.of(
+                "backups.last", age, LocalDate.ofInstant(time, ZoneId.systemDefault()).toString()))
         .orElseGet(() -> Message.of("backups.last-unproven", age));
   }
 
@@ -63,10 +60,9 @@ public final class BackupMessages {
       backups
           .after(gap)
           .filter(next -> !next.equals(backups.made().getFirst()) && closing.add(next))
-          .ifPresent(
-              next ->
-                  lines.add(
-                      Message.of("backups.gap", time(gap.from()), time(next.ended()), cause(gap))));
+          .ifPresent(next ->
+              lines.add(
+                  Message.of("backups.gap", time(gap.from()), time(next.ended()), cause(gap))));
     }
     backups.corrupt().forEach(label -> lines.add(Message.of("backups.said.from-corrupt", label)));
     if (!backups.unlogged().isEmpty()) {

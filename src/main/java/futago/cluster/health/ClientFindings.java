@@ -106,10 +106,9 @@ public final class ClientFindings {
   public static Stream<Finding> ofForcedStops(ClusterStatus status) {
     return warnings(status)
         .map(HealthReport.Warning::finding)
-        .filter(
-            finding ->
-                List.of(HealthReport.Warning.FORCED_STOP, HealthReport.Warning.EMPTIED)
-                    .contains(finding.what().key()));
+        .filter(finding ->
+            List.of(HealthReport.Warning.FORCED_STOP, HealthReport.Warning.EMPTIED)
+                .contains(finding.what().key()));
   }
 
   static List<Finding> ofMonitoring(ClusterStatus status) {

@@ -37,14 +37,13 @@ public final class FenceDeviceFindings {
     for (NodeState node : view.nodes()) {
       view.primitives(ResourceNames.fenceDevice(node.name()))
           .findFirst()
-          .ifPresent(
-              device -> {
-                if (node.condition() == NodeCondition.UNCLEAN) {
-                  findings.add(ofLost(view, node.name()));
-                } else if (isUnresponsive(view, node.name(), device)) {
-                  findings.add(ofUnresponsive(view, node.name()));
-                }
-              });
+          .ifPresent(device -> {
+            if (node.condition() == NodeCondition.UNCLEAN) {
+              findings.add(ofLost(view, node.name()));
+            } else if (isUnresponsive(view, node.name(), device)) {
+              findings.add(ofUnresponsive(view, node.name()));
+            }
+          });
     }
     return findings;
   }
@@ -54,11 +53,10 @@ public final class FenceDeviceFindings {
   private static boolean isUnresponsive(PacemakerView view, String node, Primitive device) {
     boolean asked =
         view.nodes().stream()
-            .anyMatch(
-                other ->
-                    !other.name().equals(node)
-                        && (other.condition() == NodeCondition.ONLINE
-                            || other.condition() == NodeCondition.MAINTENANCE));
+            .anyMatch(other ->
+                !other.name().equals(node)
+                    && (other.condition() == NodeCondition.ONLINE
+                        || other.condition() == NodeCondition.MAINTENANCE));
     return asked
         && !device.role().isUnderWay()
         && (device.failed() || device.nodes().isEmpty() || failure(view, device.id()).isPresent());
@@ -72,12 +70,11 @@ public final class FenceDeviceFindings {
 
   private static Finding ofUnresponsive(PacemakerView view, String node) {
     return failure(view, ResourceNames.fenceDevice(node))
-        .map(
-            failed ->
-                Finding.of(
-                    "cluster.finding.switch-reason",
-                    node,
-                    failed.reason().isBlank() ? failed.exitStatus() : failed.reason()))
+        .map(failed ->
+            Finding.of(
+                "cluster.finding.switch-reason",
+                node,
+                failed.reason().isBlank() ? failed.exitStatus() : failed.reason()))
         .orElseGet(() -> Finding.of("cluster.finding.switch", node));
   }
 

@@ -22,15 +22,12 @@ public record Fencing(String by, String target, Instant time) {
     return status.pacemaker().stream()
         .flatMap(view -> view.fencing().stream())
         .filter(event -> status.report(event.node()).isPresent())
-        .flatMap(
-            event ->
-                event
-                    .fencedAt()
-                    .map(
-                        time ->
-                            new Fencing(
-                                TransientState.peerOf(event.node(), status), event.node(), time))
-                    .stream())
+        .flatMap(event ->
+            event
+                .fencedAt()
+                .map(time ->
+                    new Fencing(TransientState.peerOf(event.node(), status), event.node(), time))
+                .stream())
         .filter(fencing -> fencing.isConfirmed(status))
         .max(Comparator.comparing(Fencing::time));
   }
@@ -46,18 +43,16 @@ public record Fencing(String by, String target, Instant time) {
   /// The fencing that explains why a node is offline now, if any.
   public static Optional<Fencing> current(ClusterStatus status, PollMemory past) {
     return latest(status)
-        .filter(
-            fencing ->
-                status
-                    .currentView()
-                    .flatMap(view -> view.node(fencing.target()))
-                    .filter(node -> node.condition() == NodeCondition.OFFLINE)
-                    .isPresent())
+        .filter(fencing ->
+            status
+                .currentView()
+                .flatMap(view -> view.node(fencing.target()))
+                .filter(node -> node.condition() == NodeCondition.OFFLINE)
+                .isPresent())
         .filter(fencing -> !past.pastFencing().equals(Optional.of(fencing)))
-        .filter(
-            fencing ->
-                past.activeWhenRedundant().isPresent()
-                    || fencing.time().plus(FencingEvent.RECENT).isAfter(status.taken()));
+        .filter(fencing ->
+            past.activeWhenRedundant().isPresent()
+                || fencing.time().plus(FencingEvent.RECENT).isAfter(status.taken()));
   }
 
   /// Whether the survivor was already the active node, so that the database did not have to move.

@@ -39,13 +39,9 @@ public final class Findings {
       findings.add(
           status
               .isolatedNode()
-              .map(
-                  node ->
-                      Finding.of(
-                          "cluster.finding.isolated",
-                          node,
-                          TransientState.peerOf(node, status),
-                          check))
+              .map(node ->
+                  Finding.of(
+                      "cluster.finding.isolated", node, TransientState.peerOf(node, status), check))
               .orElseGet(() -> Finding.of("cluster.finding.partitioned", check)));
     }
     PlannedStop.of(status).ifPresent(findings::add);
@@ -53,12 +49,11 @@ public final class Findings {
     findings.addAll(GuardFindings.ofLostClients(status));
     // If Pacemaker or futago-guard has detected the outage, their findings are more specific.
     ClientFindings.ofAccess(status)
-        .filter(
-            _ ->
-                status
-                    .groupOn()
-                    .filter(node -> !GuardFindings.hasLostClients(node, status))
-                    .isPresent())
+        .filter(_ ->
+            status
+                .groupOn()
+                .filter(node -> !GuardFindings.hasLostClients(node, status))
+                .isPresent())
         .ifPresent(findings::add);
     TakeoverFindings.ofNodeNames(status).ifPresent(findings::add);
     Optional<SurvivorNotServing> left = SurvivorNotServing.of(status);
@@ -189,10 +184,8 @@ public final class Findings {
     return status
         .report(node)
         .map(NodeReport::pacemaker)
-        .filter(
-            service ->
-                service == PacemakerService.NOT_RUNNING
-                    || service == PacemakerService.NOT_INSTALLED)
+        .filter(service ->
+            service == PacemakerService.NOT_RUNNING || service == PacemakerService.NOT_INSTALLED)
         .isPresent();
   }
 

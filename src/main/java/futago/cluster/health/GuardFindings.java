@@ -69,12 +69,11 @@ final class GuardFindings {
   private static Stream<Finding> filteredPings(ClusterStatus status) {
     return status.nodes().stream()
         .filter(report -> network(report.node(), status) == Network.FILTERED)
-        .map(
-            report ->
-                Finding.of(
-                    "cluster.finding.ping-filtered",
-                    report.node(),
-                    String.join(", ", report.guard().orElseThrow().targets())));
+        .map(report ->
+            Finding.of(
+                "cluster.finding.ping-filtered",
+                report.node(),
+                String.join(", ", report.guard().orElseThrow().targets())));
   }
 
   private static Network network(String node, ClusterStatus status) {

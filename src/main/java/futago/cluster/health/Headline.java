@@ -28,11 +28,8 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
     Headline now =
         transientState
             .headline(findings)
-            .orElseGet(
-                () ->
-                    findings.isEmpty()
-                        ? healthy(status)
-                        : needsAction(status, past, tone, findings));
+            .orElseGet(() ->
+                findings.isEmpty() ? healthy(status) : needsAction(status, past, tone, findings));
     Message what = now.summary().what();
     if (!status.service().builtByFutago()) {
       what = Message.of("cluster.text.foreign", what);
@@ -92,13 +89,12 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
             .map(NodeReport::node)
             .filter(node -> past.silent(node).isEmpty() && status.currentView().isPresent())
             .findFirst()
-            .map(
-                node ->
-                    Message.of(
-                        "cluster.now.if-dead",
-                        node,
-                        TransientState.peerOf(node, status),
-                        first.remedy()))
+            .map(node ->
+                Message.of(
+                    "cluster.now.if-dead",
+                    node,
+                    TransientState.peerOf(node, status),
+                    first.remedy()))
             .orElse(first.remedy());
     Message lead = service(status);
     return new Headline(
@@ -130,13 +126,12 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
     Optional<String> on =
         status
             .groupOn()
-            .filter(
-                node ->
-                    status
-                        .currentView()
-                        .flatMap(view -> view.node(node))
-                        .filter(NodeState::online)
-                        .isPresent());
+            .filter(node ->
+                status
+                    .currentView()
+                    .flatMap(view -> view.node(node))
+                    .filter(NodeState::online)
+                    .isPresent());
     Optional<Finding> failure = ClientFindings.ofAccess(status);
     if (failure.isPresent()) {
       return on.isEmpty() && status.clientAccess() == ClientAccess.DOWN

@@ -80,13 +80,11 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
     Instant start = down.isEmpty() ? end : down.getFirst().start();
     Stream<OutageCause> clues =
         logs.records().stream()
-            .filter(
-                record ->
-                    !record.time().isBefore(start.minus(CLUE_LEAD))
-                        && !record.time().isAfter(end.plus(CLUE_DELAY)))
-            .flatMap(
-                record ->
-                    record instanceof HistoryRecord.Clue clue ? Stream.of(clue) : Stream.empty())
+            .filter(record ->
+                !record.time().isBefore(start.minus(CLUE_LEAD))
+                    && !record.time().isAfter(end.plus(CLUE_DELAY)))
+            .flatMap(record ->
+                record instanceof HistoryRecord.Clue clue ? Stream.of(clue) : Stream.empty())
             .filter(clue -> clue.subject().equals("-") || clue.subject().equals(from))
             .map(HistoryRecord.Clue::cause)
             .filter(cause -> cause != OutageCause.FENCED && !cause.isDiskEvent());
@@ -123,12 +121,11 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
 
   private static boolean wasServing(String node, Instant time, List<Timeline.Period> periods) {
     return periods.stream()
-        .anyMatch(
-            period ->
-                period.state() == Timeline.State.UP
-                    && period.active().equals(Optional.of(node))
-                    && !time.isBefore(period.start())
-                    && !time.isAfter(period.end()));
+        .anyMatch(period ->
+            period.state() == Timeline.State.UP
+                && period.active().equals(Optional.of(node))
+                && !time.isBefore(period.start())
+                && !time.isAfter(period.end()));
   }
 
   private static boolean isDuring(Incident outage, Instant time) {
@@ -146,11 +143,9 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
       Timeline.State state, List<Timeline.Period> periods, Instant since) {
     return periods.stream()
         .filter(period -> period.state() == state && period.end().isAfter(since))
-        .mapToLong(
-            period ->
-                Duration.between(
-                        period.start().isAfter(since) ? period.start() : since, period.end())
-                    .toSeconds())
+        .mapToLong(period ->
+            Duration.between(period.start().isAfter(since) ? period.start() : since, period.end())
+                .toSeconds())
         .sum();
   }
 }

@@ -69,10 +69,9 @@ public record NodeHealth(
             .orElse(
                 report.hasCompleteAnswer() && status.hasDrbd() ? DataCopy.DOWN : DataCopy.UNKNOWN),
         past.silent(report.node())
-            .map(
-                last ->
-                    new Before(
-                        Duration.between(last.last(), status.taken()).toSeconds(), last.drbd())));
+            .map(last ->
+                new Before(
+                    Duration.between(last.last(), status.taken()).toSeconds(), last.drbd())));
   }
 
   private static Optional<DrbdDevice> seenByPeer(NodeReport silent, ClusterStatus status) {

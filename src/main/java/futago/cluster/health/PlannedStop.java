@@ -26,11 +26,10 @@ public final class PlannedStop {
   /// `futago-health` distinguishes a stopped cluster from hosts that only have the packages.
   static boolean isComplete(ClusterStatus status) {
     return status.nodes().stream()
-        .allMatch(
-            report ->
-                report.hasCompleteAnswer()
-                    && report.pacemaker() == PacemakerService.NOT_RUNNING
-                    && report.drbd().isEmpty()
-                    && report.health().isPresent());
+        .allMatch(report ->
+            report.hasCompleteAnswer()
+                && report.pacemaker() == PacemakerService.NOT_RUNNING
+                && report.drbd().isEmpty()
+                && report.health().isPresent());
   }
 }

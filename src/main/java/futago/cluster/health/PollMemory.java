@@ -64,26 +64,22 @@ public record PollMemory(
                 .filter(_ -> !read.hasFullRedundancy());
         now.put(report.node(), new Contact(read.taken(), report.drbd(), false, returnedAt));
       } else {
-        before.ifPresent(
-            each ->
-                now.put(
-                    report.node(), new Contact(each.last(), each.drbd(), true, Optional.empty())));
+        before.ifPresent(each ->
+            now.put(report.node(), new Contact(each.last(), each.drbd(), true, Optional.empty())));
       }
     }
     Optional<Serving> serving =
         read.groupOn()
-            .filter(
-                _ ->
-                    !read.clientAccess().isFailing() || read.clientAccess() == ClientAccess.PARTIAL)
+            .filter(_ ->
+                !read.clientAccess().isFailing() || read.clientAccess() == ClientAccess.PARTIAL)
             .filter(node -> read.report(node).filter(NodeReport::answered).isPresent())
             .map(node -> serving(node, read.taken()));
     Optional<Fencing> rejoined =
         Fencing.latest(read)
-            .filter(
-                fencing ->
-                    read.currentView().isPresent()
-                        && TransientState.isMember(fencing.target(), read)
-                        && read.report(fencing.target()).filter(NodeReport::answered).isPresent());
+            .filter(fencing ->
+                read.currentView().isPresent()
+                    && TransientState.isMember(fencing.target(), read)
+                    && read.report(fencing.target()).filter(NodeReport::answered).isPresent());
     return new PollMemory(
         now,
         serving.or(() -> service),
@@ -94,15 +90,11 @@ public record PollMemory(
 
   private Serving serving(String node, Instant now) {
     return service
-        .map(
-            before ->
-                before.node().equals(node)
-                    ? new Serving(node, now, before.since(), before.down())
-                    : new Serving(
-                        node,
-                        now,
-                        Optional.of(now),
-                        Optional.of(Duration.between(before.seen(), now))))
+        .map(before ->
+            before.node().equals(node)
+                ? new Serving(node, now, before.since(), before.down())
+                : new Serving(
+                    node, now, Optional.of(now), Optional.of(Duration.between(before.seen(), now))))
         .orElseGet(() -> new Serving(node, now, Optional.empty(), Optional.empty()));
   }
 

@@ -13,11 +13,10 @@ public final class ProtectionFindings {
   public static List<Finding> of(ClusterStatus status) {
     Stream<Finding> devices =
         status.currentView().stream()
-            .flatMap(
-                view ->
-                    Stream.concat(
-                        FenceDeviceFindings.of(status, view).stream(),
-                        WitnessFindings.of(status, view).stream()));
+            .flatMap(view ->
+                Stream.concat(
+                    FenceDeviceFindings.of(status, view).stream(),
+                    WitnessFindings.of(status, view).stream()));
     return Stream.concat(devices, LinkHealth.finding(status).stream()).toList();
   }
 }

@@ -19,10 +19,8 @@ public final class RecordFindings {
 
   static List<Finding> of(ClusterStatus status) {
     return status.nodes().stream()
-        .flatMap(
-            report ->
-                Stream.concat(
-                    ofService(report).stream(), ofStandby(report.node(), status).stream()))
+        .flatMap(report ->
+            Stream.concat(ofService(report).stream(), ofStandby(report.node(), status).stream()))
         .toList();
   }
 
@@ -68,9 +66,8 @@ public final class RecordFindings {
         .filter(report -> report.record().isPresent())
         .filter(report -> report.drbd().orElseThrow().peerDisk() == DrbdDisk.UNKNOWN)
         .map(NodeReport::node)
-        .map(
-            node ->
-                Finding.of(
-                    "cluster.finding.record-awaited", node, TransientState.peerOf(node, status)));
+        .map(node ->
+            Finding.of(
+                "cluster.finding.record-awaited", node, TransientState.peerOf(node, status)));
   }
 }

@@ -43,12 +43,11 @@ public enum ServiceState {
         && status.hasResources()
         && status
             .currentView()
-            .filter(
-                view ->
-                    view.isUnderWay()
-                        || !view.failedActions().isEmpty()
-                        || view.primitives().anyMatch(ClusterResource.Primitive::wantedStopped)
-                        || status.nodes().stream().noneMatch(NodeReport::isPrimary))
+            .filter(view ->
+                view.isUnderWay()
+                    || !view.failedActions().isEmpty()
+                    || view.primitives().anyMatch(ClusterResource.Primitive::wantedStopped)
+                    || status.nodes().stream().noneMatch(NodeReport::isPrimary))
             .isPresent();
   }
 

@@ -91,11 +91,10 @@ public final class StaleDataFindings {
     return status
         .pacemaker()
         .flatMap(PacemakerView::fence)
-        .filter(
-            _ ->
-                status.nodes().stream()
-                    .flatMap(report -> report.drbd().stream())
-                    .anyMatch(DrbdDevice::isSameOnBoth));
+        .filter(_ ->
+            status.nodes().stream()
+                .flatMap(report -> report.drbd().stream())
+                .anyMatch(DrbdDevice::isSameOnBoth));
   }
 
   /// A sentence fragment that says since when the data is stale; an empty string if unknown.

@@ -66,15 +66,14 @@ public record StatusText(Function<Message, String> translate, ZoneId zone) {
     status.witness().ifPresent(witness -> witness(witness, lines));
     LinkHealth.of(status).forEach(network -> lines.add("  " + translate.apply(network.describe())));
     Fencing.latest(status)
-        .ifPresent(
-            last ->
-                lines.add(
-                    "  "
-                        + translate(
-                            "cluster.text.fenced",
-                            last.by(),
-                            last.target(),
-                            TIME.format(last.time().atZone(zone)))));
+        .ifPresent(last ->
+            lines.add(
+                "  "
+                    + translate(
+                        "cluster.text.fenced",
+                        last.by(),
+                        last.target(),
+                        TIME.format(last.time().atZone(zone)))));
     if (status.hasDrbd()) {
       lines.add("");
       lines.add("DRBD " + status.drbdResource());
@@ -84,11 +83,10 @@ public record StatusText(Function<Message, String> translate, ZoneId zone) {
     status.currentView().ifPresent(view -> resources(view, status, lines));
     status
         .backups()
-        .ifPresent(
-            backups -> {
-              lines.add("");
-              lines.addAll(backups(backups));
-            });
+        .ifPresent(backups -> {
+          lines.add("");
+          lines.addAll(backups(backups));
+        });
     return lines;
   }
 
@@ -155,14 +153,13 @@ public record StatusText(Function<Message, String> translate, ZoneId zone) {
     line.append(", ").append(device.connection());
     device
         .resync()
-        .ifPresent(
-            resync -> {
-              line.append(", ").append(percent(resync.percent()));
-              resync
-                  .left()
-                  .ifPresent(
-                      left -> line.append(", ").append(translate("cluster.text.left", of(left))));
-            });
+        .ifPresent(resync -> {
+          line.append(", ").append(percent(resync.percent()));
+          resync
+              .left()
+              .ifPresent(
+                  left -> line.append(", ").append(translate("cluster.text.left", of(left))));
+        });
     if (device.outOfSyncKib() > 0) {
       line.append(", ").append(translate("cluster.text.out-of-sync", device.outOfSyncKib()));
     }

@@ -58,10 +58,9 @@ public final class StorageFindings {
         .flatMap(NodeReport::drbd)
         .filter(_ -> status.isManagedWithCorosync())
         .filter(DrbdDevice::hasLostDisk)
-        .map(
-            device ->
-                Finding.of(
-                    "storage.disk-failed", node, device.disk().toString(), status.drbdResource()));
+        .map(device ->
+            Finding.of(
+                "storage.disk-failed", node, device.disk().toString(), status.drbdResource()));
   }
 
   /// Present while a reconnection of DRBD would overwrite differing blocks unchecked.
@@ -101,12 +100,11 @@ public final class StorageFindings {
         .map(DrbdDevice::outOfSyncKib)
         .filter(kib -> kib > 0)
         .max(Long::compare)
-        .or(
-            () ->
-                status
-                    .dataDisk()
-                    .flatMap(DataDisk::verification)
-                    .map(DataDisk.Verification::differingKib))
+        .or(() ->
+            status
+                .dataDisk()
+                .flatMap(DataDisk::verification)
+                .map(DataDisk.Verification::differingKib))
         .orElse(0L);
   }
 }

@@ -27,12 +27,11 @@ public record SurvivorNotServing(String node, String unavailablePeer, Data data)
   /// The record names the last active node first.
   private static final Comparator<NodeReport> BEST_COPY_FIRST =
       Comparator.comparing((NodeReport report) -> !report.isPrimary())
-          .thenComparing(
-              report ->
-                  report
-                      .record()
-                      .filter(record -> record.holders().indexOf(report.node()) == 0)
-                      .isEmpty());
+          .thenComparing(report ->
+              report
+                  .record()
+                  .filter(record -> record.holders().indexOf(report.node()) == 0)
+                  .isEmpty());
 
   /// The state of the survivor's data, as far as it is known.
   public enum Data {
@@ -128,17 +127,15 @@ public record SurvivorNotServing(String node, String unavailablePeer, Data data)
     return candidates.stream()
         .filter(_ -> candidates.size() == 1 && of(status).isEmpty())
         .filter(report -> report.hasStanding(Standing.HOLDER))
-        .filter(
-            report ->
-                report.drbd().filter(device -> device.disk() == DrbdDisk.CONSISTENT).isPresent())
+        .filter(report ->
+            report.drbd().filter(device -> device.disk() == DrbdDisk.CONSISTENT).isPresent())
         .findFirst()
-        .map(
-            report ->
-                Finding.of(
-                    Finding.Kind.TRANSITIONAL,
-                    "cluster.finding.lone-start",
-                    report.node(),
-                    TransientState.peerOf(report.node(), status)));
+        .map(report ->
+            Finding.of(
+                Finding.Kind.TRANSITIONAL,
+                "cluster.finding.lone-start",
+                report.node(),
+                TransientState.peerOf(report.node(), status)));
   }
 
   /// Whether the witness's return would decide about the start, which [#finding] then says.
@@ -180,19 +177,12 @@ public record SurvivorNotServing(String node, String unavailablePeer, Data data)
     return status
         .report(node)
         .flatMap(NodeReport::drbd)
-        .filter(
-            device ->
-                switch (device.disk()) {
-                  case DISKLESS, FAILED, INCONSISTENT -> true;
-                  case ATTACHING,
-                      DETACHING,
-                      NEGOTIATING,
-                      OUTDATED,
-                      UNKNOWN,
-                      CONSISTENT,
-                      UP_TO_DATE ->
-                      false;
-                })
+        .filter(device ->
+            switch (device.disk()) {
+              case DISKLESS, FAILED, INCONSISTENT -> true;
+              case ATTACHING, DETACHING, NEGOTIATING, OUTDATED, UNKNOWN, CONSISTENT, UP_TO_DATE ->
+                  false;
+            })
         .isPresent();
   }
 }

@@ -87,9 +87,8 @@ public final class TakeoverFindings {
         .takeover()
         .filter(
             takeover -> takeover.scheduler() == Takeover.Answer.UNKNOWN && !takeover.isBlocked())
-        .map(
-            takeover ->
-                Finding.of("health.takeover-unknown", takeover.standby(), takeover.active()));
+        .map(takeover ->
+            Finding.of("health.takeover-unknown", takeover.standby(), takeover.active()));
   }
 
   /// While the database's own device is not replicating, the same cause affects the others.
@@ -102,15 +101,14 @@ public final class TakeoverFindings {
       report
           .drbdSurvey()
           .otherDevices()
-          .forEach(
-              (path, device) -> {
-                if (!device.isSameOnBoth()) {
-                  String state =
-                      "%s, %s/%s".formatted(device.connection(), device.disk(), device.peerDisk());
-                  findings.putIfAbsent(
-                      path, Finding.of("health.other-drbd", path, report.node(), state));
-                }
-              });
+          .forEach((path, device) -> {
+            if (!device.isSameOnBoth()) {
+              String state =
+                  "%s, %s/%s".formatted(device.connection(), device.disk(), device.peerDisk());
+              findings.putIfAbsent(
+                  path, Finding.of("health.other-drbd", path, report.node(), state));
+            }
+          });
     }
     return List.copyOf(findings.values());
   }
@@ -122,9 +120,7 @@ public final class TakeoverFindings {
         .currentView()
         .map(view -> view.nodes().stream().map(NodeState::name).toList())
         .filter(known -> !known.containsAll(wanted) && !wanted.containsAll(known))
-        .map(
-            known ->
-                Finding.of(
-                    "health.names-differ", String.join(", ", known), String.join(", ", wanted)));
+        .map(known ->
+            Finding.of("health.names-differ", String.join(", ", known), String.join(", ", wanted)));
   }
 }

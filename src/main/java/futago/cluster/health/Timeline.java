@@ -71,11 +71,10 @@ final class Timeline {
   private Period judge(Instant start, Instant end) {
     List<ClientCheck> checks =
         current.values().stream()
-            .flatMap(
-                record ->
-                    record instanceof HistoryRecord.Checked checked
-                        ? Stream.of(checked.check())
-                        : Stream.empty())
+            .flatMap(record ->
+                record instanceof HistoryRecord.Checked checked
+                    ? Stream.of(checked.check())
+                    : Stream.empty())
             .toList();
     ClientAccess access = ClientAccess.of(checks);
     if (access == ClientAccess.PARTIAL) {

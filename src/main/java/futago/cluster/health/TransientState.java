@@ -56,12 +56,11 @@ record TransientState(ClusterStatus status, PollMemory past) {
     }
     return summary()
         .flatMap(this::inLineWithClients)
-        .map(
-            summary ->
-                new Headline(
-                    summary,
-                    summary.kind() == Finding.Kind.WITHOUT_STANDBY ? Tone.WARN : Tone.BUSY,
-                    findings.stream().filter(each -> !isUsual(each)).toList()));
+        .map(summary ->
+            new Headline(
+                summary,
+                summary.kind() == Finding.Kind.WITHOUT_STANDBY ? Tone.WARN : Tone.BUSY,
+                findings.stream().filter(each -> !isUsual(each)).toList()));
   }
 
   /// A node that is rejoining becomes a member before its DRBD starts. One that waits with an
@@ -76,17 +75,13 @@ record TransientState(ClusterStatus status, PollMemory past) {
         .flatMap(on -> status.report(peerOf(on, status)))
         .filter(
             peer -> !isMember(peer.node(), status) && peer.pacemaker() == PacemakerService.RUNNING)
-        .filter(
-            peer ->
-                peer.drbd()
-                    .filter(
-                        each ->
-                            each.disk() == DrbdDisk.UP_TO_DATE && !each.connection().established())
-                    .isPresent())
-        .map(
-            peer ->
-                Finding.of(
-                    "cluster.now.cut-unprotected", peerOf(peer.node(), status), peer.node()));
+        .filter(peer ->
+            peer.drbd()
+                .filter(
+                    each -> each.disk() == DrbdDisk.UP_TO_DATE && !each.connection().established())
+                .isPresent())
+        .map(peer ->
+            Finding.of("cluster.now.cut-unprotected", peerOf(peer.node(), status), peer.node()));
   }
 
   /// Puts an outage first in the sentence, and drops a sentence that contradicts the client checks.
@@ -113,12 +108,11 @@ record TransientState(ClusterStatus status, PollMemory past) {
         .currentView()
         .flatMap(view -> view.whereRuns(view.service().database()))
         .filter(_ -> status.groupOn().isEmpty())
-        .filter(
-            node ->
-                status
-                    .report(node)
-                    .filter(report -> report.hasCompleteAnswer() && report.drbd().isEmpty())
-                    .isPresent());
+        .filter(node ->
+            status
+                .report(node)
+                .filter(report -> report.hasCompleteAnswer() && report.drbd().isEmpty())
+                .isPresent());
   }
 
   private boolean isUsual(Finding finding) {
@@ -156,14 +150,13 @@ record TransientState(ClusterStatus status, PollMemory past) {
         past.nodes().values().stream().map(PollMemory.Contact::last).max(Instant::compareTo);
     return new Headline(
         lastContact
-            .map(
-                last ->
-                    Finding.of(
-                        "cluster.now.silence",
-                        nodes.getFirst(),
-                        nodes.getLast(),
-                        ago(last),
-                        time(last)))
+            .map(last ->
+                Finding.of(
+                    "cluster.now.silence",
+                    nodes.getFirst(),
+                    nodes.getLast(),
+                    ago(last),
+                    time(last)))
             .orElseGet(() -> Finding.of("cluster.now.unheard", nodes.getFirst(), nodes.getLast())),
         Tone.BAD,
         findings);
@@ -172,10 +165,9 @@ record TransientState(ClusterStatus status, PollMemory past) {
   private Optional<Finding> summary() {
     Optional<String> restarted =
         restarted(status)
-            .filter(
-                _ ->
-                    past.service().isEmpty()
-                        || isRecent(past.service().map(PollMemory.Serving::seen), LONGEST));
+            .filter(_ ->
+                past.service().isEmpty()
+                    || isRecent(past.service().map(PollMemory.Serving::seen), LONGEST));
     if (restarted.isPresent()) {
       return Optional.of(
           Finding.of(
@@ -199,10 +191,8 @@ record TransientState(ClusterStatus status, PollMemory past) {
         status.nodes().stream()
             .filter(report -> !report.isSlow())
             .map(NodeReport::node)
-            .filter(
-                node ->
-                    isRecent(
-                        past.silent(node).map(PollMemory.Contact::last), FAILURE_DETECTION_TIME))
+            .filter(node ->
+                isRecent(past.silent(node).map(PollMemory.Contact::last), FAILURE_DETECTION_TIME))
             .findFirst();
     if (silent.isPresent() && status.groupOn().isPresent()) {
       String node = silent.get();
@@ -254,12 +244,11 @@ record TransientState(ClusterStatus status, PollMemory past) {
     // Without a DC, the surviving node is about to become the DC.
     return status
         .currentView()
-        .map(
-            view ->
-                view.quorum()
-                    && (view.isUnderWay() || view.wouldMoveTo(survivor))
-                    && view.failedActions().stream().noneMatch(each -> each.node().equals(survivor))
-                    && isWanted(view))
+        .map(view ->
+            view.quorum()
+                && (view.isUnderWay() || view.wouldMoveTo(survivor))
+                && view.failedActions().stream().noneMatch(each -> each.node().equals(survivor))
+                && isWanted(view))
         .orElseGet(() -> past.service().filter(each -> each.node().equals(offline)).isPresent());
   }
 
@@ -292,18 +281,16 @@ record TransientState(ClusterStatus status, PollMemory past) {
   private Optional<Message> takeover(String offline, String survivor) {
     return past.service()
         .filter(each -> each.node().equals(survivor))
-        .filter(
-            each ->
-                past.silent(offline)
-                    .flatMap(gone -> each.since().filter(gone.last()::isBefore))
-                    .isPresent())
-        .map(
-            each ->
-                Message.of(
-                    "cluster.now.took-over",
-                    survivor,
-                    time(each.since().orElseThrow()),
-                    formatDuration(each.down().orElseThrow())));
+        .filter(each ->
+            past.silent(offline)
+                .flatMap(gone -> each.since().filter(gone.last()::isBefore))
+                .isPresent())
+        .map(each ->
+            Message.of(
+                "cluster.now.took-over",
+                survivor,
+                time(each.since().orElseThrow()),
+                formatDuration(each.down().orElseThrow())));
   }
 
   /// The headline while the standby node is rejoining or resynchronizing.
@@ -350,13 +337,12 @@ record TransientState(ClusterStatus status, PollMemory past) {
         .currentView()
         .filter(_ -> status.service().hasDatabase())
         .filter(view -> isWanted(view) && (view.isUnderWay() || isRecent(seen, STEP)))
-        .map(
-            _ ->
-                Finding.of(
-                    Finding.Kind.OUTAGE,
-                    "cluster.now.moving",
-                    seen.<Object>map(each -> Message.of("cluster.now.down-for", ago(each)))
-                        .orElse("")));
+        .map(_ ->
+            Finding.of(
+                Finding.Kind.OUTAGE,
+                "cluster.now.moving",
+                seen.<Object>map(each -> Message.of("cluster.now.down-for", ago(each)))
+                    .orElse("")));
   }
 
   /// The start of a sentence that says that a node is offline, and for how long.

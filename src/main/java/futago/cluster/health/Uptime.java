@@ -28,14 +28,13 @@ public record Uptime(int days, long observedSeconds, long downSeconds) {
   /// Such as "Last 30 days: 99.9990 % (down for 25 s; 720 h observed)".
   public Message describe() {
     return percent()
-        .map(
-            percent ->
-                Message.of(
-                    "history.uptime",
-                    days,
-                    percent.toPlainString(),
-                    TransientState.formatDuration(Duration.ofSeconds(downSeconds)),
-                    observed()))
+        .map(percent ->
+            Message.of(
+                "history.uptime",
+                days,
+                percent.toPlainString(),
+                TransientState.formatDuration(Duration.ofSeconds(downSeconds)),
+                observed()))
         .orElseGet(() -> Message.of("history.uptime-unknown", days));
   }
 

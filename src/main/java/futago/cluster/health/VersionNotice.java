@@ -14,18 +14,16 @@ public final class VersionNotice {
   /// Returns a notice if the versions differ.
   public static Optional<Finding> of(ClusterStatus status) {
     return ofNewerCluster(status)
-        .or(
-            () ->
-                versions(status)
-                    .filter(FutagoVersion.CURRENT::isNewerThan)
-                    .filter(_ -> status.isManagedWithCorosync())
-                    .findFirst()
-                    .map(
-                        version ->
-                            Finding.of(
-                                "cluster.version.older",
-                                version.toString(),
-                                FutagoVersion.CURRENT.toString())));
+        .or(() ->
+            versions(status)
+                .filter(FutagoVersion.CURRENT::isNewerThan)
+                .filter(_ -> status.isManagedWithCorosync())
+                .findFirst()
+                .map(version ->
+                    Finding.of(
+                        "cluster.version.older",
+                        version.toString(),
+                        FutagoVersion.CURRENT.toString())));
   }
 
   /// Returns why this Futago must not configure the nodes, if a later one has done so.
@@ -37,10 +35,9 @@ public final class VersionNotice {
     return recorded
         .filter(version -> version.isNewerThan(FutagoVersion.CURRENT))
         .findFirst()
-        .map(
-            version ->
-                Finding.of(
-                    "cluster.version.newer", version.toString(), FutagoVersion.CURRENT.toString()));
+        .map(version ->
+            Finding.of(
+                "cluster.version.newer", version.toString(), FutagoVersion.CURRENT.toString()));
   }
 
   private static Stream<FutagoVersion> versions(ClusterStatus status) {

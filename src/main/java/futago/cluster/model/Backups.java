@@ -146,12 +146,11 @@ public record Backups(
     made.stream()
         .filter(_ -> isReadable())
         .flatMap(backup -> recoveryRanges(backup).stream())
-        .forEach(
-            span -> {
-              if (spans.isEmpty() || !spans.getLast().has(span.from())) {
-                spans.add(span);
-              }
-            });
+        .forEach(span -> {
+          if (spans.isEmpty() || !spans.getLast().has(span.from())) {
+            spans.add(span);
+          }
+        });
     return spans;
   }
 

@@ -41,14 +41,13 @@ public record ClientCheck(
   public static Optional<ClientCheck> parse(String node, String state, String detail) {
     return Optional.of(STATE.matcher(state.strip()))
         .filter(Matcher::matches)
-        .map(
-            words ->
-                new ClientCheck(
-                    node,
-                    Result.valueOf(constant(words.group(1))),
-                    Boolean.parseBoolean(words.group(2)),
-                    Network.valueOf(constant(words.group(3))),
-                    detail));
+        .map(words ->
+            new ClientCheck(
+                node,
+                Result.valueOf(constant(words.group(1))),
+                Boolean.parseBoolean(words.group(2)),
+                Network.valueOf(constant(words.group(3))),
+                detail));
   }
 
   private static String constant(String word) {

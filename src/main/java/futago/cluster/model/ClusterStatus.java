@@ -109,16 +109,14 @@ public record ClusterStatus(
     }
     return nodes.stream()
         .filter(report -> report.hasCompleteAnswer() && !report.isPrimary())
-        .filter(
-            report ->
-                report.pacemaker() == PacemakerService.RUNNING || wasJustFenced(report.node()))
+        .filter(report ->
+            report.pacemaker() == PacemakerService.RUNNING || wasJustFenced(report.node()))
         .map(NodeReport::node)
-        .filter(
-            node ->
-                currentView()
-                    .flatMap(view -> view.node(node))
-                    .filter(state -> state.condition() == NodeCondition.OFFLINE)
-                    .isPresent())
+        .filter(node ->
+            currentView()
+                .flatMap(view -> view.node(node))
+                .filter(state -> state.condition() == NodeCondition.OFFLINE)
+                .isPresent())
         .findFirst();
   }
 
@@ -206,13 +204,11 @@ public record ClusterStatus(
     return groupOn.isPresent()
         && currentView()
             .filter(view -> view.fence().isEmpty())
-            .filter(
-                view ->
-                    view.nodes().stream()
-                        .allMatch(
-                            node ->
-                                node.condition() == NodeCondition.ONLINE
-                                    && !view.cannotPromote(node.name())))
+            .filter(view ->
+                view.nodes().stream()
+                    .allMatch(node ->
+                        node.condition() == NodeCondition.ONLINE
+                            && !view.cannotPromote(node.name())))
             .isPresent()
         && nodes.stream()
             .allMatch(report -> report.drbd().filter(DrbdDevice::isSameOnBoth).isPresent())

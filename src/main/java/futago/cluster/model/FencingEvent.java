@@ -26,9 +26,8 @@ public record FencingEvent(String node, String action, String status, String rea
   public Optional<Instant> fencedAt() {
     return Optional.of(TIME.matcher(when))
         .filter(parts -> status.equals("success") && !action.equals("on") && parts.matches())
-        .map(
-            parts ->
-                OffsetDateTime.parse(parts.group(1) + "T" + parts.group(2) + parts.group(3))
-                    .toInstant());
+        .map(parts ->
+            OffsetDateTime.parse(parts.group(1) + "T" + parts.group(2) + parts.group(3))
+                .toInstant());
   }
 }

@@ -32,16 +32,15 @@ public record SplitBrainSide(
   /// @param zone the user's time zone
   public List<Message> lines(ZoneId zone) {
     var lines = new ArrayList<Message>();
-    device.ifPresent(
-        drbd -> {
-          lines.add(
-              Message.of(
-                  "cluster.side.state",
-                  drbd.role().toString(),
-                  drbd.disk().toString(),
-                  drbd.connection().toString()));
-          lines.add(Message.of("cluster.side.changed", drbd.outOfSyncKib()));
-        });
+    device.ifPresent(drbd -> {
+      lines.add(
+          Message.of(
+              "cluster.side.state",
+              drbd.role().toString(),
+              drbd.disk().toString(),
+              drbd.connection().toString()));
+      lines.add(Message.of("cluster.side.changed", drbd.outOfSyncKib()));
+    });
     if (mounted) {
       lines.add(Message.of("cluster.side.mounted"));
     } else {

@@ -116,10 +116,9 @@ public final class AlertStatusQuery {
         Optional<Alerts.Failure> failure =
             Optional.ofNullable(line.group(3))
                 .map(since -> Instant.ofEpochSecond(Long.parseLong(since)))
-                .map(
-                    since ->
-                        new Alerts.Failure(
-                            since, MailLoginCause.of(line.group(4), line.group(5)), line.group(5)));
+                .map(since ->
+                    new Alerts.Failure(
+                        since, MailLoginCause.of(line.group(4), line.group(5)), line.group(5)));
         return Optional.of(
             new Alerts.Way(
                 channel.id(), channel.displayName(), node, line.group(2) == null, failure));

@@ -47,10 +47,8 @@ final class BackgroundCheck<T> {
     result(System.nanoTime());
     if (running.isEmpty()
         && latest
-            .filter(
-                last ->
-                    isYoungerThan(
-                        last, isSuccess.test(last.result()) ? AFTER_SUCCESS : AFTER_FAILURE))
+            .filter(last ->
+                isYoungerThan(last, isSuccess.test(last.result()) ? AFTER_SUCCESS : AFTER_FAILURE))
             .isEmpty()) {
       var task = new FutureTask<>(() -> new Finished<>(check.call(), clock.instant()));
       running = Optional.of(task);

@@ -98,14 +98,13 @@ public final class BackupStatusQuery {
                     Line::node, line -> line.time(1), (one, _) -> one, LinkedHashMap::new)),
         active,
         kind(activeLines, "backup")
-            .map(
-                line ->
-                    new Backups.Backup(
-                        line.words().get(1),
-                        line.time(2),
-                        line.time(3),
-                        line.number(4),
-                        line.number(5)))
+            .map(line ->
+                new Backups.Backup(
+                    line.words().get(1),
+                    line.time(2),
+                    line.time(3),
+                    line.number(4),
+                    line.number(5)))
             .toList(),
         kind(activeLines, "archived").map(line -> line.time(1)).findFirst(),
         kind(activeLines, "waiting")

@@ -74,14 +74,9 @@ final class ClientCheckQuery {
           case "2" -> Optional.of(ClientCheck.Result.NO_ANSWER);
           default -> Optional.empty();
         };
-    return result.map(
-        each ->
-            new ClientCheck(
-                report.node(),
-                each,
-                active,
-                network(report),
-                detail(each, parts.group(1), output)));
+    return result.map(each ->
+        new ClientCheck(
+            report.node(), each, active, network(report), detail(each, parts.group(1), output)));
   }
 
   private static Optional<ClientCheck.Result> queryResult(String output, String exitStatus) {

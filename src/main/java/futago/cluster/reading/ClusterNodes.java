@@ -65,10 +65,9 @@ public final class ClusterNodes implements AutoCloseable {
     } catch (RemoteException failure) {
       connections.put(
           host,
-          new LazyConnection(
-              () -> {
-                throw failure;
-              }));
+          new LazyConnection(() -> {
+            throw failure;
+          }));
       return Optional.of(failure);
     }
   }

@@ -139,12 +139,11 @@ public final class ClusterWatch implements AutoCloseable {
     var enough = new CompletableFuture<Void>();
     for (Watched each : watched) {
       CompletableFuture<?> _ =
-          each.asked.thenAccept(
-              answer -> {
-                if (answer.report().answered()) {
-                  enough.complete(null);
-                }
-              });
+          each.asked.thenAccept(answer -> {
+            if (answer.report().answered()) {
+              enough.complete(null);
+            }
+          });
     }
     CompletableFuture<?> _ =
         CompletableFuture.allOf(

@@ -48,11 +48,10 @@ record Constraints(List<MoveConstraint> leftBehind, Optional<DrbdFenceConstraint
       throws UnreadableException {
     return Xml.parse(SOURCE, text).children("rsc_location").stream()
         .filter(location -> resources.contains(location.optional("rsc").orElse("?")))
-        .filter(
-            location ->
-                (isBan(location) && location.optional("node").equals(Optional.of(node)))
-                    || location.children("rule").stream()
-                        .anyMatch(rule -> isBan(rule) && selects(rule, node)))
+        .filter(location ->
+            (isBan(location) && location.optional("node").equals(Optional.of(node)))
+                || location.children("rule").stream()
+                    .anyMatch(rule -> isBan(rule) && selects(rule, node)))
         .flatMap(location -> location.optional("id").stream())
         .toList();
   }

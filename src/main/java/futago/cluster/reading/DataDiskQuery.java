@@ -41,17 +41,16 @@ final class DataDiskQuery {
   /// Empty if the node has not mounted the file system.
   static Optional<DataDisk> parse(String answer) {
     return find(SPACE, answer)
-        .map(
-            space ->
-                new DataDisk(
-                    number(space, 1) * number(space, 2),
-                    number(space, 1) * number(space, 3),
-                    find(RESERVE, answer)
-                        .map(line -> line.group(1).toUpperCase(Locale.ROOT))
-                        .map(DataDisk.Reserve::valueOf),
-                    find(VERIFIED, answer).map(DataDiskQuery::verification),
-                    find(REPLAY, answer).map(line -> number(line, 1)),
-                    find(KEPT, answer).map(line -> line.group(1))));
+        .map(space ->
+            new DataDisk(
+                number(space, 1) * number(space, 2),
+                number(space, 1) * number(space, 3),
+                find(RESERVE, answer)
+                    .map(line -> line.group(1).toUpperCase(Locale.ROOT))
+                    .map(DataDisk.Reserve::valueOf),
+                find(VERIFIED, answer).map(DataDiskQuery::verification),
+                find(REPLAY, answer).map(line -> number(line, 1)),
+                find(KEPT, answer).map(line -> line.group(1))));
   }
 
   private static DataDisk.Verification verification(MatchResult line) {

@@ -179,14 +179,11 @@ final class DrbdStatusQueries {
     // In a cluster that Futago did not build, the database's device can have another number.
     if (devices.remove(spec.minor()) == null) {
       device(facts)
-          .ifPresent(
-              own ->
-                  devices
-                      .values()
-                      .removeIf(
-                          other ->
-                              other.connection() == own.connection()
-                                  && other.disk() == own.disk()));
+          .ifPresent(own ->
+              devices
+                  .values()
+                  .removeIf(other ->
+                      other.connection() == own.connection() && other.disk() == own.disk()));
     }
     var others = new TreeMap<String, DrbdDevice>();
     devices.forEach((minor, device) -> others.put("/dev/drbd" + minor, device));

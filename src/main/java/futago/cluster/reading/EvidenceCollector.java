@@ -151,37 +151,32 @@ final class EvidenceCollector implements AutoCloseable {
         status.hasFullRedundancy()
             && status
                 .currentView()
-                .filter(
-                    view ->
-                        !view.maintenanceMode()
-                            && !view.isUnderWay()
-                            && view.leftBehind().isEmpty())
+                .filter(view ->
+                    !view.maintenanceMode() && !view.isUnderWay() && view.leftBehind().isEmpty())
                 .isPresent();
     List<String> names = status.nodes().stream().map(NodeReport::node).toList();
     return status
         .groupOn()
         .filter(active -> settled && names.contains(active))
-        .map(
-            active ->
-                new FailoverQuery(
-                    status.service(),
-                    active,
-                    names.get(1 - names.indexOf(active)),
-                    !status.platform().equals(Optional.of(PlatformName.EL6_HEARTBEAT))));
+        .map(active ->
+            new FailoverQuery(
+                status.service(),
+                active,
+                names.get(1 - names.indexOf(active)),
+                !status.platform().equals(Optional.of(PlatformName.EL6_HEARTBEAT))));
   }
 
   /// Runs the simulation on the standby, which has less load.
   private Takeover ask(FailoverQuery question) throws InterruptedException {
     return ask(question.standby(), question.probes())
         .map(question::parse)
-        .orElseGet(
-            () ->
-                new Takeover(
-                    question.active(),
-                    question.standby(),
-                    Takeover.Answer.UNKNOWN,
-                    List.of(),
-                    List.of()));
+        .orElseGet(() ->
+            new Takeover(
+                question.active(),
+                question.standby(),
+                Takeover.Answer.UNKNOWN,
+                List.of(),
+                List.of()));
   }
 
   /// Empty if the node does not answer, which the next poll reports.

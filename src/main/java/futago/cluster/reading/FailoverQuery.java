@@ -123,13 +123,12 @@ record FailoverQuery(Service service, String active, String standby, boolean can
         history.children("node").stream()
             .filter(node -> node.optional("name").orElse("").equals(wanted.node()))
             .flatMap(node -> node.children("resource_history").stream())
-            .filter(
-                resource ->
-                    resource
-                        .optional("id")
-                        .orElse("")
-                        .replaceFirst(":\\d+$", "")
-                        .equals(wanted.resource()))
+            .filter(resource ->
+                resource
+                    .optional("id")
+                    .orElse("")
+                    .replaceFirst(":\\d+$", "")
+                    .equals(wanted.resource()))
             .flatMap(resource -> resource.children("operation_history").stream())
             .toList();
     return operations.reversed().stream()

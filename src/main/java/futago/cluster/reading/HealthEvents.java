@@ -22,13 +22,12 @@ final class HealthEvents {
         .matcher(status)
         .results()
         .findFirst()
-        .map(
-            line ->
-                new Rollback(
-                    node,
-                    time(line.group(1)),
-                    Optional.of(time(line.group(2))).filter(Instant.EPOCH::isBefore),
-                    line.group(3).equals("resynchronized")));
+        .map(line ->
+            new Rollback(
+                node,
+                time(line.group(1)),
+                Optional.of(time(line.group(2))).filter(Instant.EPOCH::isBefore),
+                line.group(3).equals("resynchronized")));
   }
 
   static Optional<Thaw> thaw(String node, String status) {

@@ -41,9 +41,8 @@ public record NodeLog(List<String> before, List<String> after) {
     List<String> lines =
         output
             .lines()
-            .map(
-                line ->
-                    TerminalText.clean(line.substring(0, Math.min(line.length(), LONGEST_LINE))))
+            .map(line ->
+                TerminalText.clean(line.substring(0, Math.min(line.length(), LONGEST_LINE))))
             .toList();
     int incident = lines.indexOf("--");
     return incident < 0

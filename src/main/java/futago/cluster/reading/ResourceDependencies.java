@@ -79,11 +79,9 @@ record ResourceDependencies(List<Colocation> colocations, List<Order> orders, Se
   /// The resources that are colocated with the given one, in either direction.
   Stream<String> colocatedWith(String resource) {
     return colocations.stream()
-        .filter(
-            colocation ->
-                colocation.resource().equals(resource) || colocation.with().equals(resource))
-        .map(
-            colocation ->
-                colocation.resource().equals(resource) ? colocation.with() : colocation.resource());
+        .filter(colocation ->
+            colocation.resource().equals(resource) || colocation.with().equals(resource))
+        .map(colocation ->
+            colocation.resource().equals(resource) ? colocation.with() : colocation.resource());
   }
 }

@@ -66,13 +66,12 @@ record ServiceFinder(
 
   private List<String> withAddress(List<String> databases, UnaryOperator<ResourceTree> around) {
     return databases.stream()
-        .filter(
-            id ->
-                around
-                    .apply(new ResourceTree(all.top(id).stream().toList()))
-                    .ids(ResourceTree.ADDRESS)
-                    .stream()
-                    .anyMatch(this::isWanted))
+        .filter(id ->
+            around
+                .apply(new ResourceTree(all.top(id).stream().toList()))
+                .ids(ResourceTree.ADDRESS)
+                .stream()
+                .anyMatch(this::isWanted))
         .toList();
   }
 

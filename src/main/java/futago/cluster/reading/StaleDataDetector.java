@@ -41,11 +41,8 @@ final class StaleDataDetector {
             .or(() -> newestByDrbd(answers));
     List<NodeAnswer> old =
         answers.stream()
-            .filter(
-                answer ->
-                    newest.isPresent()
-                        ? !name(answer).equals(newest.get())
-                        : isUndecided(answer, view))
+            .filter(answer ->
+                newest.isPresent() ? !name(answer).equals(newest.get()) : isUndecided(answer, view))
             .toList();
     return old.size() == 1
         ? Optional.of(new StaleData(name(old.getFirst()), newest, disconnectedAt(answers, newest)))
@@ -60,12 +57,10 @@ final class StaleDataDetector {
             .flatMap(report -> report.record().filter(RecordReport::isConclusive).stream())
             .flatMap(record -> record.holders().stream())
             .distinct()
-            .filter(
-                holder ->
-                    reports.stream()
-                        .noneMatch(
-                            report ->
-                                report.node().equals(holder) && report.hasStanding(Standing.OLDER)))
+            .filter(holder ->
+                reports.stream()
+                    .noneMatch(report ->
+                        report.node().equals(holder) && report.hasStanding(Standing.OLDER)))
             .toList();
     return holders.size() == 1 ? Optional.of(holders.getFirst()) : Optional.empty();
   }
@@ -112,10 +107,8 @@ final class StaleDataDetector {
   private static Optional<Instant> disconnectedAt(
       List<NodeAnswer> answers, Optional<String> newest) {
     return Stream.of(true, false)
-        .flatMap(
-            first ->
-                answers.stream()
-                    .filter(answer -> newest.equals(Optional.of(name(answer))) == first))
+        .flatMap(first ->
+            answers.stream().filter(answer -> newest.equals(Optional.of(name(answer))) == first))
         .flatMap(answer -> answer.disconnectedAt().stream())
         .findFirst();
   }

@@ -53,10 +53,9 @@ final class StatusAssembly {
         best.map(view -> isBeingChanged ? withoutMoveConstraints(view) : view),
         answers.stream().map(NodeAnswer::report).toList(),
         known.flatMap(view -> groupOn(view).filter(node -> !contradictsView(node, view, answers))),
-        known.flatMap(
-            view ->
-                view.whereRuns(view.service().address())
-                    .filter(node -> !contradictsView(node, view, answers))),
+        known.flatMap(view ->
+            view.whereRuns(view.service().address())
+                .filter(node -> !contradictsView(node, view, answers))),
         partitioned,
         SplitBrain.provenBy(answers),
         StaleDataDetector.detect(answers, best),
@@ -66,9 +65,8 @@ final class StatusAssembly {
             .toList(),
         WitnessVoteQuery.vote(spec, answers),
         spec.backup()
-            .map(
-                backup ->
-                    BackupStatusQuery.read(backup.to(), byNode(answers, NodeAnswer::backups))),
+            .map(backup ->
+                BackupStatusQuery.read(backup.to(), byNode(answers, NodeAnswer::backups))),
         spec.alerts().channels().isEmpty()
             ? Optional.empty()
             : Optional.of(AlertStatusQuery.read(spec, byNode(answers, NodeAnswer::alerts))),
@@ -98,13 +96,11 @@ final class StatusAssembly {
     return view.service().builtByFutago()
         && answers.stream()
             .map(NodeAnswer::report)
-            .filter(
-                report ->
-                    report.node().equals(node) && report.hasCompleteAnswer() && !report.isPrimary())
-            .anyMatch(
-                report ->
-                    report.resources().stream()
-                        .noneMatch(resource -> resource.id().equals(view.service().database())));
+            .filter(report ->
+                report.node().equals(node) && report.hasCompleteAnswer() && !report.isPrimary())
+            .anyMatch(report ->
+                report.resources().stream()
+                    .noneMatch(resource -> resource.id().equals(view.service().database())));
   }
 
   private static Map<String, String> byNode(

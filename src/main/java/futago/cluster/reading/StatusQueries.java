@@ -181,10 +181,9 @@ final class StatusQueries {
         ? Optional.empty()
         : answer
             .platform()
-            .map(
-                platform ->
-                    new Capabilities(
-                        supportsXml(outputs.get(XML.name())), platform, answer.report().system()));
+            .map(platform ->
+                new Capabilities(
+                    supportsXml(outputs.get(XML.name())), platform, answer.report().system()));
   }
 
   private NodeAnswer answer(Facts facts, Optional<Capabilities> known) {

@@ -39,11 +39,10 @@ public final class UsageQuery {
         .matcher(output)
         .results()
         .findFirst()
-        .map(
-            row ->
-                new Usage(
-                    Long.parseLong(row.group(1)),
-                    Integer.parseInt(row.group(2)),
-                    Integer.parseInt(row.group(3))));
+        .map(row ->
+            new Usage(
+                Long.parseLong(row.group(1)),
+                Integer.parseInt(row.group(2)),
+                Integer.parseInt(row.group(3))));
   }
 }

@@ -40,9 +40,8 @@ final class WitnessVoteQuery {
 
   static Optional<WitnessVote> vote(ClusterSpec spec, List<NodeAnswer> answers) {
     return spec.witness()
-        .map(
-            witness ->
-                new WitnessVote(witness.address(), nodes(answers, true), nodes(answers, false)));
+        .map(witness ->
+            new WitnessVote(witness.address(), nodes(answers, true), nodes(answers, false)));
   }
 
   private static List<String> nodes(List<NodeAnswer> answers, boolean have) {

@@ -47,13 +47,10 @@ public final class ActionGuards {
         .pacemaker()
         .filter(_ -> status.oldData().isEmpty())
         .filter(view -> view.quorum() && !view.maintenanceMode())
-        .filter(
-            view ->
-                view.nodes().stream().anyMatch(node -> node.condition() == NodeCondition.ONLINE))
-        .filter(
-            view ->
-                view.failedActions().stream()
-                    .noneMatch(failed -> failed.operation().equals("start")))
+        .filter(view ->
+            view.nodes().stream().anyMatch(node -> node.condition() == NodeCondition.ONLINE))
+        .filter(view ->
+            view.failedActions().stream().noneMatch(failed -> failed.operation().equals("start")))
         .filter(Preconditions::mayBeStarting)
         .isPresent();
   }

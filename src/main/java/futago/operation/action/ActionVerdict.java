@@ -139,10 +139,9 @@ record ActionVerdict(ActionRequest request, Optional<String> groupWillBeOn) {
     boolean fine =
         up.stream()
             .map(report -> report.drbd().get().connection())
-            .allMatch(
-                connection ->
-                    connection.established()
-                        || (up.size() == 1 && connection != DrbdConnection.STAND_ALONE));
+            .allMatch(connection ->
+                connection.established()
+                    || (up.size() == 1 && connection != DrbdConnection.STAND_ALONE));
     return unless(fine, "cluster.failed.not-connected");
   }
 

@@ -60,10 +60,9 @@ public record AlertSendResult(
             .toList();
     List<String> recipients =
         spec.alerts().channels().stream()
-            .filter(
-                channel ->
-                    channel.kind() != AlertChannel.Kind.WATCH
-                        && accepted.stream().anyMatch(each -> each.id().equals(channel.id())))
+            .filter(channel ->
+                channel.kind() != AlertChannel.Kind.WATCH
+                    && accepted.stream().anyMatch(each -> each.id().equals(channel.id())))
             .map(AlertChannel::displayName)
             .toList();
     return new AlertSendResult(

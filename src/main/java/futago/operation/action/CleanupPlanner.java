@@ -131,13 +131,11 @@ record CleanupPlanner(
     var failed =
         view.failedActions().stream().map(FailedAction::resource).collect(Collectors.toSet());
     return view.resources().stream()
-        .filter(
-            resource ->
-                resource
-                        .primitives()
-                        .anyMatch(
-                            each -> failed.contains(each.id()) || each.failed() || each.blocked())
-                    || isDown(resource))
+        .filter(resource ->
+            resource
+                    .primitives()
+                    .anyMatch(each -> failed.contains(each.id()) || each.failed() || each.blocked())
+                || isDown(resource))
         .map(ClusterResource::id)
         .toList();
   }

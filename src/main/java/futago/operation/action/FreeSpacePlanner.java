@@ -51,22 +51,19 @@ record FreeSpacePlanner(
     steps.add("make-room", node, List.of(run)).readBy(output);
     Proposal.Ready ready =
         steps.propose(Message.of("storage.room.expect", node), Optional.of(node));
-    return ready.concluding(
-        () ->
-            Stream.concat(ready.conclusion().describe().stream(), output.report().stream())
-                .toList());
+    return ready.concluding(() ->
+        Stream.concat(ready.conclusion().describe().stream(), output.report().stream()).toList());
   }
 
   /// The node that has mounted the data disk, or else one that could.
   private Optional<String> nodeFor(PacemakerView view) {
     return view.whereRuns(view.service().fileSystem())
         .or(() -> view.whereRuns(view.service().drbd()))
-        .or(
-            () ->
-                status.nodes().stream()
-                    .filter(report -> couldMount(report, view))
-                    .map(NodeReport::node)
-                    .findFirst());
+        .or(() ->
+            status.nodes().stream()
+                .filter(report -> couldMount(report, view))
+                .map(NodeReport::node)
+                .findFirst());
   }
 
   private static boolean couldMount(NodeReport report, PacemakerView view) {

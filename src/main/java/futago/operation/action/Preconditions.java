@@ -70,22 +70,18 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
   /// Checks that Pacemaker is running, has quorum and is not in maintenance mode.
   Optional<Proposal.Refused> checkQuorate() {
     return checkRunning()
-        .or(
-            () ->
-                unless(
-                    view().quorum(),
-                    Proposal.refused("cluster.refused.no-quorum", view().seenFrom())))
+        .or(() ->
+            unless(
+                view().quorum(), Proposal.refused("cluster.refused.no-quorum", view().seenFrom())))
         .or(this::checkManaging);
   }
 
   /// Checks that Pacemaker is running and not in maintenance mode. Quorum is not required.
   Optional<Proposal.Refused> checkManaging() {
     return checkRunning()
-        .or(
-            () ->
-                unless(
-                    !view().maintenanceMode(),
-                    Proposal.refused("cluster.refused.maintenance-mode")));
+        .or(() ->
+            unless(
+                !view().maintenanceMode(), Proposal.refused("cluster.refused.maintenance-mode")));
   }
 
   Optional<Proposal.Refused> checkMember(String name) {
@@ -97,12 +93,11 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
 
   Optional<Proposal.Refused> checkOnline(String name) {
     return checkMember(name)
-        .or(
-            () ->
-                unless(
-                    node(name).condition() == NodeCondition.ONLINE,
-                    Proposal.refused(
-                        "cluster.refused.not-online", name, node(name).condition().label())));
+        .or(() ->
+            unless(
+                node(name).condition() == NodeCondition.ONLINE,
+                Proposal.refused(
+                    "cluster.refused.not-online", name, node(name).condition().label())));
   }
 
   Optional<Proposal.Refused> checkHasDatabase() {
@@ -184,12 +179,8 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
   static boolean mayBeStarting(PacemakerView view) {
     return view.service().members().stream()
         .flatMap(view::primitives)
-        .allMatch(
-            member ->
-                member.managed()
-                    && !member.failed()
-                    && !member.blocked()
-                    && !member.wantedStopped());
+        .allMatch(member ->
+            member.managed() && !member.failed() && !member.blocked() && !member.wantedStopped());
   }
 
   /// Checks that the node could run the group now, with the latest data.
@@ -284,12 +275,11 @@ record Preconditions(ClusterSpec spec, ClusterStatus status) {
   /// Whether both nodes are trying to connect, that is, neither is StandAlone.
   private boolean mayConnect() {
     return status.nodes().stream()
-        .allMatch(
-            report ->
-                report
-                    .drbd()
-                    .filter(device -> device.connection() != DrbdConnection.STAND_ALONE)
-                    .isPresent());
+        .allMatch(report ->
+            report
+                .drbd()
+                .filter(device -> device.connection() != DrbdConnection.STAND_ALONE)
+                .isPresent());
   }
 
   /// Returns the node's disk state as reported by each connected side. Disconnected sides are

@@ -11,11 +11,9 @@ final class ReplayOutput extends ClusterOutput {
     String node = failure.node();
     return new TimelineOutcome(node, lastLine(failure.error(), failure.output()))
         .failure()
-        .map(
-            why ->
-                failure.explainedAs(
-                    Message.of("timeline.failed", node, why),
-                    Message.of("timeline.failed.cure", node)))
+        .map(why ->
+            failure.explainedAs(
+                Message.of("timeline.failed", node, why), Message.of("timeline.failed.cure", node)))
         .orElseGet(() -> super.explain(failure, action));
   }
 }

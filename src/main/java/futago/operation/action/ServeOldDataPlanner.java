@@ -86,13 +86,12 @@ record ServeOldDataPlanner(
 
   private boolean areDisksInSync() {
     return status.nodes().stream()
-        .allMatch(
-            report ->
-                report
-                    .drbd()
-                    .filter(device -> device.connection().established())
-                    .filter(device -> device.disk() == DrbdDisk.UP_TO_DATE)
-                    .isPresent());
+        .allMatch(report ->
+            report
+                .drbd()
+                .filter(device -> device.connection().established())
+                .filter(device -> device.disk() == DrbdDisk.UP_TO_DATE)
+                .isPresent());
   }
 
   private Proposal propose(String key, String node, ReplayOutlook outlook) {

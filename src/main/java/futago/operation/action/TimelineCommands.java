@@ -89,12 +89,11 @@ public record TimelineCommands(ClusterSpec spec) {
         Run.script(
             "rm -f /run/futago-backup.tried; systemctl start --no-block futago-backup.service");
     return spec.backup().stream()
-        .<Action>map(
-            _ ->
-                new OnlyIf(
-                    Message.of("timeline.if.backups"),
-                    Run.script("systemctl is-active --quiet futago-backup.timer || exit 1"),
-                    List.of(start)))
+        .<Action>map(_ ->
+            new OnlyIf(
+                Message.of("timeline.if.backups"),
+                Run.script("systemctl is-active --quiet futago-backup.timer || exit 1"),
+                List.of(start)))
         .toList();
   }
 }

@@ -35,17 +35,16 @@ record TimelineOutcome(String node, String line) {
   /// Adds the outcome on that node to the messages that follow a successful run.
   static Proposal.Ready reportedAfter(
       Proposal.Ready proposal, ClusterContext cluster, String node) {
-    return proposal.concluding(
-        () -> {
-          var lines = new ArrayList<>(proposal.conclusion().describe());
-          try {
-            lines.addAll(
-                of(cluster.probe(cluster.node(node), List.of(PROBE))).describe(cluster.zone()));
-          } catch (RemoteException e) {
-            lines.add(Message.of("timeline.done.unknown", node, e.userMessage()));
-          }
-          return lines;
-        });
+    return proposal.concluding(() -> {
+      var lines = new ArrayList<>(proposal.conclusion().describe());
+      try {
+        lines.addAll(
+            of(cluster.probe(cluster.node(node), List.of(PROBE))).describe(cluster.zone()));
+      } catch (RemoteException e) {
+        lines.add(Message.of("timeline.done.unknown", node, e.userMessage()));
+      }
+      return lines;
+    });
   }
 
   Optional<String> failure() {

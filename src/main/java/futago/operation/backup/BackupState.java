@@ -109,12 +109,11 @@ record BackupState(ClusterContext cluster, ClusterStatus status) {
         requested
             .moment()
             .map(time -> BackupMessages.time(time.toInstant()))
-            .map(
-                time ->
-                    requested
-                        .label()
-                        .map(label -> Message.of("backups.label-unreachable", label, time))
-                        .orElse(Message.of("backups.unreachable", time)))
+            .map(time ->
+                requested
+                    .label()
+                    .map(label -> Message.of("backups.label-unreachable", label, time))
+                    .orElse(Message.of("backups.unreachable", time)))
             .orElse(Message.of("backups.no-target"));
     var possible = new ArrayList<>(BackupMessages.recoverySummary(backups()));
     possible.addFirst(BackupMessages.last(status.backups()));

@@ -58,11 +58,10 @@ final class DisasterRecovery {
     }
     var unchanged =
         new Operation.Decided(RestoreEverything.NAME, Proposal.refused("backups.already-running"));
-    return ready.followedBy(
-        () ->
-            state.readAgain().backups().replaced().equals(state.backups().replaced())
-                ? Optional.of(unchanged)
-                : then.next());
+    return ready.followedBy(() ->
+        state.readAgain().backups().replaced().equals(state.backups().replaced())
+            ? Optional.of(unchanged)
+            : then.next());
   }
 
   /// Returns the operation that builds whatever an interrupted recovery has left undone.

@@ -126,12 +126,11 @@ public final class RestoreEverything implements BackupOperation {
     }
     Optional<CorruptCopy> copy = state.corruptCopyOf(point);
     if (copy.isEmpty()) {
-      return ready.followedOnFailureBy(
-          () ->
-              state
-                  .readAgain()
-                  .corruptCopyOf(point)
-                  .map(_ -> new RestoreEverything(point, purpose, recovery, true)));
+      return ready.followedOnFailureBy(() ->
+          state
+              .readAgain()
+              .corruptCopyOf(point)
+              .map(_ -> new RestoreEverything(point, purpose, recovery, true)));
     }
     String token = copy.get().token();
     return ready

@@ -92,14 +92,13 @@ public record AlertTrial(List<Alerts.Way> channels, List<Message> obstacles) {
   private static Message describe(Alerts.Way channel) {
     return channel
         .failure()
-        .map(
-            why ->
-                Message.of(
-                    "alerts.trial.failed",
-                    channel.node(),
-                    channel.shown(),
-                    Message.of(why.cause()),
-                    why.code()))
+        .map(why ->
+            Message.of(
+                "alerts.trial.failed",
+                channel.node(),
+                channel.shown(),
+                Message.of(why.cause()),
+                why.code()))
         .orElseGet(() -> AlertMessages.of(channel));
   }
 }

@@ -56,11 +56,10 @@ public record ExpiringAddresses(Set<InetAddress> addresses) {
     return host.addresses()
         .distinct()
         .filter(this::contains)
-        .map(
-            address ->
-                host.name().equals(WitnessSpec.NAME)
-                    ? Message.of("host.expiring.witness", address)
-                    : Message.of("host.expiring", host.name(), address))
+        .map(address ->
+            host.name().equals(WitnessSpec.NAME)
+                ? Message.of("host.expiring.witness", address)
+                : Message.of("host.expiring", host.name(), address))
         .toList();
   }
 

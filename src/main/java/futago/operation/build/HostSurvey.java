@@ -229,10 +229,8 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
   public List<NodeSpec> fenceDevicesWithoutSecret() {
     return spec.nodes().stream()
         .filter(node -> node.fencing().isPresent())
-        .filter(
-            node ->
-                !secrets(spec, spec.peerOf(node))
-                    .allMatch(facts.get(spec.peerOf(node).name())::yes))
+        .filter(node ->
+            !secrets(spec, spec.peerOf(node)).allMatch(facts.get(spec.peerOf(node).name())::yes))
         .toList();
   }
 
@@ -331,10 +329,8 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
     OsRelease os = Detection.os(answers);
     Platform platform =
         Detection.platform(answers)
-            .orElseThrow(
-                () ->
-                    new UnsupportedHostException(
-                        Detection.unsupportedReason(node.name(), answers)));
+            .orElseThrow(() ->
+                new UnsupportedHostException(Detection.unsupportedReason(node.name(), answers)));
     if (spec.platform().filter(wanted -> wanted != platform.name()).isPresent()) {
       throw new UnsupportedHostException(
           Message.of(

@@ -36,14 +36,13 @@ public record VolumeGroup(String name, long freeBytes, Set<String> volumes) {
         .collect(Collectors.groupingBy(cells -> cells[0], TreeMap::new, Collectors.toList()))
         .values()
         .stream()
-        .map(
-            rows ->
-                new VolumeGroup(
-                    rows.getFirst()[0],
-                    Long.parseLong(rows.getFirst()[2]),
-                    rows.stream()
-                        .flatMap(cells -> Stream.of(cells).skip(3))
-                        .collect(Collectors.toSet())))
+        .map(rows ->
+            new VolumeGroup(
+                rows.getFirst()[0],
+                Long.parseLong(rows.getFirst()[2]),
+                rows.stream()
+                    .flatMap(cells -> Stream.of(cells).skip(3))
+                    .collect(Collectors.toSet())))
         .toList();
   }
 

@@ -199,14 +199,13 @@ final class DrillExecution implements AutoCloseable {
   private void revertUninterruptibly() {
     join(
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try {
-                    revert(plan.revertSteps());
-                  } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                  }
-                }));
+            .start(() -> {
+              try {
+                revert(plan.revertSteps());
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
+            }));
   }
 
   private static void join(Thread thread) {

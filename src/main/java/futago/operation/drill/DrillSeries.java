@@ -83,10 +83,8 @@ public record DrillSeries(
         results.stream()
             .map(DrillResult::drill)
             .distinct()
-            .map(
-                drill ->
-                    Kind.of(
-                        drill, results.stream().filter(result -> result.drill() == drill).toList()))
+            .map(drill ->
+                Kind.of(drill, results.stream().filter(result -> result.drill() == drill).toList()))
             .toList());
   }
 

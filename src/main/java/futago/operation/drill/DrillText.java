@@ -58,14 +58,13 @@ public record DrillText(Function<Message, String> format) {
     lines.add(outage(result));
     result
         .rows()
-        .ifPresent(
-            rows ->
-                lines.add(
-                    format(
-                        "drill.text.rows",
-                        Long.toString(rows.acknowledged()),
-                        Long.toString(rows.lost()),
-                        Long.toString(rows.doubtful()))));
+        .ifPresent(rows ->
+            lines.add(
+                format(
+                    "drill.text.rows",
+                    Long.toString(rows.acknowledged()),
+                    Long.toString(rows.lost()),
+                    Long.toString(rows.doubtful()))));
     lines.add(
         result
             .redundancyMillis()

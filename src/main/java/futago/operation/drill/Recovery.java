@@ -100,9 +100,8 @@ record Recovery(
     return status
         .pacemaker()
         .filter(view -> !view.failedActions().isEmpty())
-        .filter(
-            view ->
-                view.nodes().stream().allMatch(node -> node.condition() == NodeCondition.ONLINE))
+        .filter(view ->
+            view.nodes().stream().allMatch(node -> node.condition() == NodeCondition.ONLINE))
         .isPresent();
   }
 

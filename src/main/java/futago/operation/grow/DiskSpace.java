@@ -34,10 +34,9 @@ public record DiskSpace(List<NodeDisk> nodes) {
         NodeSurvey.run(cluster, node -> survey(spec, spec.diskOf(node)), "growth.survey-failed")
             .entrySet()
             .stream()
-            .map(
-                output ->
-                    NodeDisk.parse(
-                        output.getKey().name(), spec.diskOf(output.getKey()), output.getValue()))
+            .map(output ->
+                NodeDisk.parse(
+                    output.getKey().name(), spec.diskOf(output.getKey()), output.getValue()))
             .toList());
   }
 

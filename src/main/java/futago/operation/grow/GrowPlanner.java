@@ -116,10 +116,9 @@ record GrowPlanner(ClusterContext cluster, ClusterStatus status, DiskSpace space
       announcement.add(
           Message.of("growth.expect.resync", cluster.spec().peerOf(node).name(), time));
       StorageFindings.unrepairedDifferences(status)
-          .ifPresent(
-              _ ->
-                  announcement.add(
-                      Message.of("growth.expect.differences", cluster.spec().peerOf(node).name())));
+          .ifPresent(_ ->
+              announcement.add(
+                  Message.of("growth.expect.differences", cluster.spec().peerOf(node).name())));
     } else if (withoutGrowth() instanceof Proposal.Refused onlyOneDisk) {
       announcement.add(onlyOneDisk.why().what());
     }
@@ -129,15 +128,13 @@ record GrowPlanner(ClusterContext cluster, ClusterStatus status, DiskSpace space
     List<Step> steps = new GrowSteps(cluster, program, node).inOrder(space);
     return Proposal.ready(
             new Plan(cluster.spec(), node, List.of(new Stage("grow", steps))), announcement)
-        .concluding(
-            () ->
-                cluster.status().dataDisk().stream()
-                    .map(
-                        disk ->
-                            Message.of(
-                                "storage.space",
-                                StorageMessages.size(disk.availableBytes()),
-                                StorageMessages.size(disk.sizeBytes())))
-                    .toList());
+        .concluding(() ->
+            cluster.status().dataDisk().stream()
+                .map(disk ->
+                    Message.of(
+                        "storage.space",
+                        StorageMessages.size(disk.availableBytes()),
+                        StorageMessages.size(disk.sizeBytes())))
+                .toList());
   }
 }

@@ -129,14 +129,12 @@ record GrowSteps(ClusterContext cluster, StorageProgram program, NodeSpec node) 
       case DiskSpec.Volume volume ->
           Optional.of(volume)
               .filter(_ -> disk.target() > disk.backing())
-              .map(
-                  _ ->
-                      extending(
-                          "grow.volume",
-                          owner,
-                          "disk.volumeGiB",
-                          Run.asRoot(
-                              "lvextend", "--size", volume.sizeGiB() + "g", volume.device())));
+              .map(_ ->
+                  extending(
+                      "grow.volume",
+                      owner,
+                      "disk.volumeGiB",
+                      Run.asRoot("lvextend", "--size", volume.sizeGiB() + "g", volume.device())));
     };
   }
 

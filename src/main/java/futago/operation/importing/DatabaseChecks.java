@@ -113,10 +113,9 @@ record DatabaseChecks(
     }
     server.clients().stream()
         .filter(client -> client.database().equals(database.source().name()) && !client.stoppable())
-        .forEach(
-            client ->
-                findings.obstacleToMove(
-                    "import.obstacle.unstoppable", name, client.role(), server.identity().role()));
+        .forEach(client ->
+            findings.obstacleToMove(
+                "import.obstacle.unstoppable", name, client.role(), server.identity().role()));
   }
 
   private void with(String what, Consumer<String> report) {

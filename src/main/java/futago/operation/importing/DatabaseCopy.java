@@ -114,14 +114,13 @@ record DatabaseCopy(
                 .formatted(temporaryName, Sql.name(source.owner()))),
         grants.stream()
             .filter(grant -> grant.privilege().matches("CONNECT|CREATE|TEMPORARY"))
-            .map(
-                grant ->
-                    "GRANT %s ON DATABASE %s TO %s%s"
-                        .formatted(
-                            grant.privilege(),
-                            temporaryName,
-                            grant.grantee().isEmpty() ? "PUBLIC" : Sql.name(grant.grantee()),
-                            grant.grantable() ? " WITH GRANT OPTION" : "")));
+            .map(grant ->
+                "GRANT %s ON DATABASE %s TO %s%s"
+                    .formatted(
+                        grant.privilege(),
+                        temporaryName,
+                        grant.grantee().isEmpty() ? "PUBLIC" : Sql.name(grant.grantee()),
+                        grant.grantable() ? " WITH GRANT OPTION" : "")));
   }
 
   /// Returns the statements to run in the empty copy, for what `pg_dump` takes for granted.
@@ -162,11 +161,10 @@ record DatabaseCopy(
   Stream<String> configuration() {
     return Stream.concat(
         settings.entrySet().stream()
-            .map(
-                setting ->
-                    "ALTER DATABASE %s SET %s"
-                        .formatted(
-                            temporaryName, Sql.assignment(setting.getKey(), setting.getValue()))),
+            .map(setting ->
+                "ALTER DATABASE %s SET %s"
+                    .formatted(
+                        temporaryName, Sql.assignment(setting.getKey(), setting.getValue()))),
         Stream.of(
             "COMMENT ON DATABASE %s IS %s"
                 .formatted(temporaryName, Sql.literalOrNull(source.comment()))));

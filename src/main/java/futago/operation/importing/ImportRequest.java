@@ -87,11 +87,10 @@ public record ImportRequest(
         problems.add(Message.of("spec.postgresql.locale", locale.get()));
       }
       Stream.concat(databases.stream(), newName.stream())
-          .filter(
-              name ->
-                  name.isEmpty()
-                      || name.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME_BYTES
-                      || name.indexOf('\0') >= 0)
+          .filter(name ->
+              name.isEmpty()
+                  || name.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME_BYTES
+                  || name.indexOf('\0') >= 0)
           .forEach(
               name -> problems.add(Message.of("import.source.name", name, LONGEST_NAME_BYTES)));
       exclusions.names().stream()

@@ -85,28 +85,23 @@ record ImportState(List<NodeResult> lines) {
 
   List<Move> moves() {
     return all("record")
-        .map(
-            line ->
-                new Move(
-                    Progress.valueOf(line.value(0).toUpperCase(Locale.ROOT).replace('-', '_')),
-                    line.value(1),
-                    line.value(2),
-                    Stream.of(line.value(3).split(","))
-                        .map(
-                            name ->
-                                new String(
-                                    Base64.getDecoder().decode(name), StandardCharsets.UTF_8))
-                        .toList()))
+        .map(line ->
+            new Move(
+                Progress.valueOf(line.value(0).toUpperCase(Locale.ROOT).replace('-', '_')),
+                line.value(1),
+                line.value(2),
+                Stream.of(line.value(3).split(","))
+                    .map(name ->
+                        new String(Base64.getDecoder().decode(name), StandardCharsets.UTF_8))
+                    .toList()))
         .toList();
   }
 
   /// The move that must be undone before another import can start, unless its job is running.
   Optional<Move> interrupted() {
     return moves().stream()
-        .filter(
-            move ->
-                move.progress() == Progress.UNFINISHED
-                    || move.progress() == Progress.SOURCE_STOPPED)
+        .filter(move ->
+            move.progress() == Progress.UNFINISHED || move.progress() == Progress.SOURCE_STOPPED)
         .findFirst();
   }
 }

@@ -148,16 +148,15 @@ record ImportSteps(Destination destination) {
     var steps =
         new ArrayList<Step>(
             List.of(stop().onlyAfterCancellation(), cleanUp(fromActive).onlyAfterFailure()));
-    fromStandby.ifPresent(
-        source ->
-            steps.add(
-                ImportOutput.step("importing.clean-up-standby")
-                    .on(Target.SBY)
-                    .onlyAfterFailure()
-                    .runs(
-                        ImportProgram.call("clean_up_after_failover")
-                            .withInput(source.content())
-                            .within(CLEANUP_TIMEOUT))));
+    fromStandby.ifPresent(source ->
+        steps.add(
+            ImportOutput.step("importing.clean-up-standby")
+                .on(Target.SBY)
+                .onlyAfterFailure()
+                .runs(
+                    ImportProgram.call("clean_up_after_failover")
+                        .withInput(source.content())
+                        .within(CLEANUP_TIMEOUT))));
     return steps;
   }
 }

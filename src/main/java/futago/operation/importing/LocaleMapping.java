@@ -43,14 +43,13 @@ final class LocaleMapping {
   /// @param encoding the database's encoding, for a name that does not have its own
   static Optional<SystemLocale> find(String name, String encoding) {
     return SystemLocale.parse(name)
-        .or(
-            () ->
-                DatabaseEncodings.charmap(
-                        encoding.equals(DatabaseEncodings.SQL_ASCII)
-                            ? DatabaseEncodings.UTF8
-                            : encoding)
-                    .flatMap(charmap -> pattern(name).map(pattern -> pattern.formatted(charmap)))
-                    .flatMap(SystemLocale::parse));
+        .or(() ->
+            DatabaseEncodings.charmap(
+                    encoding.equals(DatabaseEncodings.SQL_ASCII)
+                        ? DatabaseEncodings.UTF8
+                        : encoding)
+                .flatMap(charmap -> pattern(name).map(pattern -> pattern.formatted(charmap)))
+                .flatMap(SystemLocale::parse));
   }
 
   /// Whether the locale comes from another C library, so that text might sort differently.
@@ -71,9 +70,8 @@ final class LocaleMapping {
     Matcher windows = WINDOWS.matcher(name);
     return windows.matches()
         ? language(windows.group(1))
-            .flatMap(
-                language ->
-                    country(windows.group(2)).map(country -> language + "_" + country + ".%s"))
+            .flatMap(language ->
+                country(windows.group(2)).map(country -> language + "_" + country + ".%s"))
         : Optional.empty();
   }
 
@@ -89,11 +87,9 @@ final class LocaleMapping {
 
   private static Optional<String> country(String name) {
     return Optional.ofNullable(COUNTRIES.get(name))
-        .or(
-            () ->
-                Stream.of(Locale.getISOCountries())
-                    .filter(
-                        code -> Locale.of("", code).getDisplayCountry(Locale.ENGLISH).equals(name))
-                    .findFirst());
+        .or(() ->
+            Stream.of(Locale.getISOCountries())
+                .filter(code -> Locale.of("", code).getDisplayCountry(Locale.ENGLISH).equals(name))
+                .findFirst());
   }
 }

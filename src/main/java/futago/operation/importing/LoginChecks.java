@@ -105,10 +105,9 @@ record LoginChecks(
       }
       report(
           server.settings().stream()
-              .filter(
-                  setting ->
-                      setting.role().equals("postgres")
-                          && List.of("", name).contains(setting.database()))
+              .filter(setting ->
+                  setting.role().equals("postgres")
+                      && List.of("", name).contains(setting.database()))
               .map(SourceServer.Setting::name),
           names -> findings.warning("import.warning.postgres-settings", database.name(), names));
     }

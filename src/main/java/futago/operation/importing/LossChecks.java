@@ -145,14 +145,13 @@ record LossChecks(
     for (DatabaseCopy database : databases) {
       database.contents().remoteViews().stream()
           .filter(view -> request.stopsWriters() && isImported(view.database()))
-          .forEach(
-              view ->
-                  findings.obstacleToMove(
-                      "import.obstacle.remote-view",
-                      database.name(),
-                      view.name(),
-                      view.database(),
-                      ImportRequest.Choice.WRITERS_STOPPED.label()));
+          .forEach(view ->
+              findings.obstacleToMove(
+                  "import.obstacle.remote-view",
+                  database.name(),
+                  view.name(),
+                  view.database(),
+                  ImportRequest.Choice.WRITERS_STOPPED.label()));
     }
   }
 

@@ -91,23 +91,19 @@ record RoleCopies(
   /// them. They get their other rights now, because the load evaluates views as their owners.
   Stream<String> creation() {
     var statements = new ArrayList<String>();
-    missing.forEach(
-        name ->
-            statements.add(
-                "BEGIN; CREATE ROLE %1$s; COMMENT ON ROLE %1$s IS :'unfinished'; COMMIT"
-                    .formatted(Sql.name(name))));
+    missing.forEach(name ->
+        statements.add(
+            "BEGIN; CREATE ROLE %1$s; COMMENT ON ROLE %1$s IS :'unfinished'; COMMIT"
+                .formatted(Sql.name(name))));
     imported.stream()
         .filter(role -> missing.contains(role.name()))
-        .forEach(
-            role ->
-                statements.add(
-                    "ALTER ROLE %s %s".formatted(Sql.name(role.name()), attributes(role, false))));
+        .forEach(role ->
+            statements.add(
+                "ALTER ROLE %s %s".formatted(Sql.name(role.name()), attributes(role, false))));
     server.memberships().stream()
-        .filter(
-            membership ->
-                isCopied(membership)
-                    && (missing.contains(membership.member())
-                        || isHarmlessGroup(membership.role())))
+        .filter(membership ->
+            isCopied(membership)
+                && (missing.contains(membership.member()) || isHarmlessGroup(membership.role())))
         .map(RoleCopies::grant)
         .forEach(statements::add);
     return statements.stream();
@@ -129,28 +125,25 @@ record RoleCopies(
       String name = Sql.name(role.name());
       statements.add("ALTER ROLE %s %s".formatted(name, attributes(role, role.has("rolcanlogin"))));
       role.comment()
-          .ifPresent(
-              text ->
-                  statements.add("COMMENT ON ROLE %s IS %s".formatted(name, Sql.literal(text))));
+          .ifPresent(text ->
+              statements.add("COMMENT ON ROLE %s IS %s".formatted(name, Sql.literal(text))));
       settings
           .ofRole(role.name(), "")
-          .forEach(
-              (setting, value) ->
-                  statements.add(
-                      "ALTER ROLE %s SET %s".formatted(name, Sql.assignment(setting, value))));
+          .forEach((setting, value) ->
+              statements.add(
+                  "ALTER ROLE %s SET %s".formatted(name, Sql.assignment(setting, value))));
     }
     for (DatabaseCopy database : databases) {
       for (String role : Stream.concat(imported.stream().map(Role::name), kept.stream()).toList()) {
         settings
             .ofRole(role, database.source().name())
-            .forEach(
-                (setting, value) ->
-                    statements.add(
-                        "ALTER ROLE %s IN DATABASE %s SET %s"
-                            .formatted(
-                                Sql.name(role),
-                                database.temporaryName(),
-                                Sql.assignment(setting, value))));
+            .forEach((setting, value) ->
+                statements.add(
+                    "ALTER ROLE %s IN DATABASE %s SET %s"
+                        .formatted(
+                            Sql.name(role),
+                            database.temporaryName(),
+                            Sql.assignment(setting, value))));
       }
     }
     server.memberships().stream()
@@ -229,19 +222,16 @@ record RoleCopies(
     return Secret.of(
         Sql.script(
             imported.stream()
-                .flatMap(
-                    role ->
-                        role
-                            .password()
-                            .map(
-                                hash ->
-                                    "ALTER ROLE %s PASSWORD %s"
-                                        .formatted(Sql.name(role.name()), Sql.literal(hash)))
-                            .or(
-                                () ->
-                                    Optional.ofNullable(given.get(role.name()))
-                                        .map(password -> setPassword(role.name(), password)))
-                            .stream())));
+                .flatMap(role ->
+                    role
+                        .password()
+                        .map(hash ->
+                            "ALTER ROLE %s PASSWORD %s"
+                                .formatted(Sql.name(role.name()), Sql.literal(hash)))
+                        .or(() ->
+                            Optional.ofNullable(given.get(role.name()))
+                                .map(password -> setPassword(role.name(), password)))
+                        .stream())));
   }
 
   /// The hash is computed here, so that the server never sees the password.

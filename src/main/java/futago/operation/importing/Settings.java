@@ -43,11 +43,10 @@ record Settings(
     // Before the build, the JDBC driver hides the time zone and the date style.
     settings
         .entrySet()
-        .removeIf(
-            setting ->
-                cluster
-                    .map(own -> isSame(own.get(setting.getKey()), setting.getValue()))
-                    .orElse(!setting.getKey().startsWith("lc_")));
+        .removeIf(setting ->
+            cluster
+                .map(own -> isSame(own.get(setting.getKey()), setting.getValue()))
+                .orElse(!setting.getKey().startsWith("lc_")));
     settings.putAll(setOn("", ""));
     settings.putAll(setOn(database.source().name(), ""));
     if (request.has(ImportRequest.Choice.WRITABLE)) {
@@ -80,22 +79,21 @@ record Settings(
   private NavigableMap<String, String> usable(
       NavigableMap<String, String> settings, String owner, String encoding) {
     var usable = new TreeMap<String, String>();
-    settings.forEach(
-        (name, value) -> {
-          boolean isKnown =
-              name.contains(".")
-                  || name.equals("role")
-                  || cluster.map(own -> own.containsKey(name)).orElse(true);
-          if (!isKnown || OF_THE_HOST.matcher(name).matches()) {
-            findings.warning("import.warning.setting", owner, name + " = " + value);
-          } else if (name.equals("timezone") && value.equals("localtime")) {
-            findings.obstacle("import.obstacle.local-time", owner);
-          } else if (name.startsWith("lc_") && !value.isEmpty()) {
-            usable.put(name, locales.equivalent(value, encoding).name());
-          } else {
-            usable.put(name, value);
-          }
-        });
+    settings.forEach((name, value) -> {
+      boolean isKnown =
+          name.contains(".")
+              || name.equals("role")
+              || cluster.map(own -> own.containsKey(name)).orElse(true);
+      if (!isKnown || OF_THE_HOST.matcher(name).matches()) {
+        findings.warning("import.warning.setting", owner, name + " = " + value);
+      } else if (name.equals("timezone") && value.equals("localtime")) {
+        findings.obstacle("import.obstacle.local-time", owner);
+      } else if (name.startsWith("lc_") && !value.isEmpty()) {
+        usable.put(name, locales.equivalent(value, encoding).name());
+      } else {
+        usable.put(name, value);
+      }
+    });
     return usable;
   }
 }

@@ -66,12 +66,11 @@ record SourceAccess(
     return variables.secretList(
         "source_files",
         files.entrySet().stream()
-            .map(
-                file ->
-                    variable(file.getKey())
-                        + "="
-                        + Base64.getEncoder()
-                            .encodeToString(new Content.LocalFile(file.getValue()).bytes()))
+            .map(file ->
+                variable(file.getKey())
+                    + "="
+                    + Base64.getEncoder()
+                        .encodeToString(new Content.LocalFile(file.getValue()).bytes()))
             .toList());
   }
 }

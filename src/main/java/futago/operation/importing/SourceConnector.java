@@ -186,10 +186,9 @@ final class SourceConnector implements AutoCloseable {
     Secret password =
         secrets
             .prompt(Message.of("import.ask.source-password", uri.user(), uri.label()))
-            .orElseThrow(
-                () ->
-                    new UnreachableException(
-                        Message.of("import.obstacle.no-password", uri.label(), uri.user())));
+            .orElseThrow(() ->
+                new UnreachableException(
+                    Message.of("import.obstacle.no-password", uri.label(), uri.user())));
     uri = uri.withPassword(password);
     return CatalogReader.open(way.opener().open(), databases);
   }

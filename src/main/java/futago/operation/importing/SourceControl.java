@@ -17,15 +17,14 @@ record SourceControl(SourceServer server, List<DatabaseCopy> databases, String d
 
   /// A connection limit would lock out an importing role that is not a superuser.
   String stop() {
-    return each(
-        name ->
-            Stream.of(
-                "ALTER DATABASE %s %s"
-                    .formatted(
-                        Sql.name(name),
-                        server.identity().superuser()
-                            ? "CONNECTION LIMIT 0"
-                            : "SET " + Settings.READ_ONLY + " = on")));
+    return each(name ->
+        Stream.of(
+            "ALTER DATABASE %s %s"
+                .formatted(
+                    Sql.name(name),
+                    server.identity().superuser()
+                        ? "CONNECTION LIMIT 0"
+                        : "SET " + Settings.READ_ONLY + " = on")));
   }
 
   /// Afterward, one statement for each database is the way back.
@@ -61,11 +60,10 @@ record SourceControl(SourceServer server, List<DatabaseCopy> databases, String d
         server.identity().superuser()
             ? "CONNECTION LIMIT " + server.database(name).orElseThrow().connectionLimit()
             : server.settings().stream()
-                .filter(
-                    setting ->
-                        setting.database().equals(name)
-                            && setting.role().isEmpty()
-                            && setting.name().equals(Settings.READ_ONLY))
+                .filter(setting ->
+                    setting.database().equals(name)
+                        && setting.role().isEmpty()
+                        && setting.name().equals(Settings.READ_ONLY))
                 .map(setting -> "SET " + Sql.assignment(setting.name(), setting.value()))
                 .findFirst()
                 .orElse("RESET " + Settings.READ_ONLY);

@@ -37,11 +37,10 @@ final class Sql {
         LIST_ITEM
             .matcher(path)
             .results()
-            .map(
-                item ->
-                    item.group(1) == null
-                        ? item.group().toLowerCase(Locale.ROOT)
-                        : item.group(1).replace("\"\"", "\""))
+            .map(item ->
+                item.group(1) == null
+                    ? item.group().toLowerCase(Locale.ROOT)
+                    : item.group(1).replace("\"\"", "\""))
             .map(Sql::literal)
             .collect(Collectors.joining(", "));
     return list.isEmpty() ? "''" : list;

@@ -75,12 +75,11 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
   List<Action> upload() {
     var actions = new ArrayList<Action>(List.of(ImportProgram.makeRoom(dump.bytes())));
     dump.files()
-        .forEach(
-            (name, file) ->
-                actions.add(
-                    ImportProgram.call("receive", name, Long.toString(file.toFile().length()))
-                        .withInput(new Content.LocalFile(file))
-                        .within(Run.NO_DEADLINE)));
+        .forEach((name, file) ->
+            actions.add(
+                ImportProgram.call("receive", name, Long.toString(file.toFile().length()))
+                    .withInput(new Content.LocalFile(file))
+                    .within(Run.NO_DEADLINE)));
     return actions;
   }
 
@@ -121,13 +120,10 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
   private SystemLocale defaultLocale(Locales locales) {
     Stream<SystemLocale> named =
         dump.header().databases().stream()
-            .flatMap(
-                database ->
-                    database.locales().stream()
-                        .flatMap(
-                            name ->
-                                LocaleMapping.find(name, database.encoding().orElse(encoding()))
-                                    .stream()));
+            .flatMap(database ->
+                database.locales().stream()
+                    .flatMap(name ->
+                        LocaleMapping.find(name, database.encoding().orElse(encoding())).stream()));
     SystemLocale locale =
         Stream.concat(
                 named,
@@ -145,11 +141,10 @@ record Staging(ImportRequest request, ClusterSpec spec, DumpContents dump) {
     return Stream.concat(
             Stream.of(encoding()),
             dump.header().databases().stream().flatMap(database -> database.encoding().stream()))
-        .allMatch(
-            encoding ->
-                spec.postgresql().content().sortLanguage().isPresent()
-                    ? encoding.equals(DatabaseEncodings.UTF8)
-                    : locale.suits(encoding));
+        .allMatch(encoding ->
+            spec.postgresql().content().sortLanguage().isPresent()
+                ? encoding.equals(DatabaseEncodings.UTF8)
+                : locale.suits(encoding));
   }
 
   /// Returns the cluster's sort language if neither the file nor the user chooses a locale.

@@ -51,10 +51,9 @@ record PowerSteps(ClusterContext cluster) {
                 .withBrief(
                     Message.of("power.brief.stop"),
                     members.stream()
-                        .map(
-                            node ->
-                                "crm_attribute --node %s --lifetime reboot --name %s --update true"
-                                    .formatted(node.name(), ResourceNames.PLANNED_STOP))
+                        .map(node ->
+                            "crm_attribute --node %s --lifetime reboot --name %s --update true"
+                                .formatted(node.name(), ResourceNames.PLANNED_STOP))
                         .toArray(String[]::new)),
             demoted(),
             recordCause());
@@ -108,12 +107,11 @@ record PowerSteps(ClusterContext cluster) {
     return StepBuilder.of("stop.corosync")
         .always()
         .guardedBy(cluster.guard(SETTLE, status -> new PowerRefusals(status).ofLeftovers(nodes)))
-        .runs(
-            node ->
-                List.of(
-                    voting.contains(node)
-                        ? systemctl("stop", NodeServices.QDEVICE, NodeServices.COROSYNC)
-                        : systemctl("stop", NodeServices.COROSYNC)));
+        .runs(node ->
+            List.of(
+                voting.contains(node)
+                    ? systemctl("stop", NodeServices.QDEVICE, NodeServices.COROSYNC)
+                    : systemctl("stop", NodeServices.COROSYNC)));
   }
 
   /// Keeps the witness from reporting the nodes' silence. A witness that is down must not hold up
@@ -151,18 +149,17 @@ record PowerSteps(ClusterContext cluster) {
   /// Undoes [#stopDatabase] on the nodes whose Pacemaker has kept running.
   Step allowDatabase(List<NodeSpec> nodes) {
     return onEach("start.allow", nodes)
-        .runs(
-            node ->
-                List.of(
-                    Run.asRoot(
-                        "crm_attribute",
-                        "--node",
-                        node.name(),
-                        "--lifetime",
-                        "reboot",
-                        "--name",
-                        ResourceNames.PLANNED_STOP,
-                        "--delete")));
+        .runs(node ->
+            List.of(
+                Run.asRoot(
+                    "crm_attribute",
+                    "--node",
+                    node.name(),
+                    "--lifetime",
+                    "reboot",
+                    "--name",
+                    ResourceNames.PLANNED_STOP,
+                    "--delete")));
   }
 
   /// Two nodes are a quorum. Until its next `apply`, a cluster of Futago 1.0 has `wait_for_all`,
@@ -210,12 +207,11 @@ record PowerSteps(ClusterContext cluster) {
   /// the failure might be the loss of its peer.
   List<Step> startAlertsAfterFailure(String id, List<NodeSpec> nodes) {
     return nodes.stream()
-        .<Step>map(
-            node ->
-                StepBuilder.of(id, node)
-                    .onlyAfterFailure()
-                    .always()
-                    .runs(systemctl("start", NodeServices.ALERTS)))
+        .<Step>map(node ->
+            StepBuilder.of(id, node)
+                .onlyAfterFailure()
+                .always()
+                .runs(systemctl("start", NodeServices.ALERTS)))
         .toList();
   }
 

@@ -117,13 +117,12 @@ public final class StartCluster extends PowerOperation {
     boolean joined =
         status.nodes().stream()
             .filter(NodeReport::answered)
-            .allMatch(
-                report ->
-                    status
-                        .currentView()
-                        .flatMap(view -> view.node(report.node()))
-                        .filter(node -> node.online() && !node.pending())
-                        .isPresent());
+            .allMatch(report ->
+                status
+                    .currentView()
+                    .flatMap(view -> view.node(report.node()))
+                    .filter(node -> node.online() && !node.pending())
+                    .isPresent());
     if (joined
         && status.groupOn().isPresent()
         && !status.clientAccess().isFailing()
@@ -134,11 +133,10 @@ public final class StartCluster extends PowerOperation {
         status.splitBrain()
             || status
                 .currentView()
-                .filter(
-                    view ->
-                        view.maintenanceMode()
-                            || view.primitives(ResourceNames.POSTGRESQL)
-                                .anyMatch(ClusterResource.Primitive::wantedStopped))
+                .filter(view ->
+                    view.maintenanceMode()
+                        || view.primitives(ResourceNames.POSTGRESQL)
+                            .anyMatch(ClusterResource.Primitive::wantedStopped))
                 .isPresent();
     return Optional.of(
         new Proposal.Refused(ClusterHealth.of(status).headline().summary(), !needsUser));

@@ -77,13 +77,8 @@ public final class StopCluster extends PowerOperation {
   private static List<NodeServices> inStopOrder(List<NodeServices> nodes, ClusterStatus status) {
     Function<NodeServices, Optional<NodeReport>> report = each -> status.report(each.node().name());
     Comparator<NodeServices> byRelease =
-        Comparator.comparing(
-            each ->
-                report
-                    .apply(each)
-                    .flatMap(NodeReport::system)
-                    .map(OsRelease::versionId)
-                    .orElse(""));
+        Comparator.comparing(each ->
+            report.apply(each).flatMap(NodeReport::system).map(OsRelease::versionId).orElse(""));
     Comparator<NodeServices> activeLast =
         Comparator.comparing(NodeServices::node, activeLast(status));
     boolean isDebian = status.platform().equals(Optional.of(PlatformName.DEBIAN_COROSYNC));

@@ -123,11 +123,10 @@ final class NodeConfiguration {
         .map(SETTING::matcher)
         .filter(Matcher::matches)
         .filter(setting -> !followsFromAnotherField(setting.group(1), fields))
-        .forEach(
-            setting ->
-                fields.put(
-                    Changes.SETTINGS + setting.group(1),
-                    setting.group(2).replace("''", "'").replace("\\\\", "\\")));
+        .forEach(setting ->
+            fields.put(
+                Changes.SETTINGS + setting.group(1),
+                setting.group(2).replace("''", "'").replace("\\\\", "\\")));
     return fields;
   }
 

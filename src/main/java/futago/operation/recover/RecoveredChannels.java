@@ -55,10 +55,9 @@ final class RecoveredChannels {
     // The settings do not say which scheme a URL has, but the ID depends on it.
     return Stream.of(AlertChannel.Kind.values())
         .filter(kind -> kind.id().equals(first.kind()))
-        .flatMap(
-            kind ->
-                Stream.of(name, "https://" + server + "/...", "http://" + server + "/...")
-                    .map(to -> new AlertChannel(kind, to, mail, Optional.empty(), suffix)))
+        .flatMap(kind ->
+            Stream.of(name, "https://" + server + "/...", "http://" + server + "/...")
+                .map(to -> new AlertChannel(kind, to, mail, Optional.empty(), suffix)))
         .filter(channel -> channel.id().equals(first.channel()))
         .findFirst();
   }

@@ -46,11 +46,9 @@ public record SpecRecovery(Function<NodeSpec, NodeAccess> access) {
       lines.add(Message.of("recover.logins"));
       lines.add(Message.of("recover.secrets"));
       spec.backup()
-          .ifPresent(
-              _ ->
-                  lines.add(
-                      Message.of(
-                          "recover.backup-key", BackupProgram.SETTINGS + "/conf.d/key.conf")));
+          .ifPresent(_ ->
+              lines.add(
+                  Message.of("recover.backup-key", BackupProgram.SETTINGS + "/conf.d/key.conf")));
       lines.add(Message.of("recover.next", file.toString()));
       return lines;
     }
@@ -108,25 +106,23 @@ public record SpecRecovery(Function<NodeSpec, NodeAccess> access) {
       ClusterSpec spec = FieldAssembly.of(source.fields());
       List<NodeSpec> nodes =
           spec.nodes().stream()
-              .map(
-                  node ->
-                      new NodeSpec(
-                          node.name(),
-                          node.address(),
-                          node.interfaceName(),
-                          reached.hasAddress(node) ? login : login.at(node.address()),
-                          node.disk(),
-                          node.replication(),
-                          node.fencing()))
+              .map(node ->
+                  new NodeSpec(
+                      node.name(),
+                      node.address(),
+                      node.interfaceName(),
+                      reached.hasAddress(node) ? login : login.at(node.address()),
+                      node.disk(),
+                      node.replication(),
+                      node.fencing()))
               .toList();
       Optional<WitnessSpec> witness =
           spec.witness()
               .map(WitnessSpec::address)
-              .map(
-                  address ->
-                      new WitnessSpec(
-                          address,
-                          Optional.of(login.at(address)).filter(_ -> source.hasManagedWitness())));
+              .map(address ->
+                  new WitnessSpec(
+                      address,
+                      Optional.of(login.at(address)).filter(_ -> source.hasManagedWitness())));
       return SpecReader.parse(
           SpecWriter.write(
               spec.withHosts(nodes, witness)

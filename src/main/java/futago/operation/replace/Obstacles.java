@@ -51,13 +51,12 @@ record Obstacles(PlanInput input, Survivor survivor, Optional<Long> newDiskBytes
   private Optional<Finding> smallDisk(Replacement replacement) {
     return newDiskBytes
         .filter(bytes -> bytes < survivor.diskBytes())
-        .map(
-            bytes ->
-                Finding.of(
-                    "replacement.small-disk",
-                    replacement.newcomer().name(),
-                    bytes,
-                    replacement.survivor().name(),
-                    survivor.diskBytes()));
+        .map(bytes ->
+            Finding.of(
+                "replacement.small-disk",
+                replacement.newcomer().name(),
+                bytes,
+                replacement.survivor().name(),
+                survivor.diskBytes()));
   }
 }

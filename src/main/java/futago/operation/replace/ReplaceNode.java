@@ -141,11 +141,10 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
             new TypedConfirmation(
                 TypedConfirmation.Subject.NODE, old, Message.of("replacement.confirm", old)))
         .overwriting(erase)
-        .concluding(
-            () ->
-                List.of(
-                    Message.of("replacement.done", newcomer, old),
-                    Message.of("replacement.done.update", newcomer)))
+        .concluding(() ->
+            List.of(
+                Message.of("replacement.done", newcomer, old),
+                Message.of("replacement.done.update", newcomer)))
         .advising(List.of(Message.of("replacement.unfinished")));
   }
 
@@ -164,11 +163,10 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
     return Optional.of(cluster.probe(node, List.of(size)).text(size))
         .filter(bytes -> !bytes.isEmpty())
         .map(Long::valueOf)
-        .or(
-            () ->
-                disk instanceof DiskSpec.Volume volume
-                    ? Optional.of(volume.bytes())
-                    : Optional.empty());
+        .or(() ->
+            disk instanceof DiskSpec.Volume volume
+                ? Optional.of(volume.bytes())
+                : Optional.empty());
   }
 
   private static Optional<Finding> loginFailure(ClusterContext cluster, Replacement replacement)
@@ -211,11 +209,9 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
     return passwords.values().stream()
         .flatMap(password -> FencingSecrets.validate(password).stream())
         .findFirst()
-        .map(
-            problem ->
-                new Finding(
-                    problem,
-                    Message.of("replacement.bad-fence-password", FencingSecrets.VARIABLE)));
+        .map(problem ->
+            new Finding(
+                problem, Message.of("replacement.bad-fence-password", FencingSecrets.VARIABLE)));
   }
 
   private static Proposal refused(Finding why) {

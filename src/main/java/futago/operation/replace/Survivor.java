@@ -126,9 +126,8 @@ record Survivor(
   /// is cut off would consider itself the only survivor.
   Optional<Finding> obstacleToDetaching(ClusterSpec spec, Replacement replacement) {
     return obstacleToLeaving(spec, replacement)
-        .or(
-            () ->
-                Optional.of(Finding.of("replacement.old-is-back", replacement.old().name()))
-                    .filter(_ -> hasPeer));
+        .or(() ->
+            Optional.of(Finding.of("replacement.old-is-back", replacement.old().name()))
+                .filter(_ -> hasPeer));
   }
 }

@@ -46,13 +46,12 @@ public record NodeUpdates(
     Map<Boolean, List<PackageUpdate>> byPinned =
         survey
             .records("package", 4)
-            .map(
-                words ->
-                    new PackageUpdate(
-                        words.get(0),
-                        Optional.of(words.get(1)).filter(version -> !version.equals("-")),
-                        words.get(2),
-                        words.get(3).equals("security")))
+            .map(words ->
+                new PackageUpdate(
+                    words.get(0),
+                    Optional.of(words.get(1)).filter(version -> !version.equals("-")),
+                    words.get(2),
+                    words.get(3).equals("security")))
             .distinct()
             .sorted(
                 Comparator.comparing((PackageUpdate each) -> !each.security())

@@ -56,10 +56,9 @@ public record PendingUpdates(List<NodeUpdates> nodes) {
       throws RemoteException, InterruptedException {
     return new PendingUpdates(
         NodeSurvey.run(cluster, _ -> survey, "updates.survey-failed").entrySet().stream()
-            .map(
-                output ->
-                    NodeUpdates.parse(
-                        output.getKey().name(), output.getValue(), script.hasRepositoryHost()))
+            .map(output ->
+                NodeUpdates.parse(
+                    output.getKey().name(), output.getValue(), script.hasRepositoryHost()))
             .toList());
   }
 
@@ -95,10 +94,8 @@ public record PendingUpdates(List<NodeUpdates> nodes) {
     return other
         .finalVersion(name)
         .filter(its -> !its.replaceFirst(REBUILD, "").equals(version.replaceFirst(REBUILD, "")))
-        .map(
-            its ->
-                Finding.of(
-                    "updates.refused.unequal", name, one.node(), version, other.node(), its));
+        .map(its ->
+            Finding.of("updates.refused.unequal", name, one.node(), version, other.node(), its));
   }
 
   /// Returns the kernel releases that either node has rejected.

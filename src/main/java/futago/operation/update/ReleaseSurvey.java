@@ -72,10 +72,8 @@ public record ReleaseSurvey(List<Finding> obstacles, List<Message> notes) {
         .forEach(error -> found.add(Finding.of("release.obstacle.unresolved", node, error)));
     survey
         .records("space", 3)
-        .map(
-            words ->
-                Finding.of(
-                    "release.obstacle.space", node, words.get(0), words.get(1), words.get(2)))
+        .map(words ->
+            Finding.of("release.obstacle.space", node, words.get(0), words.get(1), words.get(2)))
         .forEach(found::add);
     HostState.fullBoot(node, survey).ifPresent(found::add);
     return found;
@@ -86,13 +84,12 @@ public record ReleaseSurvey(List<Finding> obstacles, List<Message> notes) {
     var notes = new ArrayList<Message>();
     survey
         .values("packages")
-        .map(
-            count ->
-                Message.of(
-                    "release.note.packages",
-                    node,
-                    count,
-                    survey.values("download").findFirst().orElse("0")))
+        .map(count ->
+            Message.of(
+                "release.note.packages",
+                node,
+                count,
+                survey.values("download").findFirst().orElse("0")))
         .forEach(notes::add);
     joined(survey.values("removed").filter(name -> !name.startsWith("lib")))
         .ifPresent(names -> notes.add(Message.of("release.note.removed", node, names)));

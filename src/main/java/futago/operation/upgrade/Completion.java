@@ -42,15 +42,14 @@ record Completion(String name, Path file) implements UpgradeOperation {
         new ArrayList<>(List.of(Message.of("upgrade.done", version, site.standby().name())));
     site.state()
         .kept()
-        .ifPresent(
-            kept ->
-                conclusion.add(
-                    Message.of(
-                        site.state().previous().isPresent()
-                            ? "upgrade.done.previous"
-                            : "upgrade.done.discarded",
-                        kept.version(),
-                        StorageMessages.size(kept.bytes()))));
+        .ifPresent(kept ->
+            conclusion.add(
+                Message.of(
+                    site.state().previous().isPresent()
+                        ? "upgrade.done.previous"
+                        : "upgrade.done.discarded",
+                    kept.version(),
+                    StorageMessages.size(kept.bytes()))));
     return Proposal.ready(
             site.plan(UpgradeSteps.of(site, Site.of(site.cluster())).completion()),
             List.of(Message.of("upgrade.announce.completion", version, site.standby().name())))

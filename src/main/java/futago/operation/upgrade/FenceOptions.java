@@ -37,8 +37,7 @@ final class FenceOptions {
   static Optional<Finding> obstacle(FenceDevice device, String metadata) {
     return FenceMetadata.parse(metadata)
         .flatMap(agent -> agent.problems(device, RenamedOptions.CURRENT_NAME))
-        .map(
-            problems ->
-                Finding.of("release.obstacle.fence-options", device.node().name(), problems));
+        .map(problems ->
+            Finding.of("release.obstacle.fence-options", device.node().name(), problems));
   }
 }

@@ -70,10 +70,8 @@ record Obstacles(
           .text(missing)
           .lines()
           .filter(name -> !software.packages().isKnown(name))
-          .forEach(
-              name ->
-                  findings.add(
-                      Finding.of("upgrade.obstacle.extension", name, node.name(), version)));
+          .forEach(name ->
+              findings.add(Finding.of("upgrade.obstacle.extension", name, node.name(), version)));
     }
     if (installed && hasExtensions) {
       findings.addAll(new TargetReadiness(site, version).unmet());

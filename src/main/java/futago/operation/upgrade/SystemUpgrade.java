@@ -89,17 +89,16 @@ public record SystemUpgrade(Mode mode) implements Operation {
         .filter(node -> mode == Mode.UPGRADE && node.isUnderWay())
         .filter(_ -> !ActionGuards.expectsDatabase(status))
         .findFirst()
-        .map(
-            node -> {
-              NodeRelease peer = nodes.get(1 - nodes.indexOf(node));
-              List<Step> steps = new ReleaseSteps(cluster, status).upgrade(node, peer);
-              return Proposal.ready(
-                      new Plan(cluster.spec(), peer.node(), List.of(new Stage("upgrade", steps))),
-                      List.of(Message.of("release.announce.resume", node.name())))
-                  .confirmedByTyping(TypedConfirmation.ofCluster(cluster.spec()))
-                  .concluding(() -> List.of(Message.of("release.done.resumed", node.name())))
-                  .advising(List.of(Message.of("release.advice")));
-            });
+        .map(node -> {
+          NodeRelease peer = nodes.get(1 - nodes.indexOf(node));
+          List<Step> steps = new ReleaseSteps(cluster, status).upgrade(node, peer);
+          return Proposal.ready(
+                  new Plan(cluster.spec(), peer.node(), List.of(new Stage("upgrade", steps))),
+                  List.of(Message.of("release.announce.resume", node.name())))
+              .confirmedByTyping(TypedConfirmation.ofCluster(cluster.spec()))
+              .concluding(() -> List.of(Message.of("release.done.resumed", node.name())))
+              .advising(List.of(Message.of("release.advice")));
+        });
   }
 
   /// If both nodes restart, the older Pacemaker can become the coordinator, and it rejects a

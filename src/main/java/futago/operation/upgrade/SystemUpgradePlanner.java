@@ -125,11 +125,10 @@ record SystemUpgradePlanner(UpgradeSite site, NodeRelease active, NodeRelease st
     steps.addAll(clusterSteps().completion(Site.of(site.cluster())));
     return Proposal.ready(site.plan(steps), List.of(Message.of("release.announce.completion")))
         .withoutConsent()
-        .concluding(
-            () ->
-                List.of(
-                    Message.of("release.done", active.name(), site.state().version()),
-                    Message.of("release.done.next")))
+        .concluding(() ->
+            List.of(
+                Message.of("release.done", active.name(), site.state().version()),
+                Message.of("release.done.next")))
         .advising(List.of(Message.of("release.advice")));
   }
 

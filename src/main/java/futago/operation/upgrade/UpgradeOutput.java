@@ -52,9 +52,8 @@ final class UpgradeOutput implements OutputReader {
         .map(NodeResult::inner)
         .filter(result -> FAILURES.contains(result.code()))
         .findFirst()
-        .map(
-            result ->
-                Finding.of("upgrade.failed." + result.code(), result.value(0), result.value(1)));
+        .map(result ->
+            Finding.of("upgrade.failed." + result.code(), result.value(0), result.value(1)));
   }
 
   @Override
@@ -66,15 +65,14 @@ final class UpgradeOutput implements OutputReader {
   public List<Message> notices(CommandResult result) {
     return NodeResult.parse(result.output()).stream()
         .filter(each -> NOTICES.contains(each.code()))
-        .map(
-            each ->
-                Message.of(
-                    "upgrade.result." + each.code(),
-                    each.value(0),
-                    each.value(1),
-                    each.value(2),
-                    each.value(3),
-                    each.value(4)))
+        .map(each ->
+            Message.of(
+                "upgrade.result." + each.code(),
+                each.value(0),
+                each.value(1),
+                each.value(2),
+                each.value(3),
+                each.value(4)))
         .toList();
   }
 

@@ -90,9 +90,8 @@ public record UpgradeProgram(ClusterSpec spec, Platform platform) {
         NodeLibrary.text(
             "result", "clock", "mount", "space", "scratch", "job", "private-server", "behavior"));
     parts.append(NodeLibrary.constants(CONSTANTS));
-    PARTS.forEach(
-        part ->
-            parts.append(Template.render(NodeLibrary.resource("upgrade", part + ".sh"), Map.of())));
+    PARTS.forEach(part ->
+        parts.append(Template.render(NodeLibrary.resource("upgrade", part + ".sh"), Map.of())));
     return Template.render(
         "upgrade/futago-upgrade.sh",
         Map.of(

@@ -52,12 +52,11 @@ record UpgradeSite(
   static Optional<String> nodeWithDisk(ClusterStatus status) {
     return status
         .groupOn()
-        .or(
-            () ->
-                status.nodes().stream()
-                    .filter(node -> node.dataDisk().isPresent())
-                    .map(NodeReport::node)
-                    .findFirst());
+        .or(() ->
+            status.nodes().stream()
+                .filter(node -> node.dataDisk().isPresent())
+                .map(NodeReport::node)
+                .findFirst());
   }
 
   /// @throws PlanningException if Futago does not support the version

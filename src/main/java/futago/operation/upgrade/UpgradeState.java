@@ -40,10 +40,9 @@ record UpgradeState(
         find(results, "unfinished").filter(result -> result.value(0).equals(version)).isPresent(),
         find(results, "rehearsed")
             .filter(result -> result.value(1).matches("\\d+"))
-            .map(
-                result ->
-                    new Rehearsal(
-                        result.value(0), result.number(1), Duration.ofSeconds(result.number(2)))),
+            .map(result ->
+                new Rehearsal(
+                    result.value(0), result.number(1), Duration.ofSeconds(result.number(2)))),
         find(results, "running").isPresent());
   }
 

@@ -25,11 +25,9 @@ record Comparison(long kib, Optional<List<Area>> areas) {
     boolean located = !output.lines().contains("ranges-unknown");
     return output
         .first("verified", "\\d+\t\\d{1,18}")
-        .map(
-            result ->
-                new Comparison(
-                    Long.parseLong(result.get(1)),
-                    located ? Optional.of(areas) : Optional.empty()));
+        .map(result ->
+            new Comparison(
+                Long.parseLong(result.get(1)), located ? Optional.of(areas) : Optional.empty()));
   }
 
   /// The amount that can be saved before a repair. DRBD does not always log every area.

@@ -28,10 +28,8 @@ record DiskRepair(DiskSteps steps, Comparison found) {
     Plan plan =
         steps.plan(
             DiskSteps.step("action.checksums", active, DiskSteps.call("check-checksums"), reader),
-            steps.result(
-                () ->
-                    Optional.of(DiskSteps.unreadable(active))
-                        .filter(_ -> verdict.get().isEmpty())));
+            steps.result(() ->
+                Optional.of(DiskSteps.unreadable(active)).filter(_ -> verdict.get().isEmpty())));
     return part(
         Proposal.ready(plan, List.of(Message.of("storage.verify.checking", active.name())))
             .withoutConsent()
@@ -81,10 +79,9 @@ record DiskRepair(DiskSteps steps, Comparison found) {
     Run save = DiskSteps.call("save-blocks").withInput(new Content.Text(found.areaList()));
     Run resync = DiskSteps.call("resync", Long.toString(found.kib()));
     Guard isSaved =
-        steps.unless(
-            () ->
-                Optional.of(DiskSteps.unreadable(standby))
-                    .filter(_ -> saves && saved.directory().isEmpty()));
+        steps.unless(() ->
+            Optional.of(DiskSteps.unreadable(standby))
+                .filter(_ -> saves && saved.directory().isEmpty()));
     return steps.plan(
         DiskSteps.step("action.save-blocks", standby, save, saved).plannedIf(saves),
         DiskSteps.step("action.overwrite", standby, resync, new StorageReader())

@@ -68,23 +68,21 @@ public record VerifyDisks(boolean repair, Optional<String> standby) implements O
     Plan plan =
         steps.plan(
             DiskSteps.step("action.compare", active, DiskSteps.call("verify"), reader),
-            steps.result(
-                () ->
-                    Comparison.parse(reader.codes()).isEmpty()
-                        ? Optional.of(DiskSteps.unreadable(active))
-                        : differences.get().flatMap(problem)));
+            steps.result(() ->
+                Comparison.parse(reader.codes()).isEmpty()
+                    ? Optional.of(DiskSteps.unreadable(active))
+                    : differences.get().flatMap(problem)));
     Message announcement =
         Message.of("storage.verify.comparing", active.name(), steps.standby().name());
     return Proposal.ready(plan, List.of(announcement))
         .withoutConsent()
         .withoutLocks()
-        .concluding(
-            () ->
-                List.of(
-                    differences
-                        .get()
-                        .map(found -> Message.of("storage.verify.found", found.kib()))
-                        .orElse(Message.of("storage.verify.same"))))
+        .concluding(() ->
+            List.of(
+                differences
+                    .get()
+                    .map(found -> Message.of("storage.verify.found", found.kib()))
+                    .orElse(Message.of("storage.verify.same"))))
         .followedBy(() -> differences.get().map(found -> new DiskRepair(steps, found).start()));
   }
 }

@@ -80,12 +80,11 @@ public record RecordProgram(ClusterSpec spec) {
         .map(BackupSpec::repository)
         .filter(repository -> repository.kind().usesSsh() && isWitness(repository.host()))
         .map(BackupRepository::port)
-        .or(
-            () ->
-                spec.witness()
-                    .flatMap(WitnessSpec::ssh)
-                    .filter(login -> isWitness(login.host()))
-                    .flatMap(SshSpec::port))
+        .or(() ->
+            spec.witness()
+                .flatMap(WitnessSpec::ssh)
+                .filter(login -> isWitness(login.host()))
+                .flatMap(SshSpec::port))
         .orElse(DEFAULT_PORT);
   }
 

@@ -58,19 +58,18 @@ final class AptSources {
     var entries = new ArrayList<AptEntry>();
     text.lines()
         .map(line -> line.replaceFirst("#.*", "").strip())
-        .forEach(
-            line -> {
-              var matcher = ONE_LINE.matcher(line);
-              if (matcher.matches()) {
-                List<String> words = words(matcher.group(3));
-                entries.add(
-                    entry(
-                        matcher.group(2),
-                        words.getFirst(),
-                        words.subList(1, words.size()),
-                        signedBy(matcher.group(1))));
-              }
-            });
+        .forEach(line -> {
+          var matcher = ONE_LINE.matcher(line);
+          if (matcher.matches()) {
+            List<String> words = words(matcher.group(3));
+            entries.add(
+                entry(
+                    matcher.group(2),
+                    words.getFirst(),
+                    words.subList(1, words.size()),
+                    signedBy(matcher.group(1))));
+          }
+        });
     return entries;
   }
 

@@ -46,11 +46,10 @@ record ImageRecipe(Suite suite, Map<String, String> files) {
     try {
       var digest = MessageDigest.getInstance("SHA-256");
       new TreeMap<>(files)
-          .forEach(
-              (name, text) -> {
-                digest.update((name + "\0").getBytes(StandardCharsets.UTF_8));
-                digest.update((text + "\0").getBytes(StandardCharsets.UTF_8));
-              });
+          .forEach((name, text) -> {
+            digest.update((name + "\0").getBytes(StandardCharsets.UTF_8));
+            digest.update((text + "\0").getBytes(StandardCharsets.UTF_8));
+          });
       String hash = HexFormat.of().formatHex(digest.digest()).substring(0, 12);
       return suite.codename() + "-" + hash;
     } catch (NoSuchAlgorithmException e) {

@@ -100,14 +100,13 @@ public final class Lab {
   ///
   /// @return the `cluster.json` that includes the witness
   public Path addWitness() throws LabException, InterruptedException {
-    return withLock(
-        () -> {
-          LabRecord record = requireRecord();
-          disks.addWitness(record);
-          LabImage image = disks.image(record);
-          power.powerOn(LabNode.witness(settings), image, selector.forExistingLab(record, image));
-          return files.witnessJson();
-        });
+    return withLock(() -> {
+      LabRecord record = requireRecord();
+      disks.addWitness(record);
+      LabImage image = disks.image(record);
+      power.powerOn(LabNode.witness(settings), image, selector.forExistingLab(record, image));
+      return files.witnessJson();
+    });
   }
 
   /// Adds the third machine, and sets up a backup server and an alert inbox on it.
@@ -153,14 +152,13 @@ public final class Lab {
   /// are shut down for this and then booted again.
   public void saveSnapshot(String tag) throws LabException, InterruptedException {
     Snapshots.requireTag(tag);
-    withLock(
-        () -> {
-          LabRecord record = requireRecord();
-          shutDown();
-          progress.accept(Message.of("lab.snapshot.saving", tag));
-          disks.snapshots().save(files, record, disks.image(record), tag);
-          return bringUp(Optional.empty());
-        });
+    withLock(() -> {
+      LabRecord record = requireRecord();
+      shutDown();
+      progress.accept(Message.of("lab.snapshot.saving", tag));
+      disks.snapshots().save(files, record, disks.image(record), tag);
+      return bringUp(Optional.empty());
+    });
   }
 
   /// Stops the nodes and removes the lab's network and files, but keeps the image and the
@@ -169,20 +167,19 @@ public final class Lab {
   /// @param keepDisks whether to shut the nodes down cleanly and keep the files, so that `up` can
   ///   resume
   public void down(boolean keepDisks) throws LabException, InterruptedException {
-    withLock(
-        () -> {
-          if (keepDisks && Files.exists(files.record())) {
-            shutDown();
-          }
-          fenceDevices.stopAll();
-          power.powerOffAll();
-          namespace.delete();
-          if (!keepDisks) {
-            LocalCommand.remove(files.directory());
-          }
-          progress.accept(Message.of("lab.down", settings.name()));
-          return null;
-        });
+    withLock(() -> {
+      if (keepDisks && Files.exists(files.record())) {
+        shutDown();
+      }
+      fenceDevices.stopAll();
+      power.powerOffAll();
+      namespace.delete();
+      if (!keepDisks) {
+        LocalCommand.remove(files.directory());
+      }
+      progress.accept(Message.of("lab.down", settings.name()));
+      return null;
+    });
   }
 
   /// Powers a node off without a shutdown.
@@ -199,32 +196,30 @@ public final class Lab {
 
   /// Boots a node that is off, and waits until it accepts SSH logins.
   public void powerOn(String node) throws LabException, InterruptedException {
-    withLock(
-        () -> {
-          LabRecord record = requireRecord();
-          LabImage image = disks.image(record);
-          namespace.create(settings.network());
-          power.powerOn(node(node), image, selector.forExistingLab(record, image));
-          fenceDevices.restart(node(node));
-          return null;
-        });
+    withLock(() -> {
+      LabRecord record = requireRecord();
+      LabImage image = disks.image(record);
+      namespace.create(settings.network());
+      power.powerOn(node(node), image, selector.forExistingLab(record, image));
+      fenceDevices.restart(node(node));
+      return null;
+    });
   }
 
   /// Gives a node that is off the disks of a new machine. It keeps its name, addresses and host
   /// key.
   public void blank(String node) throws LabException, InterruptedException {
-    withLock(
-        () -> {
-          LabRecord record = requireRecord();
-          if (isOn(node)) {
-            throw new LabException(
-                Message.of("lab.blank.on", node),
-                Message.of("lab.blank.on.cure", node, settings.name()));
-          }
-          new NodePreparation(files, settings)
-              .blankDisks(node(node), disks.image(record), record.machine());
-          return null;
-        });
+    withLock(() -> {
+      LabRecord record = requireRecord();
+      if (isOn(node)) {
+        throw new LabException(
+            Message.of("lab.blank.on", node),
+            Message.of("lab.blank.on.cure", node, settings.name()));
+      }
+      new NodePreparation(files, settings)
+          .blankDisks(node(node), disks.image(record), record.machine());
+      return null;
+    });
   }
 
   /// Returns the controls for the nodes' network links.
@@ -310,11 +305,10 @@ public final class Lab {
 
   private LabRecord requireRecord() throws LabException {
     return LabRecord.read(files)
-        .orElseThrow(
-            () ->
-                new LabException(
-                    Message.of("lab.absent", settings.name()),
-                    Message.of("lab.absent.cure", settings.name())));
+        .orElseThrow(() ->
+            new LabException(
+                Message.of("lab.absent", settings.name()),
+                Message.of("lab.absent.cure", settings.name())));
   }
 
   /// Returns both nodes, and the witness if there is one.
@@ -326,13 +320,12 @@ public final class Lab {
     return machines().stream()
         .filter(node -> node.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new LabException(
-                    Message.of("lab.noNode", settings.name(), name),
-                    Message.of(
-                        "lab.noNode.cure",
-                        String.join(", ", machines().stream().map(LabNode::name).toList()))));
+        .orElseThrow(() ->
+            new LabException(
+                Message.of("lab.noNode", settings.name(), name),
+                Message.of(
+                    "lab.noNode.cure",
+                    String.join(", ", machines().stream().map(LabNode::name).toList()))));
   }
 
   private interface Change<T> {

@@ -12,9 +12,8 @@ record LabNode(int index, String name, String address) {
   /// Returns the two cluster nodes.
   static List<LabNode> of(LabSettings settings) {
     return IntStream.range(0, settings.nodeNames().size())
-        .mapToObj(
-            index ->
-                new LabNode(index, settings.nodeNames().get(index), settings.network().node(index)))
+        .mapToObj(index ->
+            new LabNode(index, settings.nodeNames().get(index), settings.network().node(index)))
         .toList();
   }
 

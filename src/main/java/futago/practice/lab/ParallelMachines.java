@@ -21,13 +21,12 @@ final class ParallelMachines {
   static void each(List<LabNode> machines, Work work) throws LabException, InterruptedException {
     List<Callable<Boolean>> tasks =
         machines.stream()
-            .map(
-                node ->
-                    (Callable<Boolean>)
-                        () -> {
-                          work.on(node);
-                          return true;
-                        })
+            .map(node ->
+                (Callable<Boolean>)
+                    () -> {
+                      work.on(node);
+                      return true;
+                    })
             .toList();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<Boolean> outcome : threads.invokeAll(tasks)) {

@@ -38,12 +38,11 @@ final class QemuProcesses {
     try (var entries = Files.list(proc)) {
       entries
           .filter(entry -> entry.getFileName().toString().matches("\\d+"))
-          .forEach(
-              entry ->
-                  pidFile(entry)
-                      .filter(file -> lab.equals(file.getParent()))
-                      .ifPresent(
-                          file -> found.put(file, Long.valueOf(entry.getFileName().toString()))));
+          .forEach(entry ->
+              pidFile(entry)
+                  .filter(file -> lab.equals(file.getParent()))
+                  .ifPresent(
+                      file -> found.put(file, Long.valueOf(entry.getFileName().toString()))));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -79,24 +79,23 @@ public record RootlessLab(LabFiles files) {
   /// Wraps a command so that it runs in the namespaces; empty if they do not exist.
   public Optional<List<String>> inside(List<String> command) {
     return holder()
-        .map(
-            holder ->
-                Stream.concat(
-                        Stream.of(
-                            "nsenter",
-                            "--target=" + holder.pid(),
-                            "--user",
-                            "--net",
-                            "--mount",
-                            "--pid",
-                            // Keep the supplementary groups, because one of them might grant access
-                            // to /dev/kvm.
-                            "--preserve-credentials",
-                            "--wdns=" + Path.of("").toAbsolutePath(),
-                            "env",
-                            "PATH=" + Prerequisites.path()),
-                        command.stream())
-                    .toList());
+        .map(holder ->
+            Stream.concat(
+                    Stream.of(
+                        "nsenter",
+                        "--target=" + holder.pid(),
+                        "--user",
+                        "--net",
+                        "--mount",
+                        "--pid",
+                        // Keep the supplementary groups, because one of them might grant access
+                        // to /dev/kvm.
+                        "--preserve-credentials",
+                        "--wdns=" + Path.of("").toAbsolutePath(),
+                        "env",
+                        "PATH=" + Prerequisites.path()),
+                    command.stream())
+                .toList());
   }
 
   private boolean hasNetwork() throws LabException, InterruptedException {

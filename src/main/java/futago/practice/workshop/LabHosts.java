@@ -200,12 +200,11 @@ public final class LabHosts implements PracticeHosts {
 
   @Override
   public Optional<OldServer> oldServer() {
-    return Optional.of(
-        () -> {
-          process.run(language, _ -> {}, "up", "--old-server");
-          return new OldServer.Login(
-              lab.settings().network().oldServer(), Secret.of(Lab.OLD_SERVER_PASSWORD));
-        });
+    return Optional.of(() -> {
+      process.run(language, _ -> {}, "up", "--old-server");
+      return new OldServer.Login(
+          lab.settings().network().oldServer(), Secret.of(Lab.OLD_SERVER_PASSWORD));
+    });
   }
 
   @Override

@@ -63,16 +63,15 @@ public enum Protection {
   public static ClusterSpec only(ClusterSpec spec, Set<Protection> wanted) {
     List<NodeSpec> nodes =
         spec.nodes().stream()
-            .map(
-                node ->
-                    new NodeSpec(
-                        node.name(),
-                        node.address(),
-                        node.interfaceName(),
-                        node.ssh(),
-                        node.disk(),
-                        node.replication().filter(_ -> wanted.contains(REPLICATION_NETWORK)),
-                        node.fencing().filter(_ -> wanted.contains(FENCING))))
+            .map(node ->
+                new NodeSpec(
+                    node.name(),
+                    node.address(),
+                    node.interfaceName(),
+                    node.ssh(),
+                    node.disk(),
+                    node.replication().filter(_ -> wanted.contains(REPLICATION_NETWORK)),
+                    node.fencing().filter(_ -> wanted.contains(FENCING))))
             .toList();
     return spec.withHosts(nodes, spec.witness().filter(_ -> wanted.contains(WITNESS)));
   }

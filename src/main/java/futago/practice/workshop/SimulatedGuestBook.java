@@ -26,12 +26,11 @@ record SimulatedGuestBook(SimulatedHosts simulation, Secret password) implements
   public List<Entry> read(String node) throws SQLException, InterruptedException {
     try {
       return execute(node, SELECT).stream()
-          .map(
-              row ->
-                  new Entry(
-                      Long.parseLong(row.get(0)),
-                      row.get(1),
-                      URLDecoder.decode(row.get(2), StandardCharsets.UTF_8)))
+          .map(row ->
+              new Entry(
+                  Long.parseLong(row.get(0)),
+                  row.get(1),
+                  URLDecoder.decode(row.get(2), StandardCharsets.UTF_8)))
           .toList();
     } catch (SQLException e) {
       if (e.getMessage().contains("does not exist")) {

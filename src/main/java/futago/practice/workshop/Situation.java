@@ -85,10 +85,9 @@ public record Situation(
   boolean isInSpecialMode() {
     return status
         .currentView()
-        .filter(
-            view ->
-                view.maintenanceMode()
-                    || view.nodes().stream().anyMatch(node -> node.standby() && !node.pending()))
+        .filter(view ->
+            view.maintenanceMode()
+                || view.nodes().stream().anyMatch(node -> node.standby() && !node.pending()))
         .isPresent();
   }
 

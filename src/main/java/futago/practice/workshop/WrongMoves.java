@@ -50,11 +50,10 @@ public final class WrongMoves {
     return now.off().stream()
         .findFirst()
         .map(node -> Message.of("workshop.way-back.power-on", node))
-        .or(
-            () ->
-                when(
-                    now.status().splitBrain() || now.isInSpecialMode() || now.hasUnfinishedMove(),
-                    Message.of("workshop.way-back.action")))
+        .or(() ->
+            when(
+                now.status().splitBrain() || now.isInSpecialMode() || now.hasUnfinishedMove(),
+                Message.of("workshop.way-back.action")))
         .or(() -> when(!now.built(), Message.of("workshop.way-back.build")));
   }
 

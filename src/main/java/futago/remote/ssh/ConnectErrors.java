@@ -79,10 +79,9 @@ record ConnectErrors(String node, SshTarget target) {
             && !text.matches("(?i).*(reset|closed).*")
             && Arrays.stream(error.getStackTrace())
                 .limit(1)
-                .anyMatch(
-                    frame ->
-                        frame.getClassName().equals("sun.nio.ch.Net")
-                            && frame.getMethodName().startsWith("connect")));
+                .anyMatch(frame ->
+                    frame.getClassName().equals("sun.nio.ch.Net")
+                        && frame.getMethodName().startsWith("connect")));
   }
 
   /// Whether the server closed the connection or stalled during the handshake, so that a retry

@@ -28,12 +28,11 @@ record HostCertificate(Certificate<?> certificate, SshPublicKey key, SshPublicKe
     }
     byte[] authority = certificate.getSignatureKey();
     return readType(authority)
-        .map(
-            type ->
-                new HostCertificate(
-                    certificate,
-                    SshPublicKey.of(certificate.getKey()),
-                    SshPublicKey.of(type, authority)));
+        .map(type ->
+            new HostCertificate(
+                certificate,
+                SshPublicKey.of(certificate.getKey()),
+                SshPublicKey.of(type, authority)));
   }
 
   /// Returns why the certificate is not valid for a host, or empty if it is valid.

@@ -51,11 +51,10 @@ final class HostKeyCheck implements HostKeyVerifier {
   public List<String> findExistingAlgorithms(String hostname, int port) {
     return recorded.stream()
         .filter(record -> record.marker() != Marker.REVOKED)
-        .flatMap(
-            record ->
-                record.marker() == Marker.AUTHORITY
-                    ? HostKeyAlgorithms.CERTIFIED.stream()
-                    : record.key().algorithms().stream())
+        .flatMap(record ->
+            record.marker() == Marker.AUTHORITY
+                ? HostKeyAlgorithms.CERTIFIED.stream()
+                : record.key().algorithms().stream())
         .distinct()
         .toList();
   }

@@ -197,11 +197,10 @@ final class Login {
     Secret secret =
         credentials
             .supply(request(passwordKind(), ""))
-            .orElseThrow(
-                () ->
-                    partialSuccesses.isEmpty()
-                        ? errors.noPassword(tried)
-                        : errors.anotherFactorRequired(partialSuccesses, "password"));
+            .orElseThrow(() ->
+                partialSuccesses.isEmpty()
+                    ? errors.noPassword(tried)
+                    : errors.anotherFactorRequired(partialSuccesses, "password"));
     passwordGiven = true;
     int before = partialSuccesses.size();
     var method = new PasswordAuth(new SinglePassword(secret));

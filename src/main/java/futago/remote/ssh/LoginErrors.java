@@ -69,26 +69,23 @@ final class LoginErrors {
   /// No key was accepted, and no password is available.
   RemoteException noPassword(List<String> tried) {
     return missingKey()
-        .orElseGet(
-            () ->
-                refused(
-                    Message.of("remote.password-missing", node, target.login(), list(tried)),
-                    OperatingSystem.CURRENT == OperatingSystem.WINDOWS
-                        ? Message.of("remote.password-missing.windows-cure", node, target.login())
-                        : Message.of("remote.password-missing.cure", node, target.login()),
-                    null));
+        .orElseGet(() ->
+            refused(
+                Message.of("remote.password-missing", node, target.login(), list(tried)),
+                OperatingSystem.CURRENT == OperatingSystem.WINDOWS
+                    ? Message.of("remote.password-missing.windows-cure", node, target.login())
+                    : Message.of("remote.password-missing.cure", node, target.login()),
+                null));
   }
 
   /// No key was accepted, and the server does not allow passwords.
   RemoteException noKeyAccepted(List<String> tried, Collection<String> allowed) {
     return missingKey()
-        .orElseGet(
-            () ->
-                refused(
-                    Message.of(
-                        "remote.key-refused", node, target.login(), list(tried), list(allowed)),
-                    Message.of("remote.key-refused.cure", node, target.login()),
-                    null));
+        .orElseGet(() ->
+            refused(
+                Message.of("remote.key-refused", node, target.login(), list(tried), list(allowed)),
+                Message.of("remote.key-refused.cure", node, target.login()),
+                null));
   }
 
   /// Authentication partially succeeded, but the additional factor is not available.

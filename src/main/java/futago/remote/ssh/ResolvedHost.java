@@ -85,18 +85,17 @@ record ResolvedHost(SshFiles files, String alias, HostSettings settings, String 
   private String expandTokens(String text) {
     return Pattern.compile("%(.)")
         .matcher(text)
-        .replaceAll(
-            token ->
-                Matcher.quoteReplacement(
-                    switch (token.group(1)) {
-                      case "d" -> files.home().toString();
-                      case "h" -> host();
-                      case "n" -> alias;
-                      case "p" -> String.valueOf(port);
-                      case "r" -> user;
-                      case "u" -> files.localUser();
-                      case "%" -> "%";
-                      default -> token.group();
-                    }));
+        .replaceAll(token ->
+            Matcher.quoteReplacement(
+                switch (token.group(1)) {
+                  case "d" -> files.home().toString();
+                  case "h" -> host();
+                  case "n" -> alias;
+                  case "p" -> String.valueOf(port);
+                  case "r" -> user;
+                  case "u" -> files.localUser();
+                  case "%" -> "%";
+                  default -> token.group();
+                }));
   }
 }

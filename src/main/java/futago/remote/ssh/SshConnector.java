@@ -255,17 +255,16 @@ public final class SshConnector {
   /// Runs the handshake, and closes the underlying socket or channel if it times out.
   private void withTimeout(Closeable transport, Handshake handshake) throws IOException {
     var completed = new AtomicBoolean();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            Thread.sleep(handshakeTimeout);
-            if (!completed.get()) {
-              transport.close();
-            }
-          } catch (InterruptedException | IOException alreadyGone) {
-            return;
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        Thread.sleep(handshakeTimeout);
+        if (!completed.get()) {
+          transport.close();
+        }
+      } catch (InterruptedException | IOException alreadyGone) {
+        return;
+      }
+    });
     handshake.begin();
     completed.set(true);
   }

@@ -67,12 +67,11 @@ public record SshFiles(
   String expandVariables(String text) {
     return Pattern.compile("\\$\\{(\\w+)}")
         .matcher(text)
-        .replaceAll(
-            name -> {
-              String value =
-                  name.group(1).equals("HOME") ? home.toString() : System.getenv(name.group(1));
-              return Matcher.quoteReplacement(value == null ? name.group() : value);
-            });
+        .replaceAll(name -> {
+          String value =
+              name.group(1).equals("HOME") ? home.toString() : System.getenv(name.group(1));
+          return Matcher.quoteReplacement(value == null ? name.group() : value);
+        });
   }
 
   /// Converts a string to a path, expanding a leading `~`.

@@ -36,9 +36,8 @@ final class StatusSummary {
     var lines = new ArrayList<String>();
     view.nodes().forEach(node -> lines.add(node.name() + ": " + node.condition()));
     view.primitives()
-        .forEach(
-            resource ->
-                lines.add("%s: %s %s".formatted(resource.id(), resource.role(), resource.nodes())));
+        .forEach(resource ->
+            lines.add("%s: %s %s".formatted(resource.id(), resource.role(), resource.nodes())));
     for (FailedAction failed : view.failedActions()) {
       lines.add(
           "%s of %s failed on %s with status %d at %s"

@@ -81,10 +81,9 @@ public record AlertFiles(ClusterSpec spec) {
     Map<String, Object> values = new AlertSettings(spec).values();
     addWords(ALL, values);
     return ALL.stream()
-        .map(
-            path ->
-                WriteFile.text(path, VersionRecord.stamped(path, filled(path, values)))
-                    .with(path.equals(AlertProgram.PATH) ? FileMode.EXECUTABLE : FileMode.PUBLIC))
+        .map(path ->
+            WriteFile.text(path, VersionRecord.stamped(path, filled(path, values)))
+                .with(path.equals(AlertProgram.PATH) ? FileMode.EXECUTABLE : FileMode.PUBLIC))
         .toList();
   }
 
@@ -136,10 +135,8 @@ public record AlertFiles(ClusterSpec spec) {
         .filter(texts::has)
         .distinct()
         .sorted()
-        .map(
-            key ->
-                Map.of(
-                    "key", key, "text", Shell.quote(texts.format(Message.of(key, placeholders)))))
+        .map(key ->
+            Map.of("key", key, "text", Shell.quote(texts.format(Message.of(key, placeholders)))))
         .toList();
   }
 }

@@ -36,9 +36,8 @@ record AlertSettings(ClusterSpec spec, List<AlertChannel> channels) {
     var values = new HashMap<String, Object>();
     scalars().forEach((name, value) -> values.put(name, Shell.quote(value)));
     lists()
-        .forEach(
-            (name, list) ->
-                values.put(name, list.stream().map(Shell::quote).collect(Collectors.joining(" "))));
+        .forEach((name, list) ->
+            values.put(name, list.stream().map(Shell::quote).collect(Collectors.joining(" "))));
     values.put("directory", AlertFiles.PARTS);
     values.put("library", NodeLibrary.text("node", "clock", "drbd").strip());
     values.put("device", Shell.quote(spec.drbd().device()));
@@ -105,9 +104,8 @@ record AlertSettings(ClusterSpec spec, List<AlertChannel> channels) {
     }
     List<String> recipients = channel.recipients();
     return IntStream.range(0, recipients.size())
-        .mapToObj(
-            at ->
-                new Queue(channel.id() + "-" + (at + 1), channel, Optional.of(recipients.get(at))));
+        .mapToObj(at ->
+            new Queue(channel.id() + "-" + (at + 1), channel, Optional.of(recipients.get(at))));
   }
 
   private static String assignments(Queue queue) {

@@ -115,22 +115,20 @@ public record AlertSteps(PlanInput input) {
             .collect(Collectors.toSet());
     var lines = new StringBuilder();
     var shown = new StringBuilder();
-    given.forEach(
-        (channel, secret) -> {
-          lines.append(channel + " " + text(secret) + "\n");
-          shown.append(channel + " " + Secret.MASK + "\n");
-        });
+    given.forEach((channel, secret) -> {
+      lines.append(channel + " " + text(secret) + "\n");
+      shown.append(channel + " " + Secret.MASK + "\n");
+    });
     return StepBuilder.of("alert.secrets")
         .probing(STORED_SECRETS)
-        .doneWhen(
-            context ->
-                (given.isEmpty() || context.text(STORED_SECRETS).contains(mark))
-                    && wanted.equals(
-                        context
-                            .text(STORED_SECRETS)
-                            .lines()
-                            .filter(line -> line.matches("[0-9a-f]{8}"))
-                            .collect(Collectors.toSet())))
+        .doneWhen(context ->
+            (given.isEmpty() || context.text(STORED_SECRETS).contains(mark))
+                && wanted.equals(
+                    context
+                        .text(STORED_SECRETS)
+                        .lines()
+                        .filter(line -> line.matches("[0-9a-f]{8}"))
+                        .collect(Collectors.toSet())))
         .orMissing("alerts.missing.secrets")
         .runs(
             AlertProgram.call("secrets")
@@ -160,15 +158,12 @@ public record AlertSteps(PlanInput input) {
         .maySkip()
         .probing(STATE)
         // Refusing a cluster that has alerts already would also block its repair.
-        .rule(
-            _ ->
-                input.alerts().alerting() ? Optional.empty() : ExampleChannels.conflict(channels()))
-        .doneWhen(
-            context ->
-                channels().stream()
-                    .allMatch(
-                        channel ->
-                            context.text(STATE).contains("way\t" + channel.id() + "\tworks")))
+        .rule(_ ->
+            input.alerts().alerting() ? Optional.empty() : ExampleChannels.conflict(channels()))
+        .doneWhen(context ->
+            channels().stream()
+                .allMatch(
+                    channel -> context.text(STATE).contains("way\t" + channel.id() + "\tworks")))
         .orMissing("alerts.missing.test")
         .runs(Run.script(AlertProgram.PATH + " test >/dev/null"));
   }

@@ -23,12 +23,11 @@ final class ExampleChannels {
 
   private static Stream<String> exampleValues(AlertChannel channel) {
     return channel.mail().stream()
-        .flatMap(
-            mail ->
-                Stream.concat(
-                    Stream.of(channel.to().split(", "))
-                        .filter(ExampleSpec.MAIL_RECIPIENT::equalsIgnoreCase),
-                    Stream.of(mail.by())
-                        .filter(by -> (by + ":").contains("//" + ExampleSpec.MAIL_SERVER + ":"))));
+        .flatMap(mail ->
+            Stream.concat(
+                Stream.of(channel.to().split(", "))
+                    .filter(ExampleSpec.MAIL_RECIPIENT::equalsIgnoreCase),
+                Stream.of(mail.by())
+                    .filter(by -> (by + ":").contains("//" + ExampleSpec.MAIL_SERVER + ":"))));
   }
 }

@@ -70,11 +70,10 @@ public record Exporters(PlanInput input) {
     actions.addAll(input.platform().packages().install(PACKAGES));
     return StepBuilder.of("alert.exporters")
         .probing(installed, SET_UP)
-        .doneWhen(
-            context ->
-                context.yes(SET_UP)
-                    && PACKAGES.stream()
-                        .allMatch(each -> context.text(installed).contains(each + " installed")))
+        .doneWhen(context ->
+            context.yes(SET_UP)
+                && PACKAGES.stream()
+                    .allMatch(each -> context.text(installed).contains(each + " installed")))
         .orMissing("stage.missing.packages", String.join(", ", PACKAGES))
         .runs(actions);
   }
@@ -152,9 +151,8 @@ public record Exporters(PlanInput input) {
     return new RuleSet(
         "prometheus",
         input.spec().alerts().prometheus().stream()
-            .flatMap(
-                from ->
-                    Stream.of(Exporter.values()).map(each -> new Port(each.port(), "tcp", from)))
+            .flatMap(from ->
+                Stream.of(Exporter.values()).map(each -> new Port(each.port(), "tcp", from)))
             .toList());
   }
 

@@ -45,9 +45,8 @@ public record TrialCommands(ClusterSpec spec) {
         spec.alerts().channels().stream()
             .filter(AlertChannel::hasSecret)
             .map(AlertChannel::id)
-            .map(
-                id ->
-                    id + " " + new String(secrets.get(id).reveal(), StandardCharsets.UTF_8) + "\n")
+            .map(id ->
+                id + " " + new String(secrets.get(id).reveal(), StandardCharsets.UTF_8) + "\n")
             .collect(Collectors.joining());
     return Run.asRoot("bash", "-c", script)
         .withInput(new Content.Confidential(Secret.of(lines + "end .\n")));

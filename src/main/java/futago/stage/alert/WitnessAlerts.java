@@ -136,10 +136,8 @@ public record WitnessAlerts(PlanInput input) {
                     : new Content.HostFile(source, AlertFiles.STATE_DIRECTORY + "/given")));
     return StepBuilder.of("alert.witness-secrets")
         .on(Target.WITNESS)
-        .probing(
-            host ->
-                List.of(
-                    host.name().equals(WitnessSpec.NAME) ? onWitness : AlertSteps.STORED_SECRETS))
+        .probing(host ->
+            List.of(host.name().equals(WitnessSpec.NAME) ? onWitness : AlertSteps.STORED_SECRETS))
         .doneWhen(context -> hasSecretsOf(source, context, onWitness))
         .orMissing("alerts.missing.secrets")
         .runs(actions);

@@ -147,15 +147,14 @@ record BackupFiles(ClusterSpec spec) {
             "vaultStatus",
             WitnessRepository.isUsedBy(spec) ? Vault.statusFile(spec) : ""));
     return ALL.stream()
-        .map(
-            path ->
-                path.equals(BackupProgram.PATH)
-                    ? WriteFile.text(
-                            path,
-                            VersionRecord.stamped(
-                                path, Template.render("backup/futago-backup.sh", values)))
-                        .with(FileMode.EXECUTABLE)
-                    : filled(path, values))
+        .map(path ->
+            path.equals(BackupProgram.PATH)
+                ? WriteFile.text(
+                        path,
+                        VersionRecord.stamped(
+                            path, Template.render("backup/futago-backup.sh", values)))
+                    .with(FileMode.EXECUTABLE)
+                : filled(path, values))
         .toList();
   }
 

@@ -128,8 +128,7 @@ public final class BackupProbes {
   /// Returns whether the {@link #STATE} output of any node has a line of the given kind.
   static boolean hasStateLine(CheckContext context, String kind) {
     return context.all().values().stream()
-        .anyMatch(
-            facts ->
-                facts.text(STATE).lines().anyMatch(line -> line.split(" ", 2)[0].equals(kind)));
+        .anyMatch(facts ->
+            facts.text(STATE).lines().anyMatch(line -> line.split(" ", 2)[0].equals(kind)));
   }
 }

@@ -39,24 +39,21 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
   StepBuilder repository() {
     return BackupOutput.step("backup.place")
         .probing(BackupProbes.database(input.spec()))
-        .rule(
-            context ->
-                problem(context)
-                    .map(
-                        why ->
-                            backupInput.repositoryCheck() instanceof RepositoryCheck.FailedInUse
-                                ? new StepState.Missing(why)
-                                : new StepState.Conflict(why, "")))
+        .rule(context ->
+            problem(context)
+                .map(why ->
+                    backupInput.repositoryCheck() instanceof RepositoryCheck.FailedInUse
+                        ? new StepState.Missing(why)
+                        : new StepState.Conflict(why, "")))
         .missingIf(_ -> backupInput.awaitsAccount(), "backups.missing.not-yet")
-        .runs(
-            node ->
-                List.of(
-                    new BackupFiles(input.spec())
-                        .checkRepository(
-                            backupInput.secrets(),
-                            "try",
-                            "futago-trial-" + node.name(),
-                            RepositoryCheck.TIMEOUT)));
+        .runs(node ->
+            List.of(
+                new BackupFiles(input.spec())
+                    .checkRepository(
+                        backupInput.secrets(),
+                        "try",
+                        "futago-trial-" + node.name(),
+                        RepositoryCheck.TIMEOUT)));
   }
 
   private Optional<Message> problem(CheckContext context) {
@@ -99,16 +96,14 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
     actions.addAll(input.platform().packages().install(List.of("pgbackrest")));
     boolean needsEpel = input.platform().repositories().isPresent();
     return BackupOutput.step("backup.pgbackrest")
-        .probing(
-            _ ->
-                needsEpel
-                    ? List.of(BackupProbes.VERSION, BackupProbes.LIBSSH2)
-                    : List.of(BackupProbes.VERSION))
-        .rule(
-            context ->
-                needsEpel && context.text(BackupProbes.LIBSSH2).equals("unavailable")
-                    ? context.refused("backups.epel")
-                    : Optional.empty())
+        .probing(_ ->
+            needsEpel
+                ? List.of(BackupProbes.VERSION, BackupProbes.LIBSSH2)
+                : List.of(BackupProbes.VERSION))
+        .rule(context ->
+            needsEpel && context.text(BackupProbes.LIBSSH2).equals("unavailable")
+                ? context.refused("backups.epel")
+                : Optional.empty())
         .missingIf(
             context -> context.text(BackupProbes.VERSION).startsWith("absent"),
             "stage.missing.packages",
@@ -187,12 +182,11 @@ record BackupSetupSteps(PlanInput input, BackupInput backupInput) {
 
   StepBuilder secrets() {
     return BackupOutput.step("backup.secrets")
-        .doneWhen(
-            context ->
-                !backupInput.secrets().key().isEmpty()
-                    && backupInput
-                        .secrets()
-                        .equals(backupInput.storedSecrets().get(context.node().name())))
+        .doneWhen(context ->
+            !backupInput.secrets().key().isEmpty()
+                && backupInput
+                    .secrets()
+                    .equals(backupInput.storedSecrets().get(context.node().name())))
         .orMissing("backups.missing.secrets")
         .runs(
             BackupProgram.call("keep", backup().repository().kind().id())

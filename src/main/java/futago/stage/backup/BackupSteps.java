@@ -77,9 +77,8 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
             backupInput.recoverTo().call("prepare"),
             backupInput.recoverTo().call("replace"))
         .plannedIf(!identity.isEmpty())
-        .doneWhen(
-            context ->
-                database(context).map(each -> each.identity().equals(identity)).orElse(hadKey))
+        .doneWhen(context ->
+            database(context).map(each -> each.identity().equals(identity)).orElse(hadKey))
         .rule(_ -> Optional.of(new StepState.Conflict(found, recoveryToken(input.spec()))));
   }
 
@@ -114,11 +113,10 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
     return withDatabase("backup.archive", BackupProgram.call("notes"), BackupProgram.call("begin"))
         .rule(this::unexplainedLoss)
         .doneWhen(this::staysReadOnly)
-        .doneWhen(
-            context ->
-                (backupInput.repositoryCheck() instanceof RepositoryCheck.HasBackups
-                        || backupInput.repositoryCheck() instanceof RepositoryCheck.FailedInUse)
-                    && command(context).contains(BackupProgram.PATH))
+        .doneWhen(context ->
+            (backupInput.repositoryCheck() instanceof RepositoryCheck.HasBackups
+                    || backupInput.repositoryCheck() instanceof RepositoryCheck.FailedInUse)
+                && command(context).contains(BackupProgram.PATH))
         .missingIf(
             context ->
                 IDLE.contains(command(context)) || command(context).contains(BackupProgram.PATH),
@@ -205,11 +203,10 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
   private StepBuilder withDatabase(String id, Action... actions) {
     return BackupOutput.step(id)
         .probing(BackupProbes.database(input.spec()), BackupProbes.STATE)
-        .doneWhen(
-            context ->
-                database(context)
-                    .filter(each -> !each.node().equals(context.node().name()))
-                    .isPresent())
+        .doneWhen(context ->
+            database(context)
+                .filter(each -> !each.node().equals(context.node().name()))
+                .isPresent())
         .runs(
             new OnlyIf(
                 Message.of("stage.condition.database-here"),
@@ -231,11 +228,9 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
     return BackupOutput.step("backup.off")
         .probing(BackupProbes.SET_UP)
         .doneWhen(context -> !context.yes(BackupProbes.SET_UP))
-        .rule(
-            _ ->
-                Optional.of(
-                    new StepState.Conflict(
-                        Message.of("backups.unwanted"), spec.name() + ":schedule")))
+        .rule(_ ->
+            Optional.of(
+                new StepState.Conflict(Message.of("backups.unwanted"), spec.name() + ":schedule")))
         .runs(undo());
   }
 

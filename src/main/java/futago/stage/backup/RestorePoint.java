@@ -46,9 +46,8 @@ public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> momen
   /// Formats the target in local time and UTC, for display before a restore starts.
   public Message target(ZoneId local) {
     return moment
-        .map(
-            time ->
-                Message.of("backups.target", TimestampParser.localAndUtc(time.toInstant(), local)))
+        .map(time ->
+            Message.of("backups.target", TimestampParser.localAndUtc(time.toInstant(), local)))
         .orElse(Message.of("backups.target.end"));
   }
 

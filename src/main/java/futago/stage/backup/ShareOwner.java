@@ -38,9 +38,8 @@ public final class ShareOwner {
         .map(BackupSpec::repository)
         .filter(place -> place.kind() == BackupRepository.Kind.SHARE)
         .filter(_ -> check instanceof RepositoryCheck.HasBackups)
-        .map(
-            place ->
-                installation.precededBy(new Stage("restore", StepBuilder.inOrder(step(place)))))
+        .map(place ->
+            installation.precededBy(new Stage("restore", StepBuilder.inOrder(step(place)))))
         .orElse(installation);
   }
 

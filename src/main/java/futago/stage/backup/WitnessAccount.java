@@ -160,11 +160,10 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
     return StepBuilder.of("backup.witness")
         .plannedIf(WitnessRepository.isUsedBy(spec))
         .on(Target.WITNESS)
-        .probing(
-            host ->
-                spec.nodes().contains(host)
-                    ? List.of(BackupProbes.VERSION)
-                    : List.of(BackupProbes.VERSION, isReady()))
+        .probing(host ->
+            spec.nodes().contains(host)
+                ? List.of(BackupProbes.VERSION)
+                : List.of(BackupProbes.VERSION, isReady()))
         .doneWhen(context -> context.yes(isReady()))
         .rule(context -> needsPgBackRest() ? versionConflict(context, platform) : Optional.empty())
         .orMissing("backups.missing.not-yet")

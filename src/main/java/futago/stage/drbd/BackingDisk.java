@@ -34,29 +34,26 @@ record BackingDisk(PlanInput input) {
 
   StepBuilder step() {
     return StepBuilder.of("drbd.disk")
-        .probing(
-            node ->
-                Stream.of(
-                        Stream.of(inspection(node), identity(node)),
-                        spaceCheck(node).map(ImageSpaceCheck::probe).stream(),
-                        LogicalVolume.of(input.spec(), node).map(LogicalVolume::probe).stream())
-                    .flatMap(probes -> probes)
-                    .toList())
+        .probing(node ->
+            Stream.of(
+                    Stream.of(inspection(node), identity(node)),
+                    spaceCheck(node).map(ImageSpaceCheck::probe).stream(),
+                    LogicalVolume.of(input.spec(), node).map(LogicalVolume::probe).stream())
+                .flatMap(probes -> probes)
+                .toList())
         .rule(this::missingVolume)
         .rule(this::evaluate)
         .cleansUpWith(
             node -> List.of(input.platform().disks().wipe(input.spec().diskOf(node).backing())))
-        .runs(
-            node ->
-                switch (input.spec().diskOf(node)) {
-                  case DiskSpec.Device disk ->
-                      List.of(input.platform().disks().show(disk.device()));
-                  case DiskSpec.Volume volume ->
-                      List.of(
-                          LogicalVolume.of(input.spec(), node).orElseThrow().create(),
-                          input.platform().disks().show(volume.device()));
-                  case DiskSpec.Image image -> onLoopDevice(image);
-                });
+        .runs(node ->
+            switch (input.spec().diskOf(node)) {
+              case DiskSpec.Device disk -> List.of(input.platform().disks().show(disk.device()));
+              case DiskSpec.Volume volume ->
+                  List.of(
+                      LogicalVolume.of(input.spec(), node).orElseThrow().create(),
+                      input.platform().disks().show(volume.device()));
+              case DiskSpec.Image image -> onLoopDevice(image);
+            });
   }
 
   private List<Action> onLoopDevice(DiskSpec.Image disk) {
@@ -80,10 +77,9 @@ record BackingDisk(PlanInput input) {
   private Optional<StepState> missingVolume(CheckContext context) {
     Probe inspection = inspection(context.node());
     return LogicalVolume.of(input.spec(), context.node())
-        .filter(
-            _ ->
-                !(context.facts().isAnswered(inspection)
-                    && context.text(inspection).startsWith("ours")))
+        .filter(_ ->
+            !(context.facts().isAnswered(inspection)
+                && context.text(inspection).startsWith("ours")))
         .flatMap(volume -> volume.unlessExists(context));
   }
 
@@ -104,10 +100,9 @@ record BackingDisk(PlanInput input) {
       return validateDevice(context)
           .filter(
               state -> state instanceof StepState.Conflict conflict && conflict.subject().isEmpty())
-          .or(
-              () ->
-                  context.refusedUnlessConfirmed(
-                      device, "stage.conflict.disk-elsewhere", device, otherDisks));
+          .or(() ->
+              context.refusedUnlessConfirmed(
+                  device, "stage.conflict.disk-elsewhere", device, otherDisks));
     }
     if (found.startsWith("blank")) {
       return input.spec().diskOf(context.node()) instanceof DiskSpec.Image

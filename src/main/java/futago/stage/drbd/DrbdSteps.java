@@ -77,15 +77,12 @@ public final class DrbdSteps {
   private StepBuilder handlers() {
     return StepBuilder.of("drbd.handlers")
         .plannedIf(!input.platform().drbdScripts().isEmpty())
-        .runs(
-            node ->
-                input.platform().drbdScripts().stream()
-                    .filter(
-                        file ->
-                            input.spec().witness().isEmpty()
-                                || !file.equals(DrbdTools.FUTAGO_FENCE_PEER))
-                    .map(file -> handlerFile(file, node))
-                    .toList());
+        .runs(node ->
+            input.platform().drbdScripts().stream()
+                .filter(file ->
+                    input.spec().witness().isEmpty() || !file.equals(DrbdTools.FUTAGO_FENCE_PEER))
+                .map(file -> handlerFile(file, node))
+                .toList());
   }
 
   private Action handlerFile(String file, NodeSpec node) {
@@ -175,20 +172,18 @@ public final class DrbdSteps {
     return StepBuilder.of("drbd.file-system")
         .on(Target.ACT)
         .probing(node -> List.of(fileSystemType(node), CommonProbes.resources()))
-        .doneWhen(
-            context ->
-                context.managed() || context.text(fileSystemType(context.node())).equals("ext4"))
+        .doneWhen(context ->
+            context.managed() || context.text(fileSystemType(context.node())).equals("ext4"))
         .missingIf(
             context -> context.text(fileSystemType(context.node())).equals("none"),
             "stage.missing.file-system",
             device)
-        .rule(
-            context ->
-                context.refusedUnlessConfirmed(
-                    device,
-                    "stage.conflict.file-system",
-                    device,
-                    context.text(fileSystemType(context.node()))))
+        .rule(context ->
+            context.refusedUnlessConfirmed(
+                device,
+                "stage.conflict.file-system",
+                device,
+                context.text(fileSystemType(context.node()))))
         .cleansUpWith(_ -> List.of(input.platform().disks().wipe(device)))
         .runs(BlankDeviceGuard.guard(device, makeFileSystem()).within(Duration.ofMinutes(30)));
   }
@@ -234,13 +229,12 @@ public final class DrbdSteps {
         .probing(isThere)
         .missingIf(context -> !context.yes(isThere), "stage.missing.mount-point", mount)
         .doneWhen(context -> context.text(isThere).isEmpty())
-        .rule(
-            context ->
-                context.refusedUnlessConfirmed(
-                    mount,
-                    "stage.conflict.mount-point",
-                    mount,
-                    context.text(isThere).replace('\n', ' ')))
+        .rule(context ->
+            context.refusedUnlessConfirmed(
+                mount,
+                "stage.conflict.mount-point",
+                mount,
+                context.text(isThere).replace('\n', ' ')))
         .cleansUpWith(_ -> List.of(CommonProbes.moveAside(mount)))
         .runs(Run.asRoot("mkdir", "-p", mount));
   }

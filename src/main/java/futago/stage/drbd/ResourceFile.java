@@ -77,11 +77,10 @@ final class ResourceFile {
             "command -v drbdadm >/dev/null || exit 1; ! command -v " + handler + " >/dev/null");
     return StepBuilder.of("drbd.resource")
         .probing(lacksHandler, isWritten)
-        .rule(
-            context ->
-                context.yes(lacksHandler)
-                    ? context.refused("stage.conflict.no-handler", handler)
-                    : Optional.empty())
+        .rule(context ->
+            context.yes(lacksHandler)
+                ? context.refused("stage.conflict.no-handler", handler)
+                : Optional.empty())
         .doneWhen(context -> context.yes(isWritten))
         .orMissing("stage.missing.file", of(input.spec()))
         .runs(

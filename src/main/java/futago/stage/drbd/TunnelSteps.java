@@ -66,11 +66,10 @@ public record TunnelSteps(PlanInput input) {
     return StepBuilder.of("drbd.tunnel")
         .plannedIf(input.spec().usesTunnel())
         .probing(IS_SUPPORTED)
-        .rule(
-            context ->
-                context.yes(IS_SUPPORTED)
-                    ? Optional.empty()
-                    : context.refused("stage.conflict.no-wireguard"))
+        .rule(context ->
+            context.yes(IS_SUPPORTED)
+                ? Optional.empty()
+                : context.refused("stage.conflict.no-wireguard"))
         .runs(this::files);
   }
 
@@ -87,13 +86,12 @@ public record TunnelSteps(PlanInput input) {
         .probing(PEER_ANSWERS)
         .doneWhen(context -> context.yes(PEER_ANSWERS))
         .orMissing("stage.missing.tunnel")
-        .runs(
-            node ->
-                List.of(
-                    WaitFor.until(
-                        Message.of("stage.wait.tunnel", input.spec().peerOf(node).name()),
-                        Run.asRoot(PROGRAM, "check"),
-                        Duration.ofSeconds(90))));
+        .runs(node ->
+            List.of(
+                WaitFor.until(
+                    Message.of("stage.wait.tunnel", input.spec().peerOf(node).name()),
+                    Run.asRoot(PROGRAM, "check"),
+                    Duration.ofSeconds(90))));
   }
 
   /// Removes a tunnel that DRBD has just left, or that a failed run has left behind.

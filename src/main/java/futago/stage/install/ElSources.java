@@ -121,10 +121,9 @@ final class ElSources {
             CommonProbes.shell("repository-state", Map.of("name", repository, "like", like)));
     return StepBuilder.of(id)
         .probing(state, packages.installed())
-        .doneWhen(
-            context ->
-                context.text(state).equals("on")
-                    || packages.missing(packages.cluster(), context).isEmpty())
+        .doneWhen(context ->
+            context.text(state).equals("on")
+                || packages.missing(packages.cluster(), context).isEmpty())
         .missingIf(context -> !context.text(state).isEmpty(), "stage.missing.add-on", repository)
         .orRefused(notOffered, repository)
         .runs(enable(repositories, repository));
@@ -190,14 +189,13 @@ final class ElSources {
         .plannedIf(url.isPresent())
         .probing(packages.installed())
         .doneWhen(context -> packages.missing(packages.postgresql(), context).isEmpty())
-        .runs(
-            _ ->
-                List.of(
-                    WriteFile.text(
-                        PGDG_ARCHIVE,
-                        input.configuration(
-                            "pgdg-archive.repo",
-                            Map.of("version", version, "url", url.orElseThrow())))));
+        .runs(_ ->
+            List.of(
+                WriteFile.text(
+                    PGDG_ARCHIVE,
+                    input.configuration(
+                        "pgdg-archive.repo",
+                        Map.of("version", version, "url", url.orElseThrow())))));
   }
 
   /// Returns a shell fragment that checks whether a repository's `.repo` file exists.

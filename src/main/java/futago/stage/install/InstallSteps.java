@@ -116,15 +116,14 @@ public final class InstallSteps {
         .verificationOnly()
         .probing(numbers)
         .doneWhen(context -> !context.allYes(numbers))
-        .rule(
-            context -> {
-              String[] mine = context.text(numbers).split("\n", -1);
-              String[] wanted = context.all().get(act).text(numbers).split("\n", -1);
-              return Arrays.equals(mine, wanted)
-                  ? Optional.empty()
-                  : context.refused(
-                      "stage.conflict.postgres-user", mine[0], mine[1], act, wanted[0], wanted[1]);
-            })
+        .rule(context -> {
+          String[] mine = context.text(numbers).split("\n", -1);
+          String[] wanted = context.all().get(act).text(numbers).split("\n", -1);
+          return Arrays.equals(mine, wanted)
+              ? Optional.empty()
+              : context.refused(
+                  "stage.conflict.postgres-user", mine[0], mine[1], act, wanted[0], wanted[1]);
+        })
         .orFound(
             context -> Message.of("stage.found.user", context.text(numbers).replace('\n', ':')))
         .runs(Run.asRoot("id", "postgres"));
@@ -155,15 +154,13 @@ public final class InstallSteps {
     return StepBuilder.of("install.fence-agents")
         .plannedIf(input.spec().hasFenceDevices())
         .probing(node -> List.of(packages.installed(), hasAgent(node)))
-        .rule(
-            context -> {
-              String agent = peerAgent(context.node());
-              return input.platform().fencePackages().of(agent).isEmpty()
-                      && !context.yes(hasAgent(context.node()))
-                  ? context.refused(
-                      "stage.conflict.no-fence-agent", agent, input.platform().title())
-                  : packages.state(packages.fencing(), context);
-            })
+        .rule(context -> {
+          String agent = peerAgent(context.node());
+          return input.platform().fencePackages().of(agent).isEmpty()
+                  && !context.yes(hasAgent(context.node()))
+              ? context.refused("stage.conflict.no-fence-agent", agent, input.platform().title())
+              : packages.state(packages.fencing(), context);
+        })
         .runs(input.platform().packages().install(packages.fencing()));
   }
 
@@ -203,16 +200,15 @@ public final class InstallSteps {
                 ? "install.services-off"
                 : "install.services-not-at-boot")
         .probing(OURS, hasOwnServer, CommonProbes.services(input))
-        .rule(
-            context ->
-                Stream.of(
-                        context.yes(hasOwnServer) ? List.<String>of() : List.of(postgresql),
-                        List.of("drbd.service"),
-                        context.yes(OURS) ? List.<String>of() : notYet)
-                    .flatMap(List::stream)
-                    .filter(service -> isOn(context, service))
-                    .reduce((one, other) -> one + ", " + other)
-                    .map(names -> StepState.missing("stage.missing.services-on", names)))
+        .rule(context ->
+            Stream.of(
+                    context.yes(hasOwnServer) ? List.<String>of() : List.of(postgresql),
+                    List.of("drbd.service"),
+                    context.yes(OURS) ? List.<String>of() : notYet)
+                .flatMap(List::stream)
+                .filter(service -> isOn(context, service))
+                .reduce((one, other) -> one + ", " + other)
+                .map(names -> StepState.missing("stage.missing.services-on", names)))
         .runs(
             new OnlyIf(
                 Message.of("stage.condition.no-own-server"),

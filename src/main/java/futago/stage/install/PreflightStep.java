@@ -30,27 +30,22 @@ record PreflightStep(PlanInput input, PreflightChecks checks) {
 
   StepBuilder step() {
     return StepBuilder.of("install.rehearsal")
-        .probing(
-            node ->
-                Stream.concat(
-                        Stream.of(CLOUD, CommonProbes.resources()),
-                        checks.of(node).stream().map(PreflightChecks.Check::probe))
-                    .toList())
+        .probing(node ->
+            Stream.concat(
+                    Stream.of(CLOUD, CommonProbes.resources()),
+                    checks.of(node).stream().map(PreflightChecks.Check::probe))
+                .toList())
         .rule(this::failures)
-        .rule(
-            context ->
-                cloud(context)
-                    .flatMap(
-                        what ->
-                            context.refusedUnlessConfirmed(
-                                "virtual-ip", "stage.conflict.cloud", what)))
+        .rule(context ->
+            cloud(context)
+                .flatMap(what ->
+                    context.refusedUnlessConfirmed("virtual-ip", "stage.conflict.cloud", what)))
         .rule(this::inconclusive)
-        .orFound(
-            _ ->
-                Message.of(
-                    "stage.found.packages",
-                    input.platform().title(),
-                    new RequiredPackages(input).all().size()))
+        .orFound(_ ->
+            Message.of(
+                "stage.found.packages",
+                input.platform().title(),
+                new RequiredPackages(input).all().size()))
         .runs(node -> checks.of(node).stream().<Action>map(PreflightChecks.Check::run).toList());
   }
 

@@ -24,15 +24,14 @@ record SourceCheck(PlanInput input) {
     return StepBuilder.of("install.sources")
         .probing(_ -> List.of(reachable()))
         .rule(this::state)
-        .runs(
-            _ ->
-                List.of(
-                    Run.script(script())
-                        .within(Duration.ofMinutes(10))
-                        .withBrief(
-                            Message.of("stage.brief.sources"),
-                            "curl -f -L -I ADDRESS",
-                            "yum repolist")));
+        .runs(_ ->
+            List.of(
+                Run.script(script())
+                    .within(Duration.ofMinutes(10))
+                    .withBrief(
+                        Message.of("stage.brief.sources"),
+                        "curl -f -L -I ADDRESS",
+                        "yum repolist")));
   }
 
   private Optional<StepState> state(CheckContext context) {

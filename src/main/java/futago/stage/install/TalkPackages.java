@@ -138,11 +138,10 @@ public final class TalkPackages {
     EditFile onCentos = excluding(CENTOS, "base", "updates");
     EditFile elsewhere = excluding(ALL, "main");
     return StepBuilder.of("install.exclude")
-        .rule(
-            context -> {
-              boolean isCentos = !context.text(FileScripts.stateOf(onCentos)).equals("absent");
-              return Optional.of(context.files(List.of(isCentos ? onCentos : elsewhere)));
-            })
+        .rule(context -> {
+          boolean isCentos = !context.text(FileScripts.stateOf(onCentos)).equals("absent");
+          return Optional.of(context.files(List.of(isCentos ? onCentos : elsewhere)));
+        })
         .runs(
             new OnlyIf(
                 Message.of("stage.condition.centos", CENTOS),

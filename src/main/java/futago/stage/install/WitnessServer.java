@@ -54,26 +54,23 @@ record WitnessServer(PlanInput input) {
     return StepBuilder.of("install.witness")
         .plannedIf(input.setsUpWitness())
         .on(Target.WITNESS)
-        .probing(
-            host ->
-                input.spec().nodes().contains(host)
-                    ? List.of()
-                    : List.of(Witness.HAS_SYSTEMD, Witness.runs(), HAS_AUTHORITY, isRelated))
-        .rule(
-            context ->
-                context.yes(Witness.HAS_SYSTEMD)
-                    ? Optional.empty()
-                    : context.refused("qnetd.no-systemd"))
+        .probing(host ->
+            input.spec().nodes().contains(host)
+                ? List.of()
+                : List.of(Witness.HAS_SYSTEMD, Witness.runs(), HAS_AUTHORITY, isRelated))
+        .rule(context ->
+            context.yes(Witness.HAS_SYSTEMD)
+                ? Optional.empty()
+                : context.refused("qnetd.no-systemd"))
         .doneWhen(context -> context.yes(Witness.runs()) && context.yes(HAS_AUTHORITY))
         .missingIf(
             context -> context.yes(isRelated) && context.yes(Witness.runs()),
             "qnetd.missing.authority")
         .missingIf(context -> context.yes(isRelated), "stage.missing.packages", Witness.SERVER)
-        .rule(
-            context ->
-                context.yes(Witness.runs())
-                    ? context.refused("qnetd.no-authority", Witness.CERTIFICATES)
-                    : Optional.empty())
+        .rule(context ->
+            context.yes(Witness.runs())
+                ? context.refused("qnetd.no-authority", Witness.CERTIFICATES)
+                : Optional.empty())
         .orRefused("stage.conflict.witness-system", Witness.SERVER, program)
         .runs(actions);
   }

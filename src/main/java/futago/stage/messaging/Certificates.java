@@ -157,25 +157,21 @@ final class Certificates {
     return StepBuilder.of("messaging.witness-sign")
         .plannedIf(input.setsUpWitness())
         .on(Target.WITNESS)
-        .probing(
-            host ->
-                input.spec().nodes().contains(host)
-                    ? List.of(authorityProbe(host))
-                    : List.of(authorityProbe(host), owner))
-        .rule(
-            context ->
-                Optional.of(context.text(owner))
-                    .filter(name -> !name.isEmpty() && !name.equals(nodes.strip()))
-                    .filter(name -> !listsSurvivor(name))
-                    .flatMap(
-                        _ ->
-                            context.refusedUnlessConfirmed(
-                                cluster, "stage.conflict.witness-name", cluster, owner)))
-        .rule(
-            context ->
-                input.spec().nodes().stream()
-                    .flatMap(node -> missing(node, context).stream())
-                    .findFirst())
+        .probing(host ->
+            input.spec().nodes().contains(host)
+                ? List.of(authorityProbe(host))
+                : List.of(authorityProbe(host), owner))
+        .rule(context ->
+            Optional.of(context.text(owner))
+                .filter(name -> !name.isEmpty() && !name.equals(nodes.strip()))
+                .filter(name -> !listsSurvivor(name))
+                .flatMap(_ ->
+                    context.refusedUnlessConfirmed(
+                        cluster, "stage.conflict.witness-name", cluster, owner)))
+        .rule(context ->
+            input.spec().nodes().stream()
+                .flatMap(node -> missing(node, context).stream())
+                .findFirst())
         .runs(actions);
   }
 
@@ -212,14 +208,13 @@ final class Certificates {
         certutil -L -d "$1" -n 'Cluster Cert' >/dev/null && mv "$2.new" "$2"
         """;
     return onNodes("messaging.witness-certificate")
-        .runs(
-            node ->
-                List.of(
-                    WitnessVote.requireRestart(input),
-                    Run.script(script, OF_NODE, accepted)
-                        .withInput(new Content.HostFile(WitnessSpec.NAME, signed(node)))
-                        .withBrief(
-                            Message.of("stage.brief.certificate"),
-                            "corosync-qdevice-net-certutil -M -c cluster-" + cluster + ".crt")));
+        .runs(node ->
+            List.of(
+                WitnessVote.requireRestart(input),
+                Run.script(script, OF_NODE, accepted)
+                    .withInput(new Content.HostFile(WitnessSpec.NAME, signed(node)))
+                    .withBrief(
+                        Message.of("stage.brief.certificate"),
+                        "corosync-qdevice-net-certutil -M -c cluster-" + cluster + ".crt")));
   }
 }

@@ -139,13 +139,12 @@ public final class CorosyncSteps {
   /// peer. It also passes while both nodes are members, because every failure is logged.
   private List<Map<String, String>> witness() {
     return input.spec().witness().stream()
-        .map(
-            witness ->
-                Map.of(
-                    "host", witness.address(),
-                    "tls", tls(input),
-                    "device", input.spec().drbd().device(),
-                    "mount", input.spec().drbd().mount()))
+        .map(witness ->
+            Map.of(
+                "host", witness.address(),
+                "tls", tls(input),
+                "device", input.spec().drbd().device(),
+                "mount", input.spec().drbd().mount()))
         .toList();
   }
 

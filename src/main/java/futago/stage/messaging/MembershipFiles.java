@@ -29,12 +29,11 @@ final class MembershipFiles {
       String id, String file, Probe foreign, Function<NodeSpec, WriteFile> configuration) {
     return StepBuilder.of(id)
         .probing(foreign)
-        .rule(
-            context ->
-                context.yes(foreign)
-                    ? context.refusedUnlessConfirmed(
-                        file, "stage.conflict.cluster", file, context.text(foreign))
-                    : Optional.empty())
+        .rule(context ->
+            context.yes(foreign)
+                ? context.refusedUnlessConfirmed(
+                    file, "stage.conflict.cluster", file, context.text(foreign))
+                : Optional.empty())
         .cleansUpWith(_ -> List.of(FileScripts.moveAside(file)))
         .runs(node -> List.of(configuration.apply(node)));
   }

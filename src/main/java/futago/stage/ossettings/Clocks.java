@@ -43,16 +43,15 @@ record Clocks(PlanInput input) {
                     .map(name -> CommonProbes.stateOf(input, context.facts(), name + ".service"))
                     .noneMatch(state -> state.startsWith("active")),
             "stage.missing.time-service")
-        .rule(
-            context -> {
-              // A node that reports no valid time is treated as having a wrong clock.
-              LongSummaryStatistics clocks =
-                  context.all().values().stream().mapToLong(Clocks::seconds).summaryStatistics();
-              long difference = clocks.getMax() - clocks.getMin();
-              return difference <= TOLERATED_SECONDS
-                  ? Optional.empty()
-                  : Optional.of(StepState.missing("stage.missing.clocks", difference));
-            })
+        .rule(context -> {
+          // A node that reports no valid time is treated as having a wrong clock.
+          LongSummaryStatistics clocks =
+              context.all().values().stream().mapToLong(Clocks::seconds).summaryStatistics();
+          long difference = clocks.getMax() - clocks.getMin();
+          return difference <= TOLERATED_SECONDS
+              ? Optional.empty()
+              : Optional.of(StepState.missing("stage.missing.clocks", difference));
+        })
         .runs(actions());
   }
 

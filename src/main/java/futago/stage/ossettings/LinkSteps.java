@@ -72,11 +72,10 @@ final class LinkSteps {
         .plannedIf(!input.spec().clientsShareNetwork())
         .verificationOnly()
         .probing(networks, CommonProbes.resources())
-        .rule(
-            context ->
-                context.text(networks).isEmpty() || isProven(context)
-                    ? Optional.empty()
-                    : context.refused("stage.conflict.client-network", address, networks))
+        .rule(context ->
+            context.text(networks).isEmpty() || isProven(context)
+                ? Optional.empty()
+                : context.refused("stage.conflict.client-network", address, networks))
         .orFound(_ -> Message.of("stage.found.client-network", address))
         .runs(
             WaitFor.until(
@@ -89,28 +88,23 @@ final class LinkSteps {
     return StepBuilder.of("ossettings.second-network")
         .plannedIf(input.spec().hasReplicationNetwork())
         .verificationOnly()
-        .probing(
-            node ->
-                Stream.concat(secondNetworkProbes(node), Stream.of(CommonProbes.secondLink()))
-                    .toList())
+        .probing(node ->
+            Stream.concat(secondNetworkProbes(node), Stream.of(CommonProbes.secondLink())).toList())
         .doneWhen(context -> !context.text(CommonProbes.secondLink()).isEmpty())
-        .rule(
-            context ->
-                secondNetworkProbes(context.node())
-                    .filter(question -> !context.text(question).isEmpty())
-                    .findFirst()
-                    .flatMap(question -> secondNetworkConflict(context, question)))
-        .orFound(
-            context ->
-                Message.of("stage.found.second-network", context.node().replicationAddress()))
-        .runs(
-            node ->
-                List.of(
-                    WaitFor.until(
-                        Message.of("stage.wait.two-ways", peer(node).name()),
-                        Run.script(separateRoutes(node)),
-                        TIMEOUT),
-                    fullPackets(node, link(node).interfaceName(), link(peer(node)).address())));
+        .rule(context ->
+            secondNetworkProbes(context.node())
+                .filter(question -> !context.text(question).isEmpty())
+                .findFirst()
+                .flatMap(question -> secondNetworkConflict(context, question)))
+        .orFound(context ->
+            Message.of("stage.found.second-network", context.node().replicationAddress()))
+        .runs(node ->
+            List.of(
+                WaitFor.until(
+                    Message.of("stage.wait.two-ways", peer(node).name()),
+                    Run.script(separateRoutes(node)),
+                    TIMEOUT),
+                fullPackets(node, link(node).interfaceName(), link(peer(node)).address())));
   }
 
   private static ReplicationSpec link(NodeSpec node) {
@@ -194,33 +188,28 @@ final class LinkSteps {
   StepBuilder link() {
     return StepBuilder.of("ossettings.link")
         .verificationOnly()
-        .probing(
-            node ->
-                List.of(
-                    otherInterfaces("other-interfaces", node.interfaceName()),
-                    otherAddresses("other-addresses", node.interfaceName(), node.address()),
-                    packets("link-packets", node.interfaceName(), peer(node).address()),
-                    port(peer(node)),
-                    Clocks.NOW,
-                    isOpen(),
-                    CommonProbes.resources()))
+        .probing(node ->
+            List.of(
+                otherInterfaces("other-interfaces", node.interfaceName()),
+                otherAddresses("other-addresses", node.interfaceName(), node.address()),
+                packets("link-packets", node.interfaceName(), peer(node).address()),
+                port(peer(node)),
+                Clocks.NOW,
+                isOpen(),
+                CommonProbes.resources()))
         .rule(this::conflict)
         .doneWhen(context -> isProven(context))
-        .orFound(
-            context ->
-                Message.of(
-                    "stage.found.address",
-                    context.node().interfaceName(),
-                    context.node().address()))
-        .runs(
-            node ->
-                List.of(
-                    WaitFor.until(
-                        Message.of("stage.wait.peer-name", peer(node).name(), peer(node).address()),
-                        Run.script(name(peer(node))),
-                        TIMEOUT),
-                    fullPackets(node, node.interfaceName(), peer(node).address()),
-                    openPort(peer(node))));
+        .orFound(context ->
+            Message.of(
+                "stage.found.address", context.node().interfaceName(), context.node().address()))
+        .runs(node ->
+            List.of(
+                WaitFor.until(
+                    Message.of("stage.wait.peer-name", peer(node).name(), peer(node).address()),
+                    Run.script(name(peer(node))),
+                    TIMEOUT),
+                fullPackets(node, node.interfaceName(), peer(node).address()),
+                openPort(peer(node))));
   }
 
   /// Checks that the peer's name resolves to its address on this node.

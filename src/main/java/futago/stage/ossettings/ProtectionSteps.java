@@ -39,14 +39,13 @@ record ProtectionSteps(PlanInput input) {
   StepBuilder fenceDevice() {
     return StepBuilder.of("ossettings.switch")
         .plannedIf(input.spec().hasFenceDevices())
-        .probing(
-            node ->
-                List.of(
-                    hasSecret(node),
-                    responds(node),
-                    metadata(node),
-                    isLoaded(input.act()),
-                    isLoaded(input.sby())))
+        .probing(node ->
+            List.of(
+                hasSecret(node),
+                responds(node),
+                metadata(node),
+                isLoaded(input.act()),
+                isLoaded(input.sby())))
         .otherwise(this::state)
         .runs(this::queryStatus);
   }
@@ -85,9 +84,8 @@ record ProtectionSteps(PlanInput input) {
     return metadata
         .get()
         .problems(device, RenamedOptions.of(input.platform()))
-        .flatMap(
-            all ->
-                context.refused("stage.conflict.fence-options", device.node().name(), agent, all));
+        .flatMap(all ->
+            context.refused("stage.conflict.fence-options", device.node().name(), agent, all));
   }
 
   private Probe metadata(NodeSpec node) {
@@ -122,12 +120,11 @@ record ProtectionSteps(PlanInput input) {
     var actions = new ArrayList<Action>();
     actions.add(
         secret.map(value -> query.withInput(new Content.Confidential(value.line()))).orElse(query));
-    secret.ifPresent(
-        value -> {
-          String file = other.secretFile().orElseThrow();
-          actions.add(WriteFile.secret(file, value.line(), FileMode.ROOT_ONLY));
-          actions.add(WriteFile.secret(file + ".sign", value.md5().line(), FileMode.ROOT_ONLY));
-        });
+    secret.ifPresent(value -> {
+      String file = other.secretFile().orElseThrow();
+      actions.add(WriteFile.secret(file, value.line(), FileMode.ROOT_ONLY));
+      actions.add(WriteFile.secret(file + ".sign", value.md5().line(), FileMode.ROOT_ONLY));
+    });
     return actions;
   }
 
@@ -196,16 +193,14 @@ record ProtectionSteps(PlanInput input) {
     return StepBuilder.of("ossettings.witness")
         .plannedIf(input.spec().witness().isPresent())
         .probingWitness(input.setsUpWitness())
-        .probing(
-            host ->
-                host.name().equals(WitnessSpec.NAME)
-                    ? List.of(Witness.runs(), isOpenOnWitness())
-                    : List.of(isReached))
-        .rule(
-            context ->
-                context.yes(isReached)
-                    ? judge(WitnessGreeting.of(context.text(isReached)), address, context)
-                    : Optional.empty())
+        .probing(host ->
+            host.name().equals(WitnessSpec.NAME)
+                ? List.of(Witness.runs(), isOpenOnWitness())
+                : List.of(isReached))
+        .rule(context ->
+            context.yes(isReached)
+                ? judge(WitnessGreeting.of(context.text(isReached)), address, context)
+                : Optional.empty())
         .missingIf(
             context -> input.setsUpWitness() && !shouldAnswer(context), "stage.missing.witness")
         .orRefused("stage.conflict.witness-silent", address, Witness.PORT)

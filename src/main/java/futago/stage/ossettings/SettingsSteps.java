@@ -85,11 +85,10 @@ public record SettingsSteps(PlanInput input) {
             context -> !context.text(name).equals(context.node().name()),
             "stage.missing.host-name",
             name)
-        .runs(
-            node ->
-                List.of(
-                    input.platform().hostName().persist(node.name()),
-                    Run.asRoot("hostname", node.name())));
+        .runs(node ->
+            List.of(
+                input.platform().hostName().persist(node.name()),
+                Run.asRoot("hostname", node.name())));
   }
 
   /// A running Corosync cluster does not depend on the host name, so a domain that the owner has
@@ -136,10 +135,8 @@ public record SettingsSteps(PlanInput input) {
     Map<Boolean, List<Port>> closesNow =
         wanted.obsolete().stream()
             .collect(
-                Collectors.partitioningBy(
-                    port ->
-                        numbers.contains(port.number())
-                            && !tunnelPorts(port.number()).contains(port)));
+                Collectors.partitioningBy(port ->
+                    numbers.contains(port.number()) && !tunnelPorts(port.number()).contains(port)));
     List<Port> open =
         Stream.concat(wanted.ports().stream(), closesNow.get(false).stream()).toList();
     return new RuleSet(wanted.name(), open, closesNow.get(true));

@@ -39,9 +39,8 @@ public final class AgentFiles {
   public static List<WriteFile> files() {
     var files = new ArrayList<WriteFile>();
     files.add(part("superuser.sh", PostgresqlScripts.part("superuser")));
-    PARTS.forEach(
-        name ->
-            files.add(part(name, Template.render(NodeLibrary.resource("agent", name), Map.of()))));
+    PARTS.forEach(name ->
+        files.add(part(name, Template.render(NodeLibrary.resource("agent", name), Map.of()))));
     SHARED_PARTS.forEach(
         name -> files.add(part(name, Template.render("upgrade/" + name, Map.of()))));
     String program =

@@ -121,19 +121,18 @@ record Configuration(PlanInput input) {
   private List<Map<String, Object>> fenceDevices() {
     return input.spec().nodes().stream()
         .map(FenceDevice::of)
-        .map(
-            each ->
-                Map.<String, Object>of(
-                    "device",
-                    each.resourceId(),
-                    "node",
-                    each.node().name(),
-                    "agent",
-                    each.spec().agent(),
-                    "parameters",
-                    parameters(each),
-                    "monitorSeconds",
-                    fenceMonitorInterval().toSeconds()))
+        .map(each ->
+            Map.<String, Object>of(
+                "device",
+                each.resourceId(),
+                "node",
+                each.node().name(),
+                "agent",
+                each.spec().agent(),
+                "parameters",
+                parameters(each),
+                "monitorSeconds",
+                fenceMonitorInterval().toSeconds()))
         .toList();
   }
 }

@@ -82,9 +82,8 @@ public record HealthFiles(ClusterSpec spec, String psql) {
             Map.entry("runDirectory", HealthProgram.RUN_DIRECTORY),
             Map.entry("stateDirectory", HealthProgram.STATE_DIRECTORY));
     return paths().stream()
-        .map(
-            path ->
-                path.equals(LAUNCHER.path()) ? LAUNCHER : WriteFile.text(path, text(path, values)))
+        .map(path ->
+            path.equals(LAUNCHER.path()) ? LAUNCHER : WriteFile.text(path, text(path, values)))
         .toList();
   }
 

@@ -144,21 +144,17 @@ public final class PacemakerSteps {
     return StepBuilder.of("pacemaker.load")
         .on(Target.ACT)
         .probing(node -> List.of(CommonProbes.resources(), isLoaded, owner.probe(node)))
-        .rule(
-            context ->
-                owner
-                    .obstacle(context.all())
-                    .flatMap(why -> Change.joined(List.of(why.what(), why.remedy())))
-                    .map(found -> new StepState.Conflict(found, "")))
-        .rule(
-            context ->
-                CommonProbes.idsOf(context.facts()).stream()
-                    .filter(id -> !ours.contains(id))
-                    .reduce((one, other) -> one + ", " + other)
-                    .flatMap(
-                        foreign ->
-                            context.refusedUnlessConfirmed(
-                                "cib", "stage.conflict.resources", foreign)))
+        .rule(context ->
+            owner
+                .obstacle(context.all())
+                .flatMap(why -> Change.joined(List.of(why.what(), why.remedy())))
+                .map(found -> new StepState.Conflict(found, "")))
+        .rule(context ->
+            CommonProbes.idsOf(context.facts()).stream()
+                .filter(id -> !ours.contains(id))
+                .reduce((one, other) -> one + ", " + other)
+                .flatMap(foreign ->
+                    context.refusedUnlessConfirmed("cib", "stage.conflict.resources", foreign)))
         .doneWhen(context -> context.managed() && context.anyYes(isLoaded) && !movesClients())
         .orMissing("stage.missing.resources")
         .runs(

@@ -108,13 +108,12 @@ final class ClientRules {
               && clients.stream().noneMatch(network -> Networks.covers(network, former.address()));
       userRules().stream()
           .filter(rule -> removed && rule.overlaps(former.address()))
-          .map(
-              rule ->
-                  Message.of(
-                      "stage.missing.still-admitted",
-                      former.address(),
-                      rule.file(),
-                      Integer.toString(rule.line())))
+          .map(rule ->
+              Message.of(
+                  "stage.missing.still-admitted",
+                  former.address(),
+                  rule.file(),
+                  Integer.toString(rule.line())))
           .forEach(messages::add);
     }
     return messages;
@@ -155,12 +154,11 @@ final class ClientRules {
             && !precedesBlock(rule);
     boolean rejectedByOwner =
         rulesBefore(rule).stream()
-            .anyMatch(
-                earlier ->
-                    earlier.rejects()
-                        && earlier.forEverybody()
-                        && earlier.matchesUnencrypted()
-                        && earlier.coversAddressOf(rule));
+            .anyMatch(earlier ->
+                earlier.rejects()
+                    && earlier.forEverybody()
+                    && earlier.matchesUnencrypted()
+                    && earlier.coversAddressOf(rule));
     return rule.matchesUnencrypted() && !rejectedByBlock && !rejectedByOwner;
   }
 }

@@ -86,9 +86,8 @@ public final class Parameters {
           Change.joined(
               wanted().keySet().stream()
                   .filter(name -> !report.rejection(name).isEmpty())
-                  .map(
-                      name ->
-                          Message.of("change.rejected", node.name(), name, report.rejection(name)))
+                  .map(name ->
+                      Message.of("change.rejected", node.name(), name, report.rejection(name)))
                   .toList());
       if (rejections.isPresent()) {
         return Optional.of(new StepState.Conflict(rejections.get(), ""));
@@ -157,14 +156,13 @@ public final class Parameters {
     return report
         .live(ARCHIVE_MODE)
         .filter(live -> live.value().equals("off") && input.spec().backup().isPresent())
-        .map(
-            live ->
-                new Change(
-                    ARCHIVE_MODE,
-                    Optional.of(live.value()),
-                    Optional.of("on"),
-                    Impact.RESTART,
-                    Optional.of(Message.of("change.note.archive-mode"))));
+        .map(live ->
+            new Change(
+                ARCHIVE_MODE,
+                Optional.of(live.value()),
+                Optional.of("on"),
+                Impact.RESTART,
+                Optional.of(Message.of("change.note.archive-mode"))));
   }
 
   private List<Change> changes(ServerReport report, Predicate<String> differs) {
@@ -237,15 +235,13 @@ public final class Parameters {
   private Optional<Message> overridden(ServerReport report, String name) {
     return report
         .origin(name)
-        .filter(
-            origin ->
-                !origin.get(1).equals(server.path(Server.SETTINGS_FILE))
-                    || !report.block(BLOCK).containsKey(Integer.valueOf(origin.get(0))))
-        .map(
-            origin ->
-                origin.get(1).endsWith("/" + Server.ALTER_SYSTEM_FILE)
-                    ? Message.of("change.note.alter-system")
-                    : Message.of("change.note.overrides", origin.get(1), origin.get(0)));
+        .filter(origin ->
+            !origin.get(1).equals(server.path(Server.SETTINGS_FILE))
+                || !report.block(BLOCK).containsKey(Integer.valueOf(origin.get(0))))
+        .map(origin ->
+            origin.get(1).endsWith("/" + Server.ALTER_SYSTEM_FILE)
+                ? Message.of("change.note.alter-system")
+                : Message.of("change.note.overrides", origin.get(1), origin.get(0)));
   }
 
   private List<Action> edits() {

@@ -96,27 +96,24 @@ public final class PostgresqlSteps {
     return StepBuilder.of("postgresql.initdb")
         .on(Target.ACT)
         .probing(cluster, CommonProbes.resources())
-        .doneWhen(
-            context ->
-                context.text(cluster).equals("version " + input.spec().postgresql().version())
-                    || (context.text(cluster).isEmpty() && context.managed()))
+        .doneWhen(context ->
+            context.text(cluster).equals("version " + input.spec().postgresql().version())
+                || (context.text(cluster).isEmpty() && context.managed()))
         .missingIf(context -> context.text(cluster).isEmpty(), "stage.missing.database", data)
-        .rule(
-            context ->
-                context.refusedUnlessConfirmed(
-                    data,
-                    "stage.conflict.data-directory",
-                    data,
-                    context.text(cluster).replace('\n', ' ')))
+        .rule(context ->
+            context.refusedUnlessConfirmed(
+                data,
+                "stage.conflict.data-directory",
+                data,
+                context.text(cluster).replace('\n', ' ')))
         .cleansUpWith(_ -> List.of(CommonProbes.moveAside(data)))
-        .runs(
-            _ ->
-                List.of(
-                    Run.asRoot("rm", "-f", Access.REACHED),
-                    Run.asRoot("mkdir", "-p", data),
-                    Run.asRoot("chmod", "0700", data),
-                    Run.asRoot("chown", "postgres:postgres", data),
-                    initdb()));
+        .runs(_ ->
+            List.of(
+                Run.asRoot("rm", "-f", Access.REACHED),
+                Run.asRoot("mkdir", "-p", data),
+                Run.asRoot("chmod", "0700", data),
+                Run.asRoot("chown", "postgres:postgres", data),
+                initdb()));
   }
 
   /// If applications have their own role, the superuser gets no password, so only the OS user
@@ -223,9 +220,8 @@ public final class PostgresqlSteps {
         .plannedIf(input.platform().name().hasCorosync())
         .on(Target.ACT)
         .probing(CommonProbes.resources(), cluster, encryption.state())
-        .doneWhen(
-            context ->
-                isElsewhere(context) || encryption.isSettled(context.text(encryption.state())))
+        .doneWhen(context ->
+            isElsewhere(context) || encryption.isSettled(context.text(encryption.state())))
         .orMissing("stage.missing.encryption")
         .runs(actions);
   }

@@ -77,14 +77,13 @@ record RecoveryTimeTarget(FailoverSpec failover, String data, Optional<Long> dis
         .lines()
         .findFirst()
         .filter(before -> !before.replace("1GB", "1024MB").equals(size()))
-        .map(
-            before ->
-                new Change(
-                    "max_wal_size",
-                    Optional.of(before),
-                    Optional.of(size()),
-                    Change.Impact.NONE,
-                    Optional.of(Message.of("change.note.wal-size", defaultSeconds()))));
+        .map(before ->
+            new Change(
+                "max_wal_size",
+                Optional.of(before),
+                Optional.of(size()),
+                Change.Impact.NONE,
+                Optional.of(Message.of("change.note.wal-size", defaultSeconds()))));
   }
 
   private Probe written() {

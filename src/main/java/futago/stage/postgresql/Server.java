@@ -53,10 +53,9 @@ record Server(PlanInput input) {
   Optional<StepState> refuseErrors(CheckContext context) {
     return report(context.facts())
         .firstError()
-        .flatMap(
-            error ->
-                context.refused(
-                    "stage.conflict.configuration", error.file(), error.line(), error.message()));
+        .flatMap(error ->
+            context.refused(
+                "stage.conflict.configuration", error.file(), error.line(), error.message()));
   }
 
   /// Edits files, and reloads a running server only if it accepts them.

@@ -181,17 +181,16 @@ public record Enrollment(PlanInput input) {
     return StepBuilder.of("install.record-login")
         .probing(_ -> probes)
         .doneWhen(context -> context.yes(ANSWERS))
-        .rule(
-            context ->
-                awaitsAdministrator(context)
-                    ? context.refused(
-                        "enrollment.not-enrolled",
-                        program.witnessAddress(),
-                        port,
-                        SCRIPT,
-                        KNOWN_HOSTS,
-                        ANSWERS)
-                    : Optional.empty())
+        .rule(context ->
+            awaitsAdministrator(context)
+                ? context.refused(
+                    "enrollment.not-enrolled",
+                    program.witnessAddress(),
+                    port,
+                    SCRIPT,
+                    KNOWN_HOSTS,
+                    ANSWERS)
+                : Optional.empty())
         .orMissing(
             input.setsUpWitness() ? "enrollment.missing.login" : "enrollment.missing.administrator",
             SCRIPT)

@@ -101,23 +101,19 @@ public final class VerifySteps {
   private StepBuilder needingRedundancy(String id, List<Probe> marks) {
     Optional<Probe> isCopying =
         InitialSync.inBackground(input)
-            .map(
-                _ ->
-                    Probe.yesOrNo(
-                        "standby-incomplete",
-                        "[ -e /proc/drbd ] || exit 1; drbdadm dstate %s | grep -q Inconsistent"
-                            .formatted(Shell.quote(input.spec().drbd().resource()))));
+            .map(_ ->
+                Probe.yesOrNo(
+                    "standby-incomplete",
+                    "[ -e /proc/drbd ] || exit 1; drbdadm dstate %s | grep -q Inconsistent"
+                        .formatted(Shell.quote(input.spec().drbd().resource()))));
     return StepBuilder.of(id)
         .probing(_ -> Stream.concat(marks.stream(), isCopying.stream()).toList())
         .doneWhen(context -> marks.stream().anyMatch(context::allYes))
-        .rule(
-            context ->
-                isCopying
-                    .filter(context::allYes)
-                    .map(
-                        _ ->
-                            new StepState.Satisfied(
-                                Optional.of(Message.of("stage.found.synchronizing")))))
+        .rule(context ->
+            isCopying
+                .filter(context::allYes)
+                .map(_ ->
+                    new StepState.Satisfied(Optional.of(Message.of("stage.found.synchronizing")))))
         .orMissing("stage.missing.not-verified");
   }
 
@@ -126,24 +122,23 @@ public final class VerifySteps {
   private StepBuilder write() {
     String mount = input.spec().drbd().mount();
     return verificationStep("verify.write")
-        .runs(
-            node ->
-                List.of(
-                    writePassword(),
-                    new OnlyIf(
-                        Message.of("stage.condition.database-here"),
-                        CommonProbes.mounted(mount),
-                        List.of(
-                            create(),
-                            new WaitFor(
-                                Message.of("stage.wait.row-there"),
-                                onActive("-At", "-p", port, "-c", ROW_IS_THERE),
-                                Duration.ofMinutes(5),
-                                Duration.ofSeconds(2)))),
-                    new OnlyIf(
-                        Message.of("stage.condition.database-there"),
-                        CommonProbes.notMounted(mount),
-                        fromStandby(node))));
+        .runs(node ->
+            List.of(
+                writePassword(),
+                new OnlyIf(
+                    Message.of("stage.condition.database-here"),
+                    CommonProbes.mounted(mount),
+                    List.of(
+                        create(),
+                        new WaitFor(
+                            Message.of("stage.wait.row-there"),
+                            onActive("-At", "-p", port, "-c", ROW_IS_THERE),
+                            Duration.ofMinutes(5),
+                            Duration.ofSeconds(2)))),
+                new OnlyIf(
+                    Message.of("stage.condition.database-there"),
+                    CommonProbes.notMounted(mount),
+                    fromStandby(node))));
   }
 
   private List<Action> fromStandby(NodeSpec node) {

@@ -65,45 +65,41 @@ public final class LoginDialogs implements Credentials, HostKeyPolicy {
   public List<Secret> ask(Message title, List<SecretsForm.SecretField> all) {
     List<CompletableFuture<Optional<Secret>>> answers =
         all.stream().map(_ -> new CompletableFuture<Optional<Secret>>()).toList();
-    fxExecutor.execute(
-        () -> {
-          for (int i = 0; i < all.size(); i++) {
-            form.ask(title, all.get(i), answers.get(i)::complete);
-          }
-        });
+    fxExecutor.execute(() -> {
+      for (int i = 0; i < all.size(); i++) {
+        form.ask(title, all.get(i), answers.get(i)::complete);
+      }
+    });
     return answers.stream().flatMap(answer -> answer.join().stream()).toList();
   }
 
   @Override
   public boolean accepts(UnknownHostKey key) {
-    return wait(
-        answer ->
-            dialogs.ask(
-                "ui.login.host-key",
-                language.format(
-                    "ui.login.host-key.text",
-                    key.node(),
-                    key.host(),
-                    Integer.toString(key.port()),
-                    key.type(),
-                    key.fingerprint(),
-                    HostKeyFile.of(key.type())),
-                "ui.login.host-key.trust",
-                false,
-                answer));
+    return wait(answer ->
+        dialogs.ask(
+            "ui.login.host-key",
+            language.format(
+                "ui.login.host-key.text",
+                key.node(),
+                key.host(),
+                Integer.toString(key.port()),
+                key.type(),
+                key.fingerprint(),
+                HostKeyFile.of(key.type())),
+            "ui.login.host-key.trust",
+            false,
+            answer));
   }
 
   @Override
   public boolean replaces(ChangedHostKey key) {
-    return wait(
-        answer ->
-            dialogs.askTyped(
-                "hostkey.title",
-                Widgets.wrappingLabel(
-                    language.format(key.warning()), "#changed-key", "dialog-text"),
-                language.format(key.question()),
-                key::isConfirmedBy,
-                answer));
+    return wait(answer ->
+        dialogs.askTyped(
+            "hostkey.title",
+            Widgets.wrappingLabel(language.format(key.warning()), "#changed-key", "dialog-text"),
+            language.format(key.question()),
+            key::isConfirmedBy,
+            answer));
   }
 
   @Override
@@ -121,26 +117,25 @@ public final class LoginDialogs implements Credentials, HostKeyPolicy {
   /// Shows a new backup key, waits, and returns whether the user typed it back. The key is masked
   /// at first because the window might be on a projector.
   public boolean showKey(String key, Predicate<String> matchesKey) {
-    return wait(
-        answer -> {
-          Label shown =
-              Widgets.label(key.replaceAll("[^-]", "•"), "#backup-key", "mono", "dialog-title");
-          Button show =
-              Widgets.button(
-                  language.bind("ui.backup.key.show"),
-                  () -> shown.setText(key),
-                  "#backup-key-show",
-                  "small");
-          dialogs.askTyped(
-              "ui.backup.key",
-              new VBox(
-                  10,
-                  Widgets.wrappingLabel(language.format("backups.key.new"), "dialog-text"),
-                  Widgets.row(12, show, shown)),
-              language.format("backups.key.type"),
-              matchesKey,
-              answer);
-        });
+    return wait(answer -> {
+      Label shown =
+          Widgets.label(key.replaceAll("[^-]", "•"), "#backup-key", "mono", "dialog-title");
+      Button show =
+          Widgets.button(
+              language.bind("ui.backup.key.show"),
+              () -> shown.setText(key),
+              "#backup-key-show",
+              "small");
+      dialogs.askTyped(
+          "ui.backup.key",
+          new VBox(
+              10,
+              Widgets.wrappingLabel(language.format("backups.key.new"), "dialog-text"),
+              Widgets.row(12, show, shown)),
+          language.format("backups.key.type"),
+          matchesKey,
+          answer);
+    });
   }
 
   private <T> T wait(Consumer<Consumer<T>> question) {

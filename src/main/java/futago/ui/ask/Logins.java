@@ -103,11 +103,10 @@ public final class Logins {
   /// Whether the user has typed an SSH password for this host.
   public boolean usedPassword(NodeSpec node) {
     return cache.keySet().stream()
-        .anyMatch(
-            key ->
-                key instanceof List<?> parts
-                    && parts.subList(0, 2).equals(List.of(node.ssh().host(), node.ssh().port()))
-                    && parts.contains(SecretRequest.Kind.SSH_PASSWORD));
+        .anyMatch(key ->
+            key instanceof List<?> parts
+                && parts.subList(0, 2).equals(List.of(node.ssh().host(), node.ssh().port()))
+                && parts.contains(SecretRequest.Kind.SSH_PASSWORD));
   }
 
   private Optional<Secret> knownSecret(NodeSpec node, SecretRequest request) {
@@ -157,10 +156,8 @@ public final class Logins {
       if (earlier.isEmpty()) {
         own.complete(
             sshPasswordForSudo(request)
-                .or(
-                    () ->
-                        dialogs.supply(
-                            request, refused.map(RemoteException::userMessage), position)));
+                .or(() ->
+                    dialogs.supply(request, refused.map(RemoteException::userMessage), position)));
         refused = refused.filter(_ -> own.join().isEmpty());
       }
       if (answer.join().isEmpty() || request.isOneTime()) {

@@ -150,15 +150,14 @@ public final class SecretsForm {
   private PasswordField field(String name) {
     var field = new PasswordField();
     field.setAccessibleText(name);
-    field.setOnAction(
-        _ ->
-            rows.stream()
-                .flatMap(row -> row.fields().stream())
-                .dropWhile(each -> !each.equals(field))
-                .skip(1)
-                .filter(each -> each.getText().isEmpty())
-                .findFirst()
-                .ifPresentOrElse(Node::requestFocus, this::submit));
+    field.setOnAction(_ ->
+        rows.stream()
+            .flatMap(row -> row.fields().stream())
+            .dropWhile(each -> !each.equals(field))
+            .skip(1)
+            .filter(each -> each.getText().isEmpty())
+            .findFirst()
+            .ifPresentOrElse(Node::requestFocus, this::submit));
     return field;
   }
 

@@ -59,10 +59,8 @@ public final class ConflictCard {
             .map(refusal -> refusal.conflict().subject())
             .filter(subject -> !subject.isEmpty())
             .collect(Collectors.toCollection(LinkedHashSet::new));
-    refusals.forEach(
-        refusal ->
-            card.getChildren()
-                .add(Widgets.wrappingLabel(language.format(refusal.conflict().found()))));
+    refusals.forEach(refusal ->
+        card.getChildren().add(Widgets.wrappingLabel(language.format(refusal.conflict().found()))));
     Button again = Widgets.button(Icon.RETRY.of(16), language.bind("ui.conflict.look"), recheck);
     HBox buttons = new HBox(8, again);
     form.ifPresent(buttons.getChildren()::add);
@@ -87,12 +85,11 @@ public final class ConflictCard {
       field.setMaxWidth(360);
       field.textProperty().addListener((_, _, _) -> go.setDisable(!isEnough(fields, refusals)));
       field.setUserData(subject);
-      field.setOnAction(
-          _ -> {
-            if (!go.isDisabled()) {
-              go.fire();
-            }
-          });
+      field.setOnAction(_ -> {
+        if (!go.isDisabled()) {
+          go.fire();
+        }
+      });
       fields.add(field);
       card.getChildren()
           .add(

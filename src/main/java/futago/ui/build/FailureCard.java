@@ -27,10 +27,9 @@ public record FailureCard(Language language, Function<StepId, String> titles, Ru
   public Region of(List<StepFailure> failures, Optional<Button> form, Optional<Runnable> skip) {
     var row = new FlowPane(8, 6);
     form.ifPresent(row.getChildren()::add);
-    skip.map(
-            without ->
-                Widgets.button(
-                    Icon.SKIP.of(16), language.bind("ui.run.skip"), without, "#skip", "small"))
+    skip.map(without ->
+            Widgets.button(
+                Icon.SKIP.of(16), language.bind("ui.run.skip"), without, "#skip", "small"))
         .ifPresent(row.getChildren()::add);
     Button copy =
         Widgets.button(

@@ -99,10 +99,8 @@ public final class NodePaneView extends VBox {
           case WORKING ->
               activity
                   .percent()
-                  .map(
-                      percent ->
-                          new RunEventFormatter(language.texts())
-                              .progress(percent, activity.left()))
+                  .map(percent ->
+                      new RunEventFormatter(language.texts()).progress(percent, activity.left()))
                   .orElseGet(() -> language.format("ui.pane.working"));
           case FAILED -> language.format("ui.pane.failed");
         });

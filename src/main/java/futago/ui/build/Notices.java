@@ -58,13 +58,12 @@ final class Notices {
     return context
         .form()
         .filter(_ -> Stream.of(message).anyMatch(FieldLocator::refersToField))
-        .map(
-            form ->
-                Widgets.button(
-                    Icon.EDIT.of(16),
-                    language.bind("ui.form"),
-                    () -> form.open(node, List.of(message)),
-                    "#notice-form"));
+        .map(form ->
+            Widgets.button(
+                Icon.EDIT.of(16),
+                language.bind("ui.form"),
+                () -> form.open(node, List.of(message)),
+                "#notice-form"));
   }
 
   private void update() {
@@ -79,12 +78,10 @@ final class Notices {
             .outcome()
             .get()
             .flatMap(this::notice)
-            .or(
-                () ->
-                    unread.map(
-                        message ->
-                            Widgets.wrappingLabel(
-                                language.format(message), "#notice-first", "first-words"))));
+            .or(() ->
+                unread.map(message ->
+                    Widgets.wrappingLabel(
+                        language.format(message), "#notice-first", "first-words"))));
   }
 
   private Optional<Node> notice(RunOutcome outcome) {

@@ -96,17 +96,16 @@ final class PaneTools extends HBox {
   private void fillSearch() {
     query.promptTextProperty().bind(language.bind("ui.pane.search-for"));
     query.accessibleTextProperty().bind(language.bind("ui.pane.search-for"));
-    query.setOnKeyPressed(
-        event -> {
-          if (event.getCode() == KeyCode.ESCAPE) {
-            searching.set(false);
-            log.requestFocus();
-            event.consume();
-          } else if (event.getCode() == KeyCode.ENTER) {
-            find(event.isShiftDown());
-            event.consume();
-          }
-        });
+    query.setOnKeyPressed(event -> {
+      if (event.getCode() == KeyCode.ESCAPE) {
+        searching.set(false);
+        log.requestFocus();
+        event.consume();
+      } else if (event.getCode() == KeyCode.ENTER) {
+        find(event.isShiftDown());
+        event.consume();
+      }
+    });
     HBox.setHgrow(query, Priority.ALWAYS);
     query.setMinWidth(60);
     Widgets.setChildren(

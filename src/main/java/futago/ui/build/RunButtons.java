@@ -72,10 +72,9 @@ final class RunButtons extends HBox {
         Widgets.spacer(),
         Widgets.showWhen(checkingLabel, checking),
         Widgets.showWhen(stop, busy.and(checking.not())));
-    form.map(
-            open ->
-                Widgets.button(
-                    Icon.EDIT.of(16), language.bind("ui.form"), open, "#run-form", "link", "tool"))
+    form.map(open ->
+            Widgets.button(
+                Icon.EDIT.of(16), language.bind("ui.form"), open, "#run-form", "link", "tool"))
         .ifPresent(button -> getChildren().add(Widgets.showWhen(new HBox(button), busy.not())));
     setFillHeight(false);
     setAlignment(Pos.CENTER_LEFT);

@@ -118,11 +118,10 @@ public final class RunControl {
 
   /// Requests a stop. The first call lets running commands finish; the second stops immediately.
   public void stop() {
-    current.ifPresent(
-        run -> {
-          model.stopping();
-          run.stop();
-        });
+    current.ifPresent(run -> {
+      model.stopping();
+      run.stop();
+    });
   }
 
   /// Stops the run before its next step, and stops delivering events.
@@ -144,15 +143,14 @@ public final class RunControl {
   }
 
   private void ended(Optional<Message> failure) {
-    bridge.finish(
-        () -> {
-          current = Optional.empty();
-          error.set(failure);
-          model.ended();
-          confirmed.removeIf(this::isDone);
-          Optional<Runnable> asked = next;
-          next = Optional.empty();
-          asked.ifPresent(Runnable::run);
-        });
+    bridge.finish(() -> {
+      current = Optional.empty();
+      error.set(failure);
+      model.ended();
+      confirmed.removeIf(this::isDone);
+      Optional<Runnable> asked = next;
+      next = Optional.empty();
+      asked.ifPresent(Runnable::run);
+    });
   }
 }

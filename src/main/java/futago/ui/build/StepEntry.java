@@ -41,12 +41,11 @@ final class StepEntry extends Button {
     setOnAction(_ -> select.run());
     run.status(step).addListener((_, _, _) -> update());
     run.completedCount()
-        .addListener(
-            (_, _, _) -> {
-              if (notNeeded != run.isNotNeeded(step)) {
-                update();
-              }
-            });
+        .addListener((_, _, _) -> {
+          if (notNeeded != run.isNotNeeded(step)) {
+            update();
+          }
+        });
   }
 
   void select(boolean selected) {

@@ -46,11 +46,8 @@ final class StepListView extends ScrollPane {
     accessibleTextProperty().bind(language.bind("ui.rail"));
     slides
         .current()
-        .subscribe(
-            current ->
-                show(
-                    current,
-                    step -> new StepEntry(step, run, language, () -> select.accept(step))));
+        .subscribe(current ->
+            show(current, step -> new StepEntry(step, run, language, () -> select.accept(step))));
     heightProperty().addListener((_, _, _) -> revealSelection());
   }
 

@@ -40,12 +40,11 @@ public final class ActionModel {
     this.loaded = model.phase().map(phase -> phase != ClusterModel.Phase.LOADING);
     worker
         .notices()
-        .addListener(
-            (_, _, all) -> {
-              if (!all.isEmpty()) {
-                model.addEvent(all.getLast(), Tone.WARN);
-              }
-            });
+        .addListener((_, _, all) -> {
+          if (!all.isEmpty()) {
+            model.addEvent(all.getLast(), Tone.WARN);
+          }
+        });
     operation
         .state()
         .addListener((_, before, now) -> now.ifPresent(state -> record(before, state)));

@@ -31,10 +31,9 @@ final class ActionPanel extends OperationPanel {
     return model
         .operation()
         .state()
-        .map(
-            state ->
-                state.orElse(null) instanceof OperationState.Ended(_, OperationResult.Done done, _)
-                    && done.report().isEmpty());
+        .map(state ->
+            state.orElse(null) instanceof OperationState.Ended(_, OperationResult.Done done, _)
+                && done.report().isEmpty());
   }
 
   /// Whether an action is selected.

@@ -25,11 +25,10 @@ final class AttentionView extends VBox {
     list.getChildren()
         .setAll(
             findings.stream()
-                .map(
-                    finding ->
-                        Widgets.finding(
-                            Widgets.wrappingLabel(language.format(finding.what()), "finding-what"),
-                            language.format(finding.remedy())))
+                .map(finding ->
+                    Widgets.finding(
+                        Widgets.wrappingLabel(language.format(finding.what()), "finding-what"),
+                        language.format(finding.remedy())))
                 .toList());
   }
 }

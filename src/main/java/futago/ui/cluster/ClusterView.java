@@ -101,12 +101,11 @@ public final class ClusterView extends Columns {
             Widgets.growHeight(stage));
     callbacks
         .practiceControls()
-        .ifPresent(
-            switches -> {
-              main.getChildren().add(new PracticeControlsView(switches, language));
-              switches.off().addListener((_, _, _) -> beside.dismissNotice());
-              switches.cut().addListener((_, _, _) -> beside.dismissNotice());
-            });
+        .ifPresent(switches -> {
+          main.getChildren().add(new PracticeControlsView(switches, language));
+          switches.off().addListener((_, _, _) -> beside.dismissNotice());
+          switches.cut().addListener((_, _, _) -> beside.dismissNotice());
+        });
     main.getChildren().add(new OutageBar(probe, model.outages(), live.downtime(), language));
     main.setMinWidth(0);
     fill(

@@ -60,28 +60,24 @@ public final class DiagramModel {
     probe
         .timeline()
         .shown()
-        .addListener(
-            (_, before, now) -> {
-              update();
-              if (now.acknowledged() > before.acknowledged()) {
-                writeListeners.forEach(listener -> listener.accept(Optional.empty()));
-              }
-            });
+        .addListener((_, before, now) -> {
+          update();
+          if (now.acknowledged() > before.acknowledged()) {
+            writeListeners.forEach(listener -> listener.accept(Optional.empty()));
+          }
+        });
   }
 
   /// Draws the rows of this guest book once it has been read.
   public void follow(ObservableValue<GuestBookState> state) {
     book = Optional.of(state);
-    state.addListener(
-        (_, before, now) -> {
-          update();
-          now.known().stream()
-              .filter(entry -> before.reads() > 0 && !before.known().contains(entry))
-              .forEach(
-                  entry ->
-                      writeListeners.forEach(
-                          listener -> listener.accept(Optional.of(entry.node()))));
-        });
+    state.addListener((_, before, now) -> {
+      update();
+      now.known().stream()
+          .filter(entry -> before.reads() > 0 && !before.known().contains(entry))
+          .forEach(entry ->
+              writeListeners.forEach(listener -> listener.accept(Optional.of(entry.node()))));
+    });
   }
 
   /// The current diagram; empty until a node responds.

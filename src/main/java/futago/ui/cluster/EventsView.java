@@ -88,25 +88,22 @@ final class EventsView extends VBox {
     model
         .status()
         .flatMap(ClusterStatus::dataDisk)
-        .ifPresent(
-            disk ->
-                lines.add(
-                    language.format(
-                        "ui.cluster.usage.disk",
-                        language.kib(disk.availableBytes() / 1024),
-                        language.kib(disk.sizeBytes() / 1024))));
+        .ifPresent(disk ->
+            lines.add(
+                language.format(
+                    "ui.cluster.usage.disk",
+                    language.kib(disk.availableBytes() / 1024),
+                    language.kib(disk.sizeBytes() / 1024))));
     model
         .usage()
         .get()
-        .ifPresent(
-            usage -> {
-              lines.add(
-                  language.format(
-                      "ui.cluster.usage.size", language.kib(usage.databaseBytes() / 1024)));
-              lines.add(
-                  language.format(
-                      "ui.cluster.usage.connections", usage.connections(), usage.maxConnections()));
-            });
+        .ifPresent(usage -> {
+          lines.add(
+              language.format("ui.cluster.usage.size", language.kib(usage.databaseBytes() / 1024)));
+          lines.add(
+              language.format(
+                  "ui.cluster.usage.connections", usage.connections(), usage.maxConnections()));
+        });
     return String.join("\n", lines);
   }
 

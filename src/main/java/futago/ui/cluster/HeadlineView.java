@@ -27,13 +27,12 @@ final class HeadlineView extends HBox {
     this.model = model;
     this.language = language;
     what.setWrapText(true);
-    details.setOnAction(
-        _ ->
-            logs.show(
-                summary(),
-                model
-                    .status()
-                    .filter(_ -> model.tone().get() != Tone.GOOD && !model.building().get())));
+    details.setOnAction(_ ->
+        logs.show(
+            summary(),
+            model
+                .status()
+                .filter(_ -> model.tone().get() != Tone.GOOD && !model.building().get())));
     Widgets.setChildren(
         this, Widgets.dot(), Widgets.growWidth(new TwoLines(what, remedy)), details);
     Widgets.styled(this, "#now").setAlignment(Pos.CENTER_LEFT);
@@ -46,12 +45,11 @@ final class HeadlineView extends HBox {
         .headline()
         .get()
         .map(Headline::summary)
-        .orElseGet(
-            () ->
-                new Finding(
-                    Message.of(
-                        "ui.cluster.loading", model.spec().act().name(), model.spec().sby().name()),
-                    Message.of("ui.cluster.loading.text")));
+        .orElseGet(() ->
+            new Finding(
+                Message.of(
+                    "ui.cluster.loading", model.spec().act().name(), model.spec().sby().name()),
+                Message.of("ui.cluster.loading.text")));
   }
 
   private void update() {

@@ -49,11 +49,10 @@ final class IncidentLogView extends VBox {
                 Widgets.label(language.format("ui.cluster.log.title"), "section-title"),
                 Segments.of(names, SimpleStringProperty::new, node, node::set)),
             lines);
-    node.subscribe(
-        name -> {
-          say(Message.of("ui.cluster.log.reading", name));
-          Thread.startVirtualThread(() -> read(name));
-        });
+    node.subscribe(name -> {
+      say(Message.of("ui.cluster.log.reading", name));
+      Thread.startVirtualThread(() -> read(name));
+    });
   }
 
   private void read(String name) {
@@ -74,12 +73,11 @@ final class IncidentLogView extends VBox {
 
   private void ifStillSelected(String name, Runnable update) {
     logs.fxExecutor()
-        .execute(
-            () -> {
-              if (node.get().equals(name)) {
-                update.run();
-              }
-            });
+        .execute(() -> {
+          if (node.get().equals(name)) {
+            update.run();
+          }
+        });
   }
 
   private void show(String name, NodeLog log) {

@@ -66,12 +66,11 @@ public record IncidentLogs(
         failure
             .map(FailedAction::node)
             .filter(name -> status.report(name).isPresent())
-            .or(
-                () ->
-                    status.nodes().stream()
-                        .filter(NodeReport::answered)
-                        .map(NodeReport::node)
-                        .findFirst())
+            .or(() ->
+                status.nodes().stream()
+                    .filter(NodeReport::answered)
+                    .map(NodeReport::node)
+                    .findFirst())
             .orElse(spec.act().name());
     return new IncidentLogView(
         this, node, failure.map(FailedAction::when).filter(when -> !when.isBlank()).orElse("now"));

@@ -110,11 +110,10 @@ final class NodeNamePrompt extends VBox {
     offer
         .map(ActionOffer::obstacle)
         .orElse(List.of())
-        .forEach(
-            line ->
-                expectation
-                    .getChildren()
-                    .add(Widgets.wrappingLabel(language.format(line), "check-warn")));
+        .forEach(line ->
+            expectation
+                .getChildren()
+                .add(Widgets.wrappingLabel(language.format(line), "check-warn")));
     ready
         .map(Proposal.Ready::announcement)
         .orElse(List.of())

@@ -176,22 +176,21 @@ public final class PracticeControls implements AutoCloseable {
   private void submit(Fault fault, Runnable done) {
     failure.set(Optional.empty());
     pending.set(pending.get() + 1);
-    worker.execute(
-        () -> {
-          try {
-            fault.inject();
-            fxExecutor.execute(done);
-          } catch (PracticeException e) {
-            failed(e.userMessage());
-          } catch (RemoteException e) {
-            failed(e.userMessage());
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          } finally {
-            readPower();
-            fxExecutor.execute(this::finished);
-          }
-        });
+    worker.execute(() -> {
+      try {
+        fault.inject();
+        fxExecutor.execute(done);
+      } catch (PracticeException e) {
+        failed(e.userMessage());
+      } catch (RemoteException e) {
+        failed(e.userMessage());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } finally {
+        readPower();
+        fxExecutor.execute(this::finished);
+      }
+    });
   }
 
   private void finished() {
@@ -200,11 +199,10 @@ public final class PracticeControls implements AutoCloseable {
   }
 
   private void failed(Message why) {
-    fxExecutor.execute(
-        () -> {
-          failure.set(Optional.of(why));
-          cluster.addEvent(why, Tone.WARN);
-        });
+    fxExecutor.execute(() -> {
+      failure.set(Optional.of(why));
+      cluster.addEvent(why, Tone.WARN);
+    });
   }
 
   private void readPower() {

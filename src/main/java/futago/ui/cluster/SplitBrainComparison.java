@@ -43,12 +43,11 @@ final class SplitBrainComparison {
     try {
       while (true) {
         List<SplitBrainSide> latest = reader.read();
-        fxExecutor.execute(
-            () -> {
-              if (thread.equals(self)) {
-                sides.set(latest);
-              }
-            });
+        fxExecutor.execute(() -> {
+          if (thread.equals(self)) {
+            sides.set(latest);
+          }
+        });
         Thread.sleep(INTERVAL);
       }
     } catch (InterruptedException e) {

@@ -59,10 +59,8 @@ final class SplitBrainComparisonView extends VBox {
     table.getChildren().clear();
     identifiers.setText(
         sides.stream()
-            .flatMap(
-                side ->
-                    side.identifiers().stream()
-                        .map(line -> side.node() + ": " + language.format(line)))
+            .flatMap(side ->
+                side.identifiers().stream().map(line -> side.node() + ": " + language.format(line)))
             .collect(Collectors.joining("\n")));
     if (sides.isEmpty()) {
       table.add(
@@ -116,11 +114,9 @@ final class SplitBrainComparisonView extends VBox {
           Stream.concat(
                   Stream.of(Widgets.wrappingLabel(name, "faint")),
                   values.stream()
-                      .map(
-                          each ->
-                              Widgets.wrappingLabel(
-                                  each.orElse(language.format("ui.cluster.repair.unknown")),
-                                  style)))
+                      .map(each ->
+                          Widgets.wrappingLabel(
+                              each.orElse(language.format("ui.cluster.repair.unknown")), style)))
               .toArray(Node[]::new);
       table.addRow(table.getRowCount(), cells);
     }

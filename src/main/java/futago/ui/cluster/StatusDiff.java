@@ -66,15 +66,13 @@ final class StatusDiff {
   /// Returns the event for fencing that the earlier observation did not show.
   static Optional<EventEntry> fencing(Observation before, Observation now, Instant when) {
     return Fencing.current(now.status(), now.past())
-        .filter(
-            fencing ->
-                !Fencing.current(before.status(), before.past()).equals(Optional.of(fencing)))
-        .map(
-            fencing ->
-                new EventEntry(
-                    when,
-                    fencing.spared(now.past()) ? fencing.describeAsHarmless() : fencing.describe(),
-                    Tone.WARN));
+        .filter(fencing ->
+            !Fencing.current(before.status(), before.past()).equals(Optional.of(fencing)))
+        .map(fencing ->
+            new EventEntry(
+                when,
+                fencing.spared(now.past()) ? fencing.describeAsHarmless() : fencing.describe(),
+                Tone.WARN));
   }
 
   private void add(Tone tone, String key, Object... arguments) {
@@ -164,13 +162,12 @@ final class StatusDiff {
   private void resources(PacemakerView then, PacemakerView view) {
     var was = locations(then);
     locations(view)
-        .forEach(
-            (id, location) -> {
-              Optional<String> old = was.getOrDefault(id, Optional.empty());
-              if (!old.equals(location)) {
-                resource(id, old, location);
-              }
-            });
+        .forEach((id, location) -> {
+          Optional<String> old = was.getOrDefault(id, Optional.empty());
+          if (!old.equals(location)) {
+            resource(id, old, location);
+          }
+        });
   }
 
   /// In a partition, each side's view is valid only for its own node.

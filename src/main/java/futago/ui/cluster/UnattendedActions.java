@@ -33,11 +33,10 @@ public final class UnattendedActions {
   public void remedy(List<String> victims) {
     actions.remedy().get().stream()
         .filter(offer -> !(offer.request() instanceof ActionRequest.ServeOldData))
-        .flatMap(
-            offer ->
-                offer.needsNodeName()
-                    ? victims.stream().map(node -> actions.forNode(offer, node))
-                    : Stream.of(offer))
+        .flatMap(offer ->
+            offer.needsNodeName()
+                ? victims.stream().map(node -> actions.forNode(offer, node))
+                : Stream.of(offer))
         .filter(UnattendedActions::isReady)
         .findFirst()
         .ifPresent(this::start);

@@ -37,11 +37,8 @@ record Verdict(
   Tone tone() {
     return outageCorrection()
         .map(Headline::tone)
-        .orElseGet(
-            () ->
-                clients == Clients.BLOCKED
-                    ? Tone.BAD
-                    : ServiceState.toneOf(headline(), seen.status()));
+        .orElseGet(() ->
+            clients == Clients.BLOCKED ? Tone.BAD : ServiceState.toneOf(headline(), seen.status()));
   }
 
   /// Present if an outage has begun or ended since the last poll.
@@ -58,11 +55,10 @@ record Verdict(
       return say("cluster.now.active-off", Tone.BAD);
     }
     return say("cluster.now.client-blocked", Tone.BAD)
-        .filter(
-            _ ->
-                clients == Clients.BLOCKED
-                    && service == ServiceState.UP
-                    && polled().tone() != Tone.BAD);
+        .filter(_ ->
+            clients == Clients.BLOCKED
+                && service == ServiceState.UP
+                && polled().tone() != Tone.BAD);
   }
 
   /// Present if the last poll still counts on a standby that is gone.

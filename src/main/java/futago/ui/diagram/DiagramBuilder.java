@@ -68,12 +68,11 @@ public record DiagramBuilder(
     return tables
         .map(NodeTables::lostCount)
         .filter(lost -> lost > 0)
-        .map(
-            lost ->
-                new Diagram.Tally(
-                    Message.of("diagram.tally.lost", lost),
-                    Message.of("diagram.tally.lost.detail"),
-                    Tone.BAD));
+        .map(lost ->
+            new Diagram.Tally(
+                Message.of("diagram.tally.lost", lost),
+                Message.of("diagram.tally.lost.detail"),
+                Tone.BAD));
   }
 
   private List<Host.Row> rows(HostBuilder host) {
@@ -91,16 +90,15 @@ public record DiagramBuilder(
     }
     report
         .dataDisk()
-        .ifPresent(
-            disk -> {
-              facts.add(
-                  Message.of(
-                      "diagram.fact.free",
-                      StorageMessages.size(disk.availableBytes()),
-                      StorageMessages.size(disk.sizeBytes())));
-              databaseBytes.ifPresent(
-                  bytes -> facts.add(Message.of("diagram.fact.size", StorageMessages.size(bytes))));
-            });
+        .ifPresent(disk -> {
+          facts.add(
+              Message.of(
+                  "diagram.fact.free",
+                  StorageMessages.size(disk.availableBytes()),
+                  StorageMessages.size(disk.sizeBytes())));
+          databaseBytes.ifPresent(
+              bytes -> facts.add(Message.of("diagram.fact.size", StorageMessages.size(bytes))));
+        });
     List<String> others = host.otherResources();
     if (!others.isEmpty()) {
       facts.add(Message.of("diagram.fact.others", String.join(", ", others)));

@@ -104,13 +104,12 @@ record HostBuilder(NodeSpec node, Observation seen, Faults faults) {
     return resources()
         .filter(each -> each.id().equals(id))
         .findFirst()
-        .map(
-            each -> {
-              if (each.failed() || each.blocked()) {
-                return Host.Resource.FAILED;
-              }
-              return each.role().runs() ? Host.Resource.RUNNING : Host.Resource.CHANGING;
-            })
+        .map(each -> {
+          if (each.failed() || each.blocked()) {
+            return Host.Resource.FAILED;
+          }
+          return each.role().runs() ? Host.Resource.RUNNING : Host.Resource.CHANGING;
+        })
         .orElse(Host.Resource.ABSENT);
   }
 

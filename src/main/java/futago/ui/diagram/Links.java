@@ -43,11 +43,10 @@ public record Links(
                     && clientNetworkWorks(seen.status()))
             .filter(_ -> spec.hasReplicationNetwork()),
         spec.witness()
-            .map(
-                _ ->
-                    seen.status().witness().map(WitnessVote::givenTo).orElse(List.of()).stream()
-                        .filter(node -> !faults.off().contains(node))
-                        .toList()));
+            .map(_ ->
+                seen.status().witness().map(WitnessVote::givenTo).orElse(List.of()).stream()
+                    .filter(node -> !faults.off().contains(node))
+                    .toList()));
   }
 
   private static boolean clientNetworkWorks(ClusterStatus status) {

@@ -63,11 +63,10 @@ public record NodeTables(Map<String, List<GuestBook.Entry>> onDisk, GuestBookSta
     }
     book.lost().stream()
         .filter(entry -> entry.node().equals(node))
-        .forEach(
-            entry ->
-                rows.add(
-                    new Host.Row(
-                        Message.of("diagram.row.lost", entry.shortMessage()), Host.Row.Kind.LOST)));
+        .forEach(entry ->
+            rows.add(
+                new Host.Row(
+                    Message.of("diagram.row.lost", entry.shortMessage()), Host.Row.Kind.LOST)));
     return rows.subList(Math.max(0, rows.size() - HostView.ROWS), rows.size());
   }
 }

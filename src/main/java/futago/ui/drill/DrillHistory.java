@@ -59,16 +59,14 @@ final class DrillHistory {
   /// @param busy whether a drill is running, in which case the list stays unchanged
   void load(BooleanSupplier busy) {
     Thread.ofVirtual()
-        .start(
-            () -> {
-              List<DrillResult> read = read();
-              fxExecutor.execute(
-                  () -> {
-                    if (!busy.getAsBoolean()) {
-                      all.set(read);
-                    }
-                  });
-            });
+        .start(() -> {
+          List<DrillResult> read = read();
+          fxExecutor.execute(() -> {
+            if (!busy.getAsBoolean()) {
+              all.set(read);
+            }
+          });
+        });
   }
 
   private List<DrillResult> read() {

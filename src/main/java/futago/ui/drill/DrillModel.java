@@ -227,11 +227,10 @@ public final class DrillModel {
 
   /// Cancels the running drill, which rolls back its changes.
   public void stop() {
-    worker.ifPresent(
-        thread -> {
-          state.set(new State.Running(chosen.get(), true));
-          thread.interrupt();
-        });
+    worker.ifPresent(thread -> {
+      state.set(new State.Running(chosen.get(), true));
+      thread.interrupt();
+    });
   }
 
   private void run(DrillPlan.Ready confirmed) {
@@ -250,15 +249,14 @@ public final class DrillModel {
   }
 
   private void end(State last) {
-    fxExecutor.execute(
-        () -> {
-          worker = Optional.empty();
-          if (last instanceof State.Ended ended) {
-            history.add(ended.result());
-          }
-          state.set(last);
-          replan();
-        });
+    fxExecutor.execute(() -> {
+      worker = Optional.empty();
+      if (last instanceof State.Ended ended) {
+        history.add(ended.result());
+      }
+      state.set(last);
+      replan();
+    });
   }
 
   /// Loads the results of earlier drills.

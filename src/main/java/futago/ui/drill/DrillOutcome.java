@@ -38,10 +38,9 @@ record DrillOutcome(DrillModel model, Language language, ZoneId zone) {
     var all = new VBox(12, head, observations(lines), expected);
     ended
         .saveError()
-        .ifPresent(
-            why ->
-                all.getChildren()
-                    .add(Widgets.wrappingLabel(language.format("ui.drill.unkept", why), "bad")));
+        .ifPresent(why ->
+            all.getChildren()
+                .add(Widgets.wrappingLabel(language.format("ui.drill.unkept", why), "bad")));
     return Widgets.styled(
         all, "#drill-outcome", "drill-outcome", result.met() ? "good" : "failure");
   }

@@ -30,17 +30,15 @@ final class DrillPage extends VBox {
     Widgets.styled(this, "#drill-page", "drill-page").setMinWidth(0);
     model
         .plan()
-        .addListener(
-            (_, before, now) -> {
-              if (!before.equals(now)) update();
-            });
+        .addListener((_, before, now) -> {
+          if (!before.equals(now)) update();
+        });
     model
         .chosen()
-        .addListener(
-            (_, _, _) -> {
-              update();
-              pane.setVvalue(0);
-            });
+        .addListener((_, _, _) -> {
+          update();
+          pane.setVvalue(0);
+        });
     language.observe(this::update, model.state(), model.history().all());
   }
 

@@ -33,9 +33,8 @@ final class AlertDialogs {
     typed
         .alerts()
         .channels()
-        .forEach(
-            channel ->
-                channel.secretUrl().ifPresent(it -> remembered.put(key(typed, channel), it)));
+        .forEach(channel ->
+            channel.secretUrl().ifPresent(it -> remembered.put(key(typed, channel), it)));
   }
 
   private static List<String> key(ClusterSpec spec, AlertChannel channel) {

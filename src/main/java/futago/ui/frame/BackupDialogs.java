@@ -55,10 +55,9 @@ final class BackupDialogs implements BackupAccess.UserPrompt {
         .spec()
         .backup()
         .map(backup -> s3Secrets.get(backup.to()))
-        .ifPresent(
-            secret ->
-                environment.put(
-                    BackupAccess.PASSWORD, new String(secret.reveal(), StandardCharsets.UTF_8)));
+        .ifPresent(secret ->
+            environment.put(
+                BackupAccess.PASSWORD, new String(secret.reveal(), StandardCharsets.UTF_8)));
     return new BackupAccess(site, environment, context.home());
   }
 

@@ -46,13 +46,12 @@ final class BellButton extends Button {
     home.model()
         .all()
         .get()
-        .forEach(
-            cluster ->
-                cluster
-                    .state()
-                    .getValue()
-                    .findings()
-                    .forEach(finding -> list.getChildren().add(entry(cluster, finding))));
+        .forEach(cluster ->
+            cluster
+                .state()
+                .getValue()
+                .findings()
+                .forEach(finding -> list.getChildren().add(entry(cluster, finding))));
     if (list.getChildren().isEmpty()) {
       Language language = frame.language();
       Widgets.setChildren(

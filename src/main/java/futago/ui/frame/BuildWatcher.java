@@ -41,14 +41,13 @@ final class BuildWatcher {
     change.addListener(new WeakChangeListener<>(onChange));
     run.changes().addListener(onChange);
     run.phase()
-        .addListener(
-            (_, _, phase) -> {
-              if (phase == RunModel.Phase.IDLE) {
-                lastChanging = Optional.empty();
-                change.set(Optional.empty());
-              }
-              update();
-            });
+        .addListener((_, _, phase) -> {
+          if (phase == RunModel.Phase.IDLE) {
+            lastChanging = Optional.empty();
+            change.set(Optional.empty());
+          }
+          update();
+        });
     update();
   }
 

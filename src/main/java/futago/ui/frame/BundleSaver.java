@@ -39,15 +39,14 @@ record BundleSaver(
     shared.frame().dialogs().showContent(language.format("ui.bundle.title"), state);
     Thread.ofVirtual()
         .name("bundle")
-        .start(
-            () -> {
-              try {
-                Message result = write(file);
-                shared.fxExecutor().execute(() -> state.setText(language.format(result)));
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        .start(() -> {
+          try {
+            Message result = write(file);
+            shared.fxExecutor().execute(() -> state.setText(language.format(result)));
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 
   private Message write(Path file) throws InterruptedException {

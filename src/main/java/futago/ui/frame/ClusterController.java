@@ -143,35 +143,30 @@ final class ClusterController {
             fxExecutor);
     drills
         .state()
-        .addListener(
-            (_, _, now) ->
-                model.setActiveOperation(
-                    now instanceof DrillModel.State.Running running
-                        ? Optional.of(Message.of("cluster.now.drill", running.drill().title()))
-                        : Optional.empty()));
+        .addListener((_, _, now) ->
+            model.setActiveOperation(
+                now instanceof DrillModel.State.Running running
+                    ? Optional.of(Message.of("cluster.now.drill", running.drill().title()))
+                    : Optional.empty()));
     this.offeredDrills = Drill.offeredIn(environment);
     this.callbacks =
         new ClusterView.Callbacks(
             this::report,
             protection,
-            practice.map(
-                hosts ->
-                    new PracticeControls(
-                        hosts,
-                        model,
-                        nodes,
-                        drills
-                            .state()
-                            .flatMap(
-                                drill ->
-                                    model
-                                        .building()
-                                        .map(
-                                            building ->
-                                                building
-                                                    || drill instanceof DrillModel.State.Running)),
-                        clock,
-                        fxExecutor)),
+            practice.map(hosts ->
+                new PracticeControls(
+                    hosts,
+                    model,
+                    nodes,
+                    drills
+                        .state()
+                        .flatMap(drill ->
+                            model
+                                .building()
+                                .map(building ->
+                                    building || drill instanceof DrillModel.State.Running)),
+                    clock,
+                    fxExecutor)),
             new IncidentLogs(spec, nodes, environment.simulated(), dialog, language, fxExecutor));
     this.diagram = new DiagramModel(model, probe, callbacks.practiceControls(), clock, speed);
     this.checklist = new ChecklistModel(spec);
@@ -184,12 +179,11 @@ final class ClusterController {
     upkeep.pending().addListener((_, _, pending) -> checklist.setPending(pending, clock.instant()));
     model
         .phase()
-        .addListener(
-            (_, _, phase) -> {
-              if (phase == ClusterModel.Phase.STALE) {
-                checklist.forgetStatus();
-              }
-            });
+        .addListener((_, _, phase) -> {
+          if (phase == ClusterModel.Phase.STALE) {
+            checklist.forgetStatus();
+          }
+        });
     this.files = context.files();
     this.alerts = new AlertModel(spec, nodes, fxExecutor);
     this.history =
@@ -298,13 +292,12 @@ final class ClusterController {
     for (OperationModel operation : operations()) {
       operation
           .state()
-          .addListener(
-              (_, _, state) -> {
-                if (state.orElse(null) instanceof OperationState.Running(_, Plan plan, _)
-                    && (plan.hasStage("install") || plan.hasStage("remove"))) {
-                  listener.run();
-                }
-              });
+          .addListener((_, _, state) -> {
+            if (state.orElse(null) instanceof OperationState.Running(_, Plan plan, _)
+                && (plan.hasStage("install") || plan.hasStage("remove"))) {
+              listener.run();
+            }
+          });
     }
   }
 
@@ -321,14 +314,12 @@ final class ClusterController {
   ObservableValue<ClusterSummary> summary() {
     return backups
         .backups()
-        .flatMap(
-            _ ->
-                model
-                    .headline()
-                    .map(
-                        now ->
-                            now.map(message -> ClusterSummary.of(message, model.status()))
-                                .orElse(ClusterSummary.plain("ui.home.building"))));
+        .flatMap(_ ->
+            model
+                .headline()
+                .map(now ->
+                    now.map(message -> ClusterSummary.of(message, model.status()))
+                        .orElse(ClusterSummary.plain("ui.home.building"))));
   }
 
   /// Prompts for a file and writes a report.

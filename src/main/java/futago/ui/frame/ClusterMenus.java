@@ -33,11 +33,8 @@ record ClusterMenus(Frame frame, HomeController home) {
           menu.setText(
               simulated
                   ? language.format("ui.top.simulated")
-                  : open.map(
-                          each ->
-                              each.isLab()
-                                  ? language.format("ui.welcome.lab")
-                                  : each.known().name())
+                  : open.map(each ->
+                          each.isLab() ? language.format("ui.welcome.lab") : each.known().name())
                       .orElse(language.format("ui.home.title")));
           Widgets.toggleStyle(menu, "simulated", simulated);
         },
@@ -51,21 +48,19 @@ record ClusterMenus(Frame frame, HomeController home) {
           home.model()
               .all()
               .get()
-              .forEach(
-                  each ->
-                      items.add(item(each, language.format(each.state().getValue().message()))));
+              .forEach(each ->
+                  items.add(item(each, language.format(each.state().getValue().message()))));
           frame
               .opened()
               .get()
               .flatMap(OpenCluster::form)
-              .ifPresent(
-                  form ->
-                      items.add(
-                          Menus.item(
-                              new Label(language.format("ui.form"), Icon.EDIT.of(16)),
-                              "",
-                              () -> form.open("", List.of()),
-                              "#menu-form")));
+              .ifPresent(form ->
+                  items.add(
+                      Menus.item(
+                          new Label(language.format("ui.form"), Icon.EDIT.of(16)),
+                          "",
+                          () -> form.open("", List.of()),
+                          "#menu-form")));
           return items;
         });
     return menu;

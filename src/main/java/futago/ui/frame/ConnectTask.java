@@ -42,16 +42,15 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
   /// Opens a cluster file at the given page.
   void file(Path file, ClusterPage page) {
     Path absolute = file.toAbsolutePath();
-    frame.confirmReplacing(
-        () ->
-            begin(
-                "ui.open.connecting",
-                with -> with.open(absolute),
-                Optional.of(absolute),
-                opened -> {
-                  frame.open(opened);
-                  frame.showPage(page);
-                }));
+    frame.confirmReplacing(() ->
+        begin(
+            "ui.open.connecting",
+            with -> with.open(absolute),
+            Optional.of(absolute),
+            opened -> {
+              frame.open(opened);
+              frame.showPage(page);
+            }));
   }
 
   /// Opens a stopped cluster where it can be started. Planning its build would prompt for a new
@@ -59,13 +58,12 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
   void stopped(Path file) {
     try {
       ClusterSpec spec = SpecReader.read(file);
-      frame.confirmReplacing(
-          () -> {
-            var nodes = connector.connections(spec);
-            frame.watch(spec, Optional.of(file), nodes, nodes::close);
-            frame.cluster().ifPresent(cluster -> cluster.checklist().open("power"));
-            frame.showPage(ClusterPage.CARE);
-          });
+      frame.confirmReplacing(() -> {
+        var nodes = connector.connections(spec);
+        frame.watch(spec, Optional.of(file), nodes, nodes::close);
+        frame.cluster().ifPresent(cluster -> cluster.checklist().open("power"));
+        frame.showPage(ClusterPage.CARE);
+      });
     } catch (InvalidSpecException e) {
       frame.fail(e.locatedProblems());
     }
@@ -75,16 +73,15 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
   ///
   /// @param then runs once they are open
   void simulation(PlatformName platform, Runnable then) {
-    frame.confirmReplacing(
-        () ->
-            begin(
-                "ui.open.simulating",
-                _ -> SimulationLauncher.open(platform),
-                Optional.empty(),
-                opened -> {
-                  frame.open(opened);
-                  then.run();
-                }));
+    frame.confirmReplacing(() ->
+        begin(
+            "ui.open.simulating",
+            _ -> SimulationLauncher.open(platform),
+            Optional.empty(),
+            opened -> {
+              frame.open(opened);
+              then.run();
+            }));
   }
 
   /// Opens the cluster of the running lab.
@@ -175,21 +172,19 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
       Consumer<ClusterConnector.NotOpenedException> failed) {
     try {
       PlannedCluster opened = run(operation);
-      fxExecutor.execute(
-          () -> {
-            if (!isWanted.getAsBoolean()) {
-              opened.close().run();
-            } else {
-              show.accept(opened);
-            }
-          });
+      fxExecutor.execute(() -> {
+        if (!isWanted.getAsBoolean()) {
+          opened.close().run();
+        } else {
+          show.accept(opened);
+        }
+      });
     } catch (ClusterConnector.NotOpenedException e) {
-      fxExecutor.execute(
-          () -> {
-            if (isWanted.getAsBoolean()) {
-              failed.accept(e);
-            }
-          });
+      fxExecutor.execute(() -> {
+        if (isWanted.getAsBoolean()) {
+          failed.accept(e);
+        }
+      });
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

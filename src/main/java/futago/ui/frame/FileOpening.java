@@ -33,20 +33,18 @@ final class FileOpening {
 
   /// Opens the file that is dropped on the scene.
   static void enableDragAndDrop(Scene scene, Frame frame) {
-    scene.setOnDragOver(
-        event -> {
-          if (hasSingleFile(event) && frame.canOpen()) {
-            event.acceptTransferModes(TransferMode.COPY);
-          }
-        });
-    scene.setOnDragDropped(
-        event -> {
-          boolean taken = hasSingleFile(event) && frame.canOpen();
-          event.setDropCompleted(taken);
-          if (taken) {
-            frame.open(event.getDragboard().getFiles().getFirst().toPath());
-          }
-        });
+    scene.setOnDragOver(event -> {
+      if (hasSingleFile(event) && frame.canOpen()) {
+        event.acceptTransferModes(TransferMode.COPY);
+      }
+    });
+    scene.setOnDragDropped(event -> {
+      boolean taken = hasSingleFile(event) && frame.canOpen();
+      event.setDropCompleted(taken);
+      if (taken) {
+        frame.open(event.getDragboard().getFiles().getFirst().toPath());
+      }
+    });
   }
 
   private static boolean hasSingleFile(DragEvent event) {

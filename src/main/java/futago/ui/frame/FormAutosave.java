@@ -36,12 +36,11 @@ final class FormAutosave {
     unchanged = model.draftJson().getValue();
     model
         .draftJson()
-        .addListener(
-            (_, _, _) -> {
-              if (!loading) {
-                saveDraft();
-              }
-            });
+        .addListener((_, _, _) -> {
+          if (!loading) {
+            saveDraft();
+          }
+        });
   }
 
   /// The status text: where the draft is saved, or why saving failed.
@@ -85,11 +84,9 @@ final class FormAutosave {
 
   /// The file that describes the previous version of the same cluster, if any.
   Optional<Path> replaced() {
-    return file.filter(
-        _ ->
-            Stream.of("/nodes/0/address", "/nodes/1/address")
-                .anyMatch(
-                    place -> unchanged.at(place).equals(model.draftJson().getValue().at(place))));
+    return file.filter(_ ->
+        Stream.of("/nodes/0/address", "/nodes/1/address")
+            .anyMatch(place -> unchanged.at(place).equals(model.draftJson().getValue().at(place))));
   }
 
   /// Records that the form's content is now saved in the given file.

@@ -71,21 +71,19 @@ public final class Frame {
     this.home = new HomeController(this, connectTask, login);
     this.clusterContext = new OpenCluster.Context(this, home, connectTask);
     Stylesheets.applyTo(root);
-    theme.addListener(
-        (_, before, now) -> {
-          root.getStyleClass().remove(before == null ? "" : before.styleClass());
-          root.getStyleClass().add(now.styleClass());
-          remember(settings.withTheme(now.styleClass()));
-        });
+    theme.addListener((_, before, now) -> {
+      root.getStyleClass().remove(before == null ? "" : before.styleClass());
+      root.getStyleClass().add(now.styleClass());
+      remember(settings.withTheme(now.styleClass()));
+    });
     theme.set(settings.theme().flatMap(Theme::of).orElse(Theme.LIGHT));
     language
         .locale()
         .addListener((_, _, now) -> remember(settings.withLanguage(now.getLanguage())));
-    presenting.addListener(
-        (_, _, now) -> {
-          Widgets.toggleStyle(root, "present", now);
-          root.requestLayout();
-        });
+    presenting.addListener((_, _, now) -> {
+      Widgets.toggleStyle(root, "present", now);
+      root.requestLayout();
+    });
     body.setMinSize(0, 0);
     body.setTop(Widgets.showWhen(new TopBar(this, home, page), presenting.not()));
     home();
@@ -245,14 +243,13 @@ public final class Frame {
   /// Shows the exercises of the open practice cluster, building it first if necessary.
   void showExercises() {
     open.get()
-        .ifPresent(
-            cluster -> {
-              Optional<WorkModel> unbuilt =
-                  cluster.work().filter(work -> work.run().next().isPresent());
-              showPage(unbuilt.isPresent() ? ClusterPage.BUILD : ClusterPage.CLUSTER);
-              cluster.workshop().selectExercises();
-              unbuilt.ifPresent(WorkModel::runAll);
-            });
+        .ifPresent(cluster -> {
+          Optional<WorkModel> unbuilt =
+              cluster.work().filter(work -> work.run().next().isPresent());
+          showPage(unbuilt.isPresent() ? ClusterPage.BUILD : ClusterPage.CLUSTER);
+          cluster.workshop().selectExercises();
+          unbuilt.ifPresent(WorkModel::runAll);
+        });
   }
 
   private Runs engine(PlannedCluster opened) {
@@ -295,14 +292,13 @@ public final class Frame {
   /// Shows a page of the open cluster.
   void showPage(ClusterPage wanted) {
     open.get()
-        .ifPresent(
-            cluster -> {
-              presentation.endTalk();
-              currentPage = wanted;
-              page.set(Optional.of(wanted));
-              presentation.pageChanged();
-              cluster.show(wanted, body::setCenter);
-            });
+        .ifPresent(cluster -> {
+          presentation.endTalk();
+          currentPage = wanted;
+          page.set(Optional.of(wanted));
+          presentation.pageChanged();
+          cluster.show(wanted, body::setCenter);
+        });
   }
 
   /// The open cluster, but only while one of its pages is shown.
@@ -331,11 +327,10 @@ public final class Frame {
         shown().filter(_ -> currentPage == ClusterPage.BUILD).flatMap(OpenCluster::work);
     work.flatMap(each -> each.explanation(locale))
         .or(() -> Explanations.markdown("words", locale, Map.of()))
-        .ifPresent(
-            text ->
-                dialogs.showContent(
-                    work.map(WorkModel::stageTitle).orElse(language.format("ui.words")),
-                    Markdown.of(text)));
+        .ifPresent(text ->
+            dialogs.showContent(
+                work.map(WorkModel::stageTitle).orElse(language.format("ui.words")),
+                Markdown.of(text)));
   }
 
   /// Whether closing the window would interrupt an operation.

@@ -100,13 +100,12 @@ public final class FutagoWindow {
     frame.presenting().addListener((_, _, now) -> stage.setFullScreen(now));
     stage
         .fullScreenProperty()
-        .addListener(
-            (_, _, full) -> {
-              // The talk goes on, because opening its notes can end full screen.
-              if (!full && !frame.presentation().isTalking()) {
-                frame.presenting().set(false);
-              }
-            });
+        .addListener((_, _, full) -> {
+          // The talk goes on, because opening its notes can end full screen.
+          if (!full && !frame.presentation().isTalking()) {
+            frame.presenting().set(false);
+          }
+        });
     stage.show();
   }
 

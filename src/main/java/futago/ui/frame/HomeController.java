@@ -121,11 +121,10 @@ final class HomeController {
 
   private void forget(KnownCluster cluster) {
     if (cluster.kind().isOpen()) {
-      frame.confirmReplacing(
-          () -> {
-            frame.closeCluster();
-            show();
-          });
+      frame.confirmReplacing(() -> {
+        frame.closeCluster();
+        show();
+      });
       return;
     }
     Path file = cluster.file().orElseThrow();

@@ -54,11 +54,10 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
                 time.clock(),
                 time.explanation()));
     run.outcome()
-        .addListener(
-            (_, _, outcome) ->
-                outcome
-                    .filter(each -> each instanceof RunOutcome.Done && run.next().isEmpty())
-                    .ifPresent(_ -> onComplete.accept(run)));
+        .addListener((_, _, outcome) ->
+            outcome
+                .filter(each -> each instanceof RunOutcome.Done && run.next().isEmpty())
+                .ifPresent(_ -> onComplete.accept(run)));
     run.phase()
         .addListener(
             (_, _, phase) -> time.watched(phase == RunModel.Phase.IDLE && run.next().isEmpty()));
@@ -69,11 +68,10 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
   private static Plan withoutCleanup(Plan plan) {
     List<Stage> stages =
         plan.stages().stream()
-            .map(
-                stage ->
-                    new Stage(
-                        stage.name(),
-                        stage.steps().stream().filter(step -> !step.runsAfterFailure()).toList()))
+            .map(stage ->
+                new Stage(
+                    stage.name(),
+                    stage.steps().stream().filter(step -> !step.runsAfterFailure()).toList()))
             .toList();
     return new Plan(plan.spec(), plan.act(), stages, plan.nodes());
   }

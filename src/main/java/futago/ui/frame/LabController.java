@@ -36,12 +36,11 @@ final class LabController {
       frame.showPage(frame.currentPage());
       return;
     }
-    frame.confirmReplacing(
-        () -> {
-          show();
-          model.start(frame.language().locale().get());
-          openIfRunning();
-        });
+    frame.confirmReplacing(() -> {
+      show();
+      model.start(frame.language().locale().get());
+      openIfRunning();
+    });
   }
 
   private boolean isOpen() {

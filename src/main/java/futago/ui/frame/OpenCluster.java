@@ -139,11 +139,10 @@ final class OpenCluster {
 
   /// Every other operation would use the programs of the wrong version.
   private void reopenIfUpgraded() {
-    file.filter(
-            path ->
-                DraftStore.spec(path)
-                    .filter(now -> !now.postgresql().version().equals(spec.postgresql().version()))
-                    .isPresent())
+    file.filter(path ->
+            DraftStore.spec(path)
+                .filter(now -> !now.postgresql().version().equals(spec.postgresql().version()))
+                .isPresent())
         .ifPresent(shared.frame()::open);
   }
 
@@ -269,11 +268,10 @@ final class OpenCluster {
         show.accept(slides.<Node>map(view -> view).orElseGet(this::noPlan));
         slides.ifPresent(WorkView::focus);
 
-        slides.ifPresent(
-            view ->
-                view.outdated(
-                    file.filter(shared.home()::hasDraft).isPresent()
-                        || !written.equals(file.flatMap(DraftStore::spec))));
+        slides.ifPresent(view ->
+            view.outdated(
+                file.filter(shared.home()::hasDraft).isPresent()
+                    || !written.equals(file.flatMap(DraftStore::spec))));
       }
       case CLUSTER, DRILLS -> {
         workshop();
@@ -300,15 +298,14 @@ final class OpenCluster {
   private Node noPlan() {
     String why = isPlanObsolete ? "ui.open.obsolete-plan" : "ui.open.no-plan";
     var box = new VBox(16, Widgets.label(language.bind(why)));
-    file.ifPresent(
-        path ->
-            box.getChildren()
-                .add(
-                    Widgets.button(
-                        language.bind("ui.open.again"),
-                        () -> shared.frame().open(path),
-                        "#connect-again",
-                        "primary")));
+    file.ifPresent(path ->
+        box.getChildren()
+            .add(
+                Widgets.button(
+                    language.bind("ui.open.again"),
+                    () -> shared.frame().open(path),
+                    "#connect-again",
+                    "primary")));
     box.setAlignment(Pos.CENTER);
     return box;
   }

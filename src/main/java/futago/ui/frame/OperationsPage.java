@@ -40,12 +40,11 @@ record OperationsPage(
     cluster
         .practice()
         .flatMap(practice -> practice.hosts().inbox())
-        .ifPresent(
-            inbox ->
-                view.addTo(
-                    "alerts",
-                    new InboxView(
-                        inbox, language, shared.context().clock().getZone(), shared.fxExecutor())));
+        .ifPresent(inbox ->
+            view.addTo(
+                "alerts",
+                new InboxView(
+                    inbox, language, shared.context().clock().getZone(), shared.fxExecutor())));
     if (cluster.isSimulated()) {
       view.addOutlines(() -> labReferral(language));
     } else {
@@ -89,9 +88,8 @@ record OperationsPage(
     return spec.nodes().stream()
         .filter(shared.connectTask().connector().logins()::usedPassword)
         .findFirst()
-        .map(
-            node ->
-                new KeyOffer(
-                    installer.keyFor(node), installer::install, language, shared.fxExecutor()));
+        .map(node ->
+            new KeyOffer(
+                installer.keyFor(node), installer::install, language, shared.fxExecutor()));
   }
 }

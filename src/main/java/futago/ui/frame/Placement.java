@@ -28,11 +28,10 @@ final class Placement {
   /// @param screens the usable bounds of each screen, primary first
   static Settings.Place of(Optional<Settings.Place> before, List<Rectangle2D> screens) {
     Optional<Rectangle2D> known =
-        before.flatMap(
-            place ->
-                screens.stream()
-                    .filter(each -> each.contains(place.x() + 40, place.y() + 20))
-                    .findFirst());
+        before.flatMap(place ->
+            screens.stream()
+                .filter(each -> each.contains(place.x() + 40, place.y() + 20))
+                .findFirst());
     Rectangle2D screen = known.orElse(screens.getFirst());
     double width = Math.min(before.map(Settings.Place::width).orElse(WIDTH), screen.getWidth());
     double height = Math.min(before.map(Settings.Place::height).orElse(HEIGHT), screen.getHeight());

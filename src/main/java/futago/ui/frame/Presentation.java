@@ -28,13 +28,12 @@ final class Presentation {
     this.show = show;
     blank.setVisible(false);
     blank.setOnMouseClicked(_ -> blank.setVisible(false));
-    presenting.addListener(
-        (_, _, now) -> {
-          if (!now) {
-            blank.setVisible(false);
-            leaveTalk();
-          }
-        });
+    presenting.addListener((_, _, now) -> {
+      if (!now) {
+        blank.setVisible(false);
+        leaveTalk();
+      }
+    });
   }
 
   BooleanProperty presenting() {
@@ -123,10 +122,9 @@ final class Presentation {
       frame
           .shown()
           .flatMap(OpenCluster::work)
-          .ifPresent(
-              work ->
-                  frame.showPage(
-                      work.run().next().isEmpty() ? ClusterPage.CLUSTER : ClusterPage.BUILD));
+          .ifPresent(work ->
+              frame.showPage(
+                  work.run().next().isEmpty() ? ClusterPage.CLUSTER : ClusterPage.BUILD));
     }
   }
 

@@ -57,13 +57,12 @@ final class RecoveryController {
   private void finish(Node waiting, Runnable outcome) {
     connectTask
         .fxExecutor()
-        .execute(
-            () -> {
-              if (waiting.getScene() != null) {
-                frame.home();
-                outcome.run();
-              }
-            });
+        .execute(() -> {
+          if (waiting.getScene() != null) {
+            frame.home();
+            outcome.run();
+          }
+        });
   }
 
   private void save(SpecRecovery.Result result) {

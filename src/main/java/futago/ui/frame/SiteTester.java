@@ -21,11 +21,10 @@ record SiteTester(ConnectTask connectTask) {
     Thread.ofPlatform()
         .daemon()
         .name("futago-test-settings")
-        .start(
-            () -> {
-              TestResult result = resultOf(spec, check);
-              connectTask.fxExecutor().execute(() -> done.accept(result));
-            });
+        .start(() -> {
+          TestResult result = resultOf(spec, check);
+          connectTask.fxExecutor().execute(() -> done.accept(result));
+        });
   }
 
   private TestResult resultOf(ClusterSpec spec, Check check) {

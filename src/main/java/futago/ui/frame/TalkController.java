@@ -37,9 +37,8 @@ final class TalkController {
         cluster
             .workshop()
             .workshop()
-            .map(
-                workshop ->
-                    new LiveDemo(workshop, controller.probe(), controller.diagram(), language));
+            .map(workshop ->
+                new LiveDemo(workshop, controller.probe(), controller.diagram(), language));
     // The live slides act on observations, even if no build slide has run.
     live.ifPresent(_ -> controller.poll());
     model =
@@ -66,14 +65,10 @@ final class TalkController {
             new SimpleStringProperty(frame.settings().speaker().orElse("")),
             new SimpleStringProperty(frame.settings().link().orElse("")));
     Stream.of(credits.speaker(), credits.link())
-        .forEach(
-            text ->
-                text.addListener(
-                    (_, _, _) ->
-                        frame.remember(
-                            frame
-                                .settings()
-                                .withCredits(credits.speaker().get(), credits.link().get()))));
+        .forEach(text ->
+            text.addListener((_, _, _) ->
+                frame.remember(
+                    frame.settings().withCredits(credits.speaker().get(), credits.link().get()))));
     return credits;
   }
 

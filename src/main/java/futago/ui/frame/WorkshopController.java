@@ -63,15 +63,14 @@ final class WorkshopController {
             environment.clock(),
             fxExecutor);
     workshop =
-        practice.map(
-            each ->
-                new Workshop(
-                    spec,
-                    each.hosts(),
-                    state,
-                    guestBook,
-                    cluster.practiceControls().orElseThrow(),
-                    host));
+        practice.map(each ->
+            new Workshop(
+                spec,
+                each.hosts(),
+                state,
+                guestBook,
+                cluster.practiceControls().orElseThrow(),
+                host));
     sql =
         new SideTab(
             "sql",
@@ -80,12 +79,11 @@ final class WorkshopController {
             "#book-message",
             new Value<>(""));
     exercises =
-        workshop.map(
-            each -> {
-              var view = new ExerciseView(each, language);
-              return new SideTab(
-                  "exercises", "workshop.exercises", view, "#predict-0", view.instruction());
-            });
+        workshop.map(each -> {
+          var view = new ExerciseView(each, language);
+          return new SideTab(
+              "exercises", "workshop.exercises", view, "#predict-0", view.instruction());
+        });
     cluster.view().setSideTabs(Stream.concat(Stream.of(sql), exercises.stream()).toList());
 
     cluster.diagram().follow(state.book());
@@ -125,12 +123,11 @@ final class WorkshopController {
   void announce(Protection.Change change, List<Message> steps) {
     cluster.model().addEvent(change.done(), Tone.GOOD);
     var list = new VBox(2, Widgets.label(language.bind("workshop.changed-steps"), "faint"));
-    steps.forEach(
-        step ->
-            list.getChildren()
-                .add(
-                    Widgets.wrappingLabel(
-                        language.bindText(() -> "✓ " + language.format(step)), "remedy")));
+    steps.forEach(step ->
+        list.getChildren()
+            .add(
+                Widgets.wrappingLabel(
+                    language.bindText(() -> "✓ " + language.format(step)), "remedy")));
     cluster.view().notice(language.bindText(() -> language.format(change.done())), list);
   }
 
@@ -140,22 +137,21 @@ final class WorkshopController {
 
   /// Creates the invitation that follows the build of a practice cluster.
   Optional<Node> invitation() {
-    return exercises.map(
-        tab ->
-            new VBox(
-                6,
-                Widgets.wrappingLabel(language.bind("workshop.invitation")),
-                Widgets.button(
-                    language.bind("workshop.invitation.row"),
-                    () -> cluster.view().select(sql),
-                    "#start-guest-book",
-                    "small",
-                    "primary"),
-                Widgets.button(
-                    language.bind("workshop.invitation.exercises"),
-                    () -> cluster.view().select(tab),
-                    "#start-exercises",
-                    "small")));
+    return exercises.map(tab ->
+        new VBox(
+            6,
+            Widgets.wrappingLabel(language.bind("workshop.invitation")),
+            Widgets.button(
+                language.bind("workshop.invitation.row"),
+                () -> cluster.view().select(sql),
+                "#start-guest-book",
+                "small",
+                "primary"),
+            Widgets.button(
+                language.bind("workshop.invitation.exercises"),
+                () -> cluster.view().select(tab),
+                "#start-exercises",
+                "small")));
   }
 
   void close() {

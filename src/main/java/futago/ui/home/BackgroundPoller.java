@@ -37,17 +37,15 @@ final class BackgroundPoller implements AutoCloseable {
     thread =
         Thread.ofVirtual()
             .name("glance at " + spec.name())
-            .start(
-                () ->
-                    poll(
-                        nodes,
-                        summary ->
-                            fxExecutor.execute(
-                                () -> {
-                                  if (!closed) {
-                                    listener.accept(summary);
-                                  }
-                                })));
+            .start(() ->
+                poll(
+                    nodes,
+                    summary ->
+                        fxExecutor.execute(() -> {
+                          if (!closed) {
+                            listener.accept(summary);
+                          }
+                        })));
   }
 
   /// Whether this poller is still running for exactly this spec.

@@ -63,10 +63,9 @@ public final class ClusterCard extends HBox {
           remedy.setText(
               now.findings().stream()
                   .limit(3)
-                  .map(
-                      each ->
-                          language.format(
-                              each.what().equals(now.message()) ? each.remedy() : each.what()))
+                  .map(each ->
+                      language.format(
+                          each.what().equals(now.message()) ? each.remedy() : each.what()))
                   .collect(Collectors.joining("\n")));
           Widgets.setShown(remedy, !now.findings().isEmpty());
           backup.setText(now.backup().map(language::format).orElse(""));
@@ -76,17 +75,15 @@ public final class ClusterCard extends HBox {
                   .last()
                   .get()
                   .filter(_ -> !now.runs())
-                  .map(
-                      last ->
-                          language.format(
-                              "ui.recent.last", language.format(last.at(), zone), last.what()))
+                  .map(last ->
+                      language.format(
+                          "ui.recent.last", language.format(last.at(), zone), last.what()))
                   .or(() -> cluster.file().map(Path::toString))
-                  .orElseGet(
-                      () ->
-                          language.format(
-                              cluster.kind() == KnownCluster.Kind.LAB
-                                  ? "ui.welcome.lab"
-                                  : "ui.top.simulated")));
+                  .orElseGet(() ->
+                      language.format(
+                          cluster.kind() == KnownCluster.Kind.LAB
+                              ? "ui.welcome.lab"
+                              : "ui.top.simulated")));
         },
         state,
         cluster.last());

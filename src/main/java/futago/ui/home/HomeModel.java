@@ -94,17 +94,16 @@ public final class HomeModel {
   private KnownCluster draft(Path file) {
     return draftStore
         .read(file)
-        .map(
-            typed ->
-                new KnownCluster(
-                    Kind.DRAFT,
-                    typed.cluster().path("name").asString("…"),
-                    typed.cluster().at("/nodes/0/name").asString("…")
-                        + " / "
-                        + typed.cluster().at("/nodes/1/name").asString("…"),
-                    file,
-                    ClusterSummary.plain(
-                        typed.source().isPresent() ? "ui.home.changed" : "ui.home.draft")))
+        .map(typed ->
+            new KnownCluster(
+                Kind.DRAFT,
+                typed.cluster().path("name").asString("…"),
+                typed.cluster().at("/nodes/0/name").asString("…")
+                    + " / "
+                    + typed.cluster().at("/nodes/1/name").asString("…"),
+                file,
+                ClusterSummary.plain(
+                    typed.source().isPresent() ? "ui.home.changed" : "ui.home.draft")))
         .orElseGet(() -> broken(file));
   }
 
@@ -121,11 +120,10 @@ public final class HomeModel {
       }
       KnownCluster known =
           KnownCluster.of(Kind.SAVED, spec, Optional.of(file), watched.get(file).state());
-      Thread.startVirtualThread(
-          () -> {
-            Optional<LastRun> last = LastRun.of(journals, spec.name());
-            fxExecutor.execute(() -> known.last().set(last));
-          });
+      Thread.startVirtualThread(() -> {
+        Optional<LastRun> last = LastRun.of(journals, spec.name());
+        fxExecutor.execute(() -> known.last().set(last));
+      });
       return known;
     } catch (InvalidSpecException e) {
       stopPolling(file);

@@ -122,11 +122,10 @@ public final class HomeView extends VBox {
     // Wait for the scene; if requested earlier, the focus would go to the top bar.
     button
         .sceneProperty()
-        .addListener(
-            (_, before, scene) -> {
-              if (before == null && scene != null) {
-                button.requestFocus();
-              }
-            });
+        .addListener((_, before, scene) -> {
+          if (before == null && scene != null) {
+            button.requestFocus();
+          }
+        });
   }
 }

@@ -43,15 +43,14 @@ public final class AlertModel {
 
   void send() {
     test.set(new Test.Sending());
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            AlertSendResult trial = AlertSendResult.send(spec, nodes);
-            fxExecutor.execute(() -> test.set(new Test.Sent(trial)));
-          } catch (InterruptedException e) {
-            fxExecutor.execute(() -> test.set(new Test.None()));
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        AlertSendResult trial = AlertSendResult.send(spec, nodes);
+        fxExecutor.execute(() -> test.set(new Test.Sent(trial)));
+      } catch (InterruptedException e) {
+        fxExecutor.execute(() -> test.set(new Test.None()));
+      }
+    });
   }
 
   void answer(boolean arrived) {

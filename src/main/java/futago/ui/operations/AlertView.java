@@ -50,12 +50,10 @@ public final class AlertView extends VBox {
               .setAll(
                   findings(model, test)
                       .distinct()
-                      .map(
-                          each ->
-                              Widgets.finding(
-                                  Widgets.wrappingLabel(
-                                      language.format(each.what()), "finding-what"),
-                                  language.format(each.remedy())))
+                      .map(each ->
+                          Widgets.finding(
+                              Widgets.wrappingLabel(language.format(each.what()), "finding-what"),
+                              language.format(each.remedy())))
                       .toList());
           testStatus.setText(
               switch (test) {

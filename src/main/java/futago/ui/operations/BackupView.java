@@ -40,12 +40,10 @@ public final class BackupView extends VBox {
               .getChildren()
               .setAll(
                   model.findings().get().stream()
-                      .map(
-                          each ->
-                              Widgets.finding(
-                                  Widgets.wrappingLabel(
-                                      language.format(each.what()), "finding-what"),
-                                  language.format(each.remedy())))
+                      .map(each ->
+                          Widgets.finding(
+                              Widgets.wrappingLabel(language.format(each.what()), "finding-what"),
+                              language.format(each.remedy())))
                       .toList());
           Widgets.setShown(findings, !findings.getChildren().isEmpty());
         },

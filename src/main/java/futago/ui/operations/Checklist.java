@@ -43,28 +43,26 @@ record Checklist(
     }
     return status
         .filter(now -> now.currentView().isPresent())
-        .map(
-            now -> {
-              boolean fences = now.currentView().filter(this::canFenceBothNodes).isPresent();
-              boolean votes =
-                  now.witness()
-                      .filter(vote -> !vote.givenTo().isEmpty() || !vote.missedBy().isEmpty())
-                      .isPresent();
-              return fences || votes
-                  ? Check.of(
-                      ProtectionFindings.of(now),
-                      Message.of("checklist.protection.on", inEffect(fences, votes)))
-                  : new Check(Badge.OFF, Message.of("checklist.protection.off"));
-            })
+        .map(now -> {
+          boolean fences = now.currentView().filter(this::canFenceBothNodes).isPresent();
+          boolean votes =
+              now.witness()
+                  .filter(vote -> !vote.givenTo().isEmpty() || !vote.missedBy().isEmpty())
+                  .isPresent();
+          return fences || votes
+              ? Check.of(
+                  ProtectionFindings.of(now),
+                  Message.of("checklist.protection.on", inEffect(fences, votes)))
+              : new Check(Badge.OFF, Message.of("checklist.protection.off"));
+        })
         .orElse(Check.WAITING);
   }
 
   private boolean canFenceBothNodes(PacemakerView view) {
     return view.fencingDelay().isPresent()
         && spec.nodes().stream()
-            .allMatch(
-                node ->
-                    view.primitives(ResourceNames.fenceDevice(node.name())).findAny().isPresent());
+            .allMatch(node ->
+                view.primitives(ResourceNames.fenceDevice(node.name())).findAny().isPresent());
   }
 
   private Message inEffect(boolean fences, boolean votes) {
@@ -88,19 +86,17 @@ record Checklist(
       return new Check(Badge.OFF, Message.of("backups.none"));
     }
     return status
-        .flatMap(
-            now ->
-                now.backups()
-                    .map(
-                        backups -> {
-                          if (backups.lacking().size() == spec.nodes().size()) {
-                            return new Check(Badge.OFF, Message.of("checklist.backups.off"));
-                          }
-                          List<Finding> findings = BackupFindings.of(backups, now.taken());
-                          return findings.isEmpty() && backups.activeNode().isEmpty()
-                              ? Check.WAITING
-                              : Check.of(findings, BackupMessages.last(Optional.of(backups)));
-                        }))
+        .flatMap(now ->
+            now.backups()
+                .map(backups -> {
+                  if (backups.lacking().size() == spec.nodes().size()) {
+                    return new Check(Badge.OFF, Message.of("checklist.backups.off"));
+                  }
+                  List<Finding> findings = BackupFindings.of(backups, now.taken());
+                  return findings.isEmpty() && backups.activeNode().isEmpty()
+                      ? Check.WAITING
+                      : Check.of(findings, BackupMessages.last(Optional.of(backups)));
+                }))
         .orElse(Check.WAITING);
   }
 
@@ -155,11 +151,10 @@ record Checklist(
   Optional<Finding> endOfSupport() {
     return status.stream()
         .flatMap(now -> EndOfSupport.of(spec, now, now.taken()).stream())
-        .reduce(
-            (first, second) ->
-                new Finding(
-                    Message.of("change.sentences", first.what(), second.what()),
-                    Message.of("change.sentences", first.remedy(), second.remedy())));
+        .reduce((first, second) ->
+            new Finding(
+                Message.of("change.sentences", first.what(), second.what()),
+                Message.of("change.sentences", first.remedy(), second.remedy())));
   }
 
   Check disk() {
@@ -174,14 +169,13 @@ record Checklist(
           findings.getFirst().what());
     }
     return now.dataDisk()
-        .map(
-            disk -> {
-              Message free = StorageMessages.size(disk.availableBytes());
-              Message size = StorageMessages.size(disk.sizeBytes());
-              return disk.availableBytes() < disk.sizeBytes() * LOW_SPACE
-                  ? new Check(Badge.ATTENTION, Message.of("checklist.disk.low", free, size))
-                  : new Check(Badge.OK, Message.of("checklist.disk.free", free, size));
-            })
+        .map(disk -> {
+          Message free = StorageMessages.size(disk.availableBytes());
+          Message size = StorageMessages.size(disk.sizeBytes());
+          return disk.availableBytes() < disk.sizeBytes() * LOW_SPACE
+              ? new Check(Badge.ATTENTION, Message.of("checklist.disk.low", free, size))
+              : new Check(Badge.OK, Message.of("checklist.disk.free", free, size));
+        })
         .orElse(new Check(Badge.UNKNOWN, Message.of("checklist.disk.unknown")));
   }
 }

@@ -75,11 +75,10 @@ final class ChecklistRow extends VBox {
         .bind(language.bindText(() -> language.format(check.getValue().line()), check));
     badge
         .textProperty()
-        .subscribe(
-            _ ->
-                badge
-                    .getStyleClass()
-                    .setAll("label", "status-badge", check.getValue().badge().tone.style()));
+        .subscribe(_ ->
+            badge
+                .getStyleClass()
+                .setAll("label", "status-badge", check.getValue().badge().tone.style()));
     return this;
   }
 

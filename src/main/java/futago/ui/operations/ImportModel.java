@@ -44,12 +44,11 @@ public final class ImportModel {
     this.fxExecutor = fxExecutor;
     operation
         .state()
-        .addListener(
-            (_, _, state) -> {
-              if (state.filter(ImportModel::isInProgress).isEmpty()) {
-                release();
-              }
-            });
+        .addListener((_, _, state) -> {
+          if (state.filter(ImportModel::isInProgress).isEmpty()) {
+            release();
+          }
+        });
   }
 
   /// A refusal can still be overridden.

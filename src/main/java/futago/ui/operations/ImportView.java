@@ -59,13 +59,12 @@ public final class ImportView extends VBox {
     source.setPromptText("postgresql://postgres@old-server:5432");
     source
         .textProperty()
-        .addListener(
-            (_, before, after) -> {
-              // A password that is being typed is not complete until the focus leaves the field.
-              if (!after.startsWith(before) || after.length() > before.length() + 1) {
-                Platform.runLater(this::hidePassword);
-              }
-            });
+        .addListener((_, before, after) -> {
+          // A password that is being typed is not complete until the focus leaves the field.
+          if (!after.startsWith(before) || after.length() > before.length() + 1) {
+            Platform.runLater(this::hidePassword);
+          }
+        });
     source.focusedProperty().addListener((_, _, _) -> hidePassword());
     databases.promptTextProperty().bind(language.bind("import.form.databases.prompt"));
     newName.promptTextProperty().bind(language.bind("import.form.unchanged"));

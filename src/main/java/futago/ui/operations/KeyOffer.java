@@ -56,18 +56,14 @@ public final class KeyOffer extends VBox {
           Widgets.setShown(install, !problems.isEmpty());
         };
     // Disabling the button would move the focus elsewhere.
-    install.setOnAction(
-        _ -> {
-          if (!installing) {
-            installing = true;
-            Widgets.toggleStyle(install, "unavailable", true);
-            Thread.startVirtualThread(
-                () ->
-                    run(
-                        installer,
-                        problems -> fxExecutor.execute(() -> finished.accept(problems))));
-          }
-        });
+    install.setOnAction(_ -> {
+      if (!installing) {
+        installing = true;
+        Widgets.toggleStyle(install, "unavailable", true);
+        Thread.startVirtualThread(
+            () -> run(installer, problems -> fxExecutor.execute(() -> finished.accept(problems))));
+      }
+    });
     Widgets.setChildren(this, message, install);
   }
 

@@ -27,17 +27,16 @@ public final class NextStepsView extends VBox {
             "small"),
         Widgets.wrappingLabel(
             language.bindText(() -> language.format(cluster.advice().next())), "remedy"));
-    openImport.ifPresent(
-        open ->
-            getChildren()
-                .add(
-                    2,
-                    Widgets.button(
-                        Icon.DATABASE.of(18),
-                        language.bind("import.card"),
-                        open,
-                        "#use-import",
-                        "small")));
+    openImport.ifPresent(open ->
+        getChildren()
+            .add(
+                2,
+                Widgets.button(
+                    Icon.DATABASE.of(18),
+                    language.bind("import.card"),
+                    open,
+                    "#use-import",
+                    "small")));
     OperationsView.protect(cluster, language).ifPresent(getChildren()::add);
     if (cluster.spec().alerts().channels().isEmpty()) {
       offerFirst(cluster, Icon.BELL, "ui.care.set-up.alerts", "ui.care.no-alerts", language);

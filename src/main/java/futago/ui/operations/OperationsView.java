@@ -163,9 +163,8 @@ public final class OperationsView extends StackPane {
     addReplacementRow();
     StepOutline.STEPS
         .keySet()
-        .forEach(
-            row ->
-                rows.get(row).with(new StepOutline(row, cluster.spec(), language), referral.get()));
+        .forEach(row ->
+            rows.get(row).with(new StepOutline(row, cluster.spec(), language), referral.get()));
     rows.get("settings")
         .with(Widgets.wrappingLabel(SpecWriter.writeForEditing(cluster.spec()), "md-block"));
   }
@@ -217,13 +216,12 @@ public final class OperationsView extends StackPane {
     BackupSpec backup = cluster.spec().backup().orElseThrow();
     cluster
         .repositoryProblem()
-        .ifPresent(
-            why ->
-                row.with(
-                    Widgets.showWhen(
-                        Widgets.styled(
-                            text(Message.of("checklist.backups.why", why)), "#backup-problem"),
-                        isOff(Checklist::backups))));
+        .ifPresent(why ->
+            row.with(
+                Widgets.showWhen(
+                    Widgets.styled(
+                        text(Message.of("checklist.backups.why", why)), "#backup-problem"),
+                    isOff(Checklist::backups))));
     row.with(
         unlessOff(
             Checklist::backups,
@@ -255,11 +253,10 @@ public final class OperationsView extends StackPane {
     ChecklistRow row =
         add(checklist, id, icon, title)
             .showing(
-                notice.map(
-                    found ->
-                        found
-                            .map(each -> new Check(Check.Badge.NOTICE, each.what()))
-                            .orElse(Check.WAITING)))
+                notice.map(found ->
+                    found
+                        .map(each -> new Check(Check.Badge.NOTICE, each.what()))
+                        .orElse(Check.WAITING)))
             .with(Widgets.wrappingLabel(remedy));
     Widgets.showWhen(row, notice.map(Optional::isPresent));
   }
@@ -309,22 +306,21 @@ public final class OperationsView extends StackPane {
                                     : "workshop.lab.settings"))));
     cluster
         .file()
-        .ifPresent(
-            _ ->
-                row.with(
-                    Widgets.row(
-                        8,
-                        Widgets.button(
-                            Icon.EDIT.of(16),
-                            language.bind("ui.form"),
-                            () -> cluster.form().accept(List.of()),
-                            "#care-form",
-                            "small"),
-                        Widgets.button(
-                            language.bind("qnetd.apply-again"),
-                            cluster.reopen(),
-                            "#care-apply",
-                            "small"))));
+        .ifPresent(_ ->
+            row.with(
+                Widgets.row(
+                    8,
+                    Widgets.button(
+                        Icon.EDIT.of(16),
+                        language.bind("ui.form"),
+                        () -> cluster.form().accept(List.of()),
+                        "#care-form",
+                        "small"),
+                    Widgets.button(
+                        language.bind("qnetd.apply-again"),
+                        cluster.reopen(),
+                        "#care-apply",
+                        "small"))));
   }
 
   /// Creates the buttons for a subject that is in the settings but not on the nodes.
@@ -334,24 +330,23 @@ public final class OperationsView extends StackPane {
     var buttons = Widgets.row(8);
     cluster
         .file()
-        .ifPresent(
-            _ ->
-                buttons
-                    .getChildren()
-                    .addAll(
-                        Widgets.showWhen(
-                            Widgets.button(
-                                language.bind("checklist.backups.test-again"),
-                                cluster.reopen(),
-                                "#" + id + "-test-again",
-                                "small"),
-                            isOff(item)),
+        .ifPresent(_ ->
+            buttons
+                .getChildren()
+                .addAll(
+                    Widgets.showWhen(
                         Widgets.button(
-                            Icon.EDIT.of(16),
-                            language.bind("checklist.edit"),
-                            () -> cluster.form().accept(List.of(Message.of(field))),
-                            "#" + id + "-edit",
-                            "small")));
+                            language.bind("checklist.backups.test-again"),
+                            cluster.reopen(),
+                            "#" + id + "-test-again",
+                            "small"),
+                        isOff(item)),
+                    Widgets.button(
+                        Icon.EDIT.of(16),
+                        language.bind("checklist.edit"),
+                        () -> cluster.form().accept(List.of(Message.of(field))),
+                        "#" + id + "-edit",
+                        "small")));
     Widgets.setShown(buttons, cluster.file().isPresent());
     return buttons;
   }
@@ -368,10 +363,9 @@ public final class OperationsView extends StackPane {
   private Optional<ChecklistRow.Shortcut> setUp(String field) {
     return cluster
         .file()
-        .map(
-            _ ->
-                new ChecklistRow.Shortcut(
-                    "checklist.set-up", () -> cluster.form().accept(List.of(Message.of(field)))));
+        .map(_ ->
+            new ChecklistRow.Shortcut(
+                "checklist.set-up", () -> cluster.form().accept(List.of(Message.of(field)))));
   }
 
   /// Creates a button that opens the form at the next recommended protection, if there is one.
@@ -379,14 +373,13 @@ public final class OperationsView extends StackPane {
     return cluster
         .file()
         .filter(_ -> cluster.advice().addsSomething())
-        .map(
-            _ ->
-                Widgets.button(
-                    Icon.LOCK.of(16),
-                    language.bind("ui.care.protect"),
-                    () -> cluster.form().accept(List.of(cluster.advice().next())),
-                    "#care-protect",
-                    "small"));
+        .map(_ ->
+            Widgets.button(
+                Icon.LOCK.of(16),
+                language.bind("ui.care.protect"),
+                () -> cluster.form().accept(List.of(cluster.advice().next())),
+                "#care-protect",
+                "small"));
   }
 
   /// Adds an item that a simulation does not have.

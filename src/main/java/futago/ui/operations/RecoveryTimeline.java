@@ -25,9 +25,8 @@ final class RecoveryTimeline extends Pane {
     Widgets.styled(this, "#time-line", "time-line");
     setMinSize(0, HEIGHT);
     setPrefSize(0, HEIGHT);
-    setOnMouseClicked(
-        click ->
-            clicked.accept(begin.plusSeconds(Math.round(seconds * click.getX() / getWidth()))));
+    setOnMouseClicked(click ->
+        clicked.accept(begin.plusSeconds(Math.round(seconds * click.getX() / getWidth()))));
   }
 
   /// @param backups must contain at least one backup

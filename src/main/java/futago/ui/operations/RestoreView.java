@@ -76,11 +76,10 @@ final class RestoreView extends VBox {
           Optional<Backups> some =
               model.backups().get().filter(backups -> !backups.made().isEmpty());
           Widgets.setShown(this, some.isPresent());
-          some.ifPresent(
-              backups -> {
-                line.show(backups, typed().map(ZonedDateTime::toInstant));
-                oldest.setText(BackupMessages.time(backups.made().getFirst().ended()));
-              });
+          some.ifPresent(backups -> {
+            line.show(backups, typed().map(ZonedDateTime::toInstant));
+            oldest.setText(BackupMessages.time(backups.made().getFirst().ended()));
+          });
         },
         model.backups(),
         targetTime.textProperty());

@@ -54,13 +54,12 @@ public final class UpkeepModel {
     this.removal = new OperationModel(workers.get());
     updates
         .state()
-        .addListener(
-            (_, _, state) -> {
-              if (state.orElse(null) instanceof OperationState.Running) {
-                found = Optional.empty();
-              }
-              pending.set(found);
-            });
+        .addListener((_, _, state) -> {
+          if (state.orElse(null) instanceof OperationState.Running) {
+            found = Optional.empty();
+          }
+          pending.set(found);
+        });
   }
 
   /// The result of the last check for updates; empty if there was none since the last update.
@@ -95,11 +94,9 @@ public final class UpkeepModel {
       lines.add(node.summary());
       lines.addAll(node.notes());
       node.packages()
-          .forEach(
-              update ->
-                  packages.add(
-                      Message.of(
-                          "operation.card.updates.package", node.node(), update.describe())));
+          .forEach(update ->
+              packages.add(
+                  Message.of("operation.card.updates.package", node.node(), update.describe())));
     }
     return new OperationState.Informing(
         Message.of("operation.card.updates.pending"), lines, packages);
@@ -140,12 +137,11 @@ public final class UpkeepModel {
   public void onUpgradeClosed(Runnable callback) {
     upgrade
         .state()
-        .addListener(
-            (_, before, now) -> {
-              if (now.isEmpty() && before.orElse(null) instanceof OperationState.Ended) {
-                callback.run();
-              }
-            });
+        .addListener((_, before, now) -> {
+          if (now.isEmpty() && before.orElse(null) instanceof OperationState.Ended) {
+            callback.run();
+          }
+        });
   }
 
   /// The operation of each card.

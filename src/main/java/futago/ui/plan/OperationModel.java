@@ -159,18 +159,17 @@ public final class OperationModel {
   private void choose(Choice choice, boolean confirmed) {
     choice
         .proposer()
-        .accept(
-            proposal -> {
-              switch (proposal) {
-                case Proposal.Refused refused -> impossible(choice.title(), refused.why());
-                case Proposal.NothingToDo nothing ->
-                    show(
-                        new OperationState.Informing(
-                            choice.title(), List.of(nothing.message()), List.of()));
-                case Proposal.Overridable refused -> select(choice, refused.anyway(), false);
-                case Proposal.Ready ready -> select(choice, ready, confirmed);
-              }
-            });
+        .accept(proposal -> {
+          switch (proposal) {
+            case Proposal.Refused refused -> impossible(choice.title(), refused.why());
+            case Proposal.NothingToDo nothing ->
+                show(
+                    new OperationState.Informing(
+                        choice.title(), List.of(nothing.message()), List.of()));
+            case Proposal.Overridable refused -> select(choice, refused.anyway(), false);
+            case Proposal.Ready ready -> select(choice, ready, confirmed);
+          }
+        });
   }
 
   private void select(Choice choice, Proposal.Ready proposal, boolean confirmed) {
@@ -184,9 +183,8 @@ public final class OperationModel {
     } else {
       ask(
           proposal.confirmations().stream()
-              .map(
-                  typed ->
-                      new OperationState.Confirming(choice.title(), proposal, Optional.of(typed)))
+              .map(typed ->
+                  new OperationState.Confirming(choice.title(), proposal, Optional.of(typed)))
               .toList());
     }
   }
@@ -213,12 +211,10 @@ public final class OperationModel {
     selected
         .choice()
         .proposer()
-        .accept(
-            current ->
-                Recheck.obstacle(selected.proposal(), current)
-                    .ifPresentOrElse(
-                        why -> impossible(selected.choice().title(), why),
-                        () -> execute(breakLock)));
+        .accept(current ->
+            Recheck.obstacle(selected.proposal(), current)
+                .ifPresentOrElse(
+                    why -> impossible(selected.choice().title(), why), () -> execute(breakLock)));
   }
 
   private Confirmations confirmations(Proposal.Ready proposal, boolean breakLock) {

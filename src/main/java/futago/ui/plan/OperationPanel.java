@@ -314,11 +314,10 @@ public class OperationPanel extends VBox {
       step.setText(
           lines(
               current.stream()
-                  .flatMap(
-                      now ->
-                          Stream.concat(
-                              Stream.of(PlanViews.position(running.plan(), now.step())),
-                              now.delay().stream()))
+                  .flatMap(now ->
+                      Stream.concat(
+                          Stream.of(PlanViews.position(running.plan(), now.step())),
+                          now.delay().stream()))
                   .toList()));
     }
   }

@@ -126,17 +126,15 @@ public final class OperationWorker {
         Thread.ofPlatform()
             .daemon()
             .name("futago-operation")
-            .unstarted(
-                () -> {
-                  Runnable ending = endingOf(task, endings);
-                  fxExecutor.execute(
-                      () -> {
-                        thread = Optional.empty();
-                        run = Optional.empty();
-                        current.set(Optional.empty());
-                        ending.run();
-                      });
-                });
+            .unstarted(() -> {
+              Runnable ending = endingOf(task, endings);
+              fxExecutor.execute(() -> {
+                thread = Optional.empty();
+                run = Optional.empty();
+                current.set(Optional.empty());
+                ending.run();
+              });
+            });
     thread = Optional.of(started);
     started.start();
   }

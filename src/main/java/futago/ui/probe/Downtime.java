@@ -40,9 +40,8 @@ public final class Downtime {
     /// Returns a reading that no longer counts.
     public Reading stoppedAt(Instant now) {
       return since
-          .map(
-              start ->
-                  new Reading(Duration.between(start, now).toMillis(), Optional.empty(), measured))
+          .map(start ->
+              new Reading(Duration.between(start, now).toMillis(), Optional.empty(), measured))
           .orElse(this);
     }
   }
@@ -117,8 +116,7 @@ public final class Downtime {
 
   private static boolean hasRecentOutage(AvailabilityTimeline polls) {
     return polls.intervals().stream()
-        .anyMatch(
-            each ->
-                !each.available() && polls.untilMillis() - each.untilMillis() < RECENT.toMillis());
+        .anyMatch(each ->
+            !each.available() && polls.untilMillis() - each.untilMillis() < RECENT.toMillis());
   }
 }

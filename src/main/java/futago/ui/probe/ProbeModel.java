@@ -152,10 +152,9 @@ public final class ProbeModel {
 
   private void end(State last) {
     probe = Optional.empty();
-    fxExecutor.execute(
-        () -> {
-          worker = Optional.empty();
-          state.set(last);
-        });
+    fxExecutor.execute(() -> {
+      worker = Optional.empty();
+      state.set(last);
+    });
   }
 }

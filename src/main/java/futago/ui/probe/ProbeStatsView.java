@@ -74,12 +74,11 @@ public final class ProbeStatsView extends VBox {
     return language.format(
         "ui.probe.year",
         Arrays.stream(Availability.values())
-            .map(
-                each ->
-                    language.format(
-                        "ui.probe.year.times",
-                        each.percent(),
-                        language.number(each.outagesPerYear(outageMillis))))
+            .map(each ->
+                language.format(
+                    "ui.probe.year.times",
+                    each.percent(),
+                    language.number(each.outagesPerYear(outageMillis))))
             .collect(Collectors.joining(" · ")));
   }
 

@@ -58,14 +58,13 @@ final class AlertCard {
       for (FormField field : type.fields()) {
         model
             .text(field)
-            .addListener(
-                (_, _, _) -> {
-                  mark(button, type);
-                  // An opened file might use only channels whose pages are hidden.
-                  if (type.isFilledIn(model) && !chosen.get().isFilledIn(model)) {
-                    chosen.set(type);
-                  }
-                });
+            .addListener((_, _, _) -> {
+              mark(button, type);
+              // An opened file might use only channels whose pages are hidden.
+              if (type.isFilledIn(model) && !chosen.get().isFilledIn(model)) {
+                chosen.set(type);
+              }
+            });
       }
     }
     return types;
@@ -104,15 +103,13 @@ final class AlertCard {
             .map(model::text)
             .toList();
     for (StringProperty channel : channels) {
-      channel.addListener(
-          (_, before, _) -> {
-            boolean first =
-                before.isEmpty()
-                    && channels.stream().filter(it -> !it.get().isEmpty()).count() == 1;
-            if (first && content.isFocusWithin() && language.get().isEmpty()) {
-              language.set(form.language().texts().locale().getLanguage().equals("ja") ? "ja" : "");
-            }
-          });
+      channel.addListener((_, before, _) -> {
+        boolean first =
+            before.isEmpty() && channels.stream().filter(it -> !it.get().isEmpty()).count() == 1;
+        if (first && content.isFocusWithin() && language.get().isEmpty()) {
+          language.set(form.language().texts().locale().getLanguage().equals("ja") ? "ja" : "");
+        }
+      });
     }
   }
 }

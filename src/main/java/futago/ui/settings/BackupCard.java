@@ -80,12 +80,11 @@ final class BackupCard {
     BooleanBinding lacksSftp =
         Bindings.createBooleanBinding(
             model.safeguards()::lacksSftp, model.check(0), model.text(FormField.VERSION));
-    lacksSftp.addListener(
-        (_, _, lacks) -> {
-          if (model.value(FormField.BACKUP).isEmpty()) {
-            input.kind().set(lacks ? Kind.SHARE : Kind.SFTP);
-          }
-        });
+    lacksSftp.addListener((_, _, lacks) -> {
+      if (model.value(FormField.BACKUP).isEmpty()) {
+        input.kind().set(lacks ? Kind.SHARE : Kind.SFTP);
+      }
+    });
     return Widgets.showWhen(
         Widgets.wrappingLabel(
             language.bind("wizard.backups.no-sftp"), "#backup-no-sftp", "check-bad"),

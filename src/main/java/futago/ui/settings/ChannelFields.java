@@ -43,12 +43,11 @@ record ChannelFields(Form form) {
         form.field(AlertFields.BY, form.language().bind(AlertFields.BY.name()), input.host());
     host.setPrefWidth(0);
     host.focusWithinProperty()
-        .addListener(
-            (_, _, focused) -> {
-              if (!focused) {
-                input.tidyHost();
-              }
-            });
+        .addListener((_, _, focused) -> {
+          if (!focused) {
+            input.tidyHost();
+          }
+        });
     VBox port = Form.part("#alert-port", form.language().bind("ui.connect.port"), input.port());
     port.setMinWidth(PORT_WIDTH);
     port.setMaxWidth(PORT_WIDTH);
@@ -69,12 +68,11 @@ record ChannelFields(Form form) {
     StringProperty url = model.text(AlertFields.WEBHOOK);
     StringProperty kind = model.text(AlertFields.KIND);
     // A different URL might be a different service, so reset the explicit kind.
-    url.addListener(
-        (_, before, _) -> {
-          if (!before.isBlank()) {
-            kind.set("");
-          }
-        });
+    url.addListener((_, before, _) -> {
+      if (!before.isBlank()) {
+        kind.set("");
+      }
+    });
     Node kinds =
         Segments.of(
             WEBHOOK_KINDS.stream().map(ChannelFields::idOf).toList(),

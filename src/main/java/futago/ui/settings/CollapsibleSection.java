@@ -37,12 +37,11 @@ final class CollapsibleSection extends VBox implements Hideable {
   CollapsibleSection openWhen(
       ObservableValue<Optional<ClusterSpec>> spec, Predicate<ClusterSpec> has) {
     line.setSelected(spec.getValue().filter(has).isPresent());
-    spec.addListener(
-        (_, before, now) -> {
-          if (now.filter(has).isPresent() && before.filter(has).isEmpty()) {
-            line.setSelected(true);
-          }
-        });
+    spec.addListener((_, before, now) -> {
+      if (now.filter(has).isPresent() && before.filter(has).isEmpty()) {
+        line.setSelected(true);
+      }
+    });
     return this;
   }
 

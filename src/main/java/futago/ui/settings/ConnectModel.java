@@ -96,14 +96,13 @@ public final class ConnectModel {
   private void add(FormField field) {
     var text = new SimpleStringProperty(this, field.path(), field.preset());
     typed.put(field, text);
-    text.addListener(
-        (_, _, _) -> {
-          if (!loading) {
-            touched.add(field);
-            proposals.edited(field);
-            check();
-          }
-        });
+    text.addListener((_, _, _) -> {
+      if (!loading) {
+        touched.add(field);
+        proposals.edited(field);
+        check();
+      }
+    });
   }
 
   /// Fills the form from a spec.
@@ -140,10 +139,9 @@ public final class ConnectModel {
               FormField.Login::port,
               FormField.Login::identity,
               FormField.Login::sudo)
-          .forEach(
-              part ->
-                  text(part.apply(FormField.login(WITNESS)))
-                      .set(text(part.apply(FormField.login(0))).get()));
+          .forEach(part ->
+              text(part.apply(FormField.login(WITNESS)))
+                  .set(text(part.apply(FormField.login(0))).get()));
     }
     safeguards.load(isSavedCluster());
     proposals.reset(isSavedCluster());
@@ -294,10 +292,9 @@ public final class ConnectModel {
     Set<String> known = typed.keySet().stream().map(FormField::path).collect(Collectors.toSet());
     return problems.get().entrySet().stream()
         .filter(entry -> !known.contains(entry.getKey()))
-        .flatMap(
-            entry ->
-                entry.getValue().stream()
-                    .map(message -> Message.of("spec.located", entry.getKey(), message)))
+        .flatMap(entry ->
+            entry.getValue().stream()
+                .map(message -> Message.of("spec.located", entry.getKey(), message)))
         .toList();
   }
 
@@ -318,20 +315,19 @@ public final class ConnectModel {
     Optional<String> name = host == WITNESS ? Optional.empty() : value(FormField.nodeName(host));
     return value(FormField.hostAddress(host))
         .map(AsciiNormalizer::text)
-        .map(
-            address ->
-                new NodeSpec(
-                    name.orElse(address),
-                    address,
-                    "",
-                    new SshSpec(
-                        value(login.host()).map(AsciiNormalizer::text).orElse(address),
-                        value(login.port()).map(Integer::valueOf),
-                        value(login.user()).map(AsciiNormalizer::text),
-                        value(login.identity()),
-                        base.jump(host),
-                        text(login.sudo()).get().equals("true")),
-                    Optional.empty()));
+        .map(address ->
+            new NodeSpec(
+                name.orElse(address),
+                address,
+                "",
+                new SshSpec(
+                    value(login.host()).map(AsciiNormalizer::text).orElse(address),
+                    value(login.port()).map(Integer::valueOf),
+                    value(login.user()).map(AsciiNormalizer::text),
+                    value(login.identity()),
+                    base.jump(host),
+                    text(login.sudo()).get().equals("true")),
+                Optional.empty()));
   }
 
   Optional<String> value(FormField field) {

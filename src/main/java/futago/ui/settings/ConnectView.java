@@ -101,11 +101,10 @@ public final class ConnectView extends VBox {
     Widgets.styled(this, "connect-view").setMinSize(0, 0);
     wizard
         .page()
-        .addListener(
-            (_, _, page) -> {
-              firstField(page).map(form::view).ifPresent(FieldView::focusInPlace);
-              pane.setVvalue(0);
-            });
+        .addListener((_, _, page) -> {
+          firstField(page).map(form::view).ifPresent(FieldView::focusInPlace);
+          pane.setVvalue(0);
+        });
   }
 
   /// Focuses the first field.

@@ -36,13 +36,12 @@ record DetectedChoices(int node, Form form) {
                 Collectors.mapping(HostReport.Interface::address, Collectors.joining(", "))))
         .entrySet()
         .stream()
-        .map(
-            each ->
-                new Choice(
-                    each.getKey(),
-                    each.getValue(),
-                    true,
-                    () -> set(FormField.nodeInterface(node), each.getKey())));
+        .map(each ->
+            new Choice(
+                each.getKey(),
+                each.getValue(),
+                true,
+                () -> set(FormField.nodeInterface(node), each.getKey())));
   }
 
   /// Returns the interfaces other than the node's own. Choosing one also fills in its address.
@@ -50,9 +49,8 @@ record DetectedChoices(int node, Form form) {
     String own = form.model().text(FormField.nodeInterface(node)).get().strip();
     return report.interfaces().stream()
         .filter(each -> !each.name().equals(own))
-        .map(
-            each ->
-                new Choice(each.name(), each.address(), true, () -> chooseForReplication(each)));
+        .map(each ->
+            new Choice(each.name(), each.address(), true, () -> chooseForReplication(each)));
   }
 
   private void chooseForReplication(HostReport.Interface chosen) {
@@ -79,11 +77,10 @@ record DetectedChoices(int node, Form form) {
     }
     return form.model()
         .report(node)
-        .map(
-            report ->
-                report.disks().stream().anyMatch(HostReport.Disk::isSpare)
-                    ? "wizard.disk.choose"
-                    : "wizard.disk.none")
+        .map(report ->
+            report.disks().stream().anyMatch(HostReport.Disk::isSpare)
+                ? "wizard.disk.choose"
+                : "wizard.disk.none")
         .map(form.language()::format)
         .orElse("");
   }

@@ -58,13 +58,10 @@ record DiskProposal(ConnectModel model, int node) {
     long limit =
         peer.existingDisk()
             .map(disk -> Math.ceilDiv(disk.bytes(), 1L << 30))
-            .orElseGet(
-                () ->
-                    Math.min(
-                        LARGEST_GIB,
-                        peer.groupOfNewVolume()
-                            .map(DiskProposal::availableGiB)
-                            .orElse(LARGEST_GIB)));
+            .orElseGet(() ->
+                Math.min(
+                    LARGEST_GIB,
+                    peer.groupOfNewVolume().map(DiskProposal::availableGiB).orElse(LARGEST_GIB)));
     return groupOfNewVolume()
         .map(group -> Long.toString(Math.max(1, Math.min(limit, availableGiB(group)))))
         .orElse("");

@@ -75,14 +75,12 @@ final class Draft {
           instanceof ObjectNode options) {
         options
             .properties()
-            .removeIf(
-                it ->
-                    !FenceDeviceKind.OPTIONS.contains(it.getKey())
-                        && wrong.stream()
-                            .anyMatch(
-                                path ->
-                                    path.startsWith(place)
-                                        && path.substring(place.length()).contains(it.getKey())));
+            .removeIf(it ->
+                !FenceDeviceKind.OPTIONS.contains(it.getKey())
+                    && wrong.stream()
+                        .anyMatch(path ->
+                            path.startsWith(place)
+                                && path.substring(place.length()).contains(it.getKey())));
       }
     }
     if (wrong.contains(FormField.BACKUP.path())) {

@@ -85,13 +85,12 @@ final class FenceDeviceInput {
     kind.get()
         .fields()
         .keySet()
-        .forEach(
-            option -> {
-              String value = value(FormField.fenceOption(node, option));
-              if (!value.isEmpty() || kind.get().needs().containsKey(option)) {
-                options.put(option, value);
-              }
-            });
+        .forEach(option -> {
+          String value = value(FormField.fenceOption(node, option));
+          if (!value.isEmpty() || kind.get().needs().containsKey(option)) {
+            options.put(option, value);
+          }
+        });
     options.putAll(FenceOptionsFormat.read(value(FormField.fenceExtraOptions(node))));
     secrets.forEach((option, secret) -> options.replace(option, Secret.MASK, secret));
     return options;

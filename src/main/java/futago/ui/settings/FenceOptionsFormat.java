@@ -19,12 +19,11 @@ final class FenceOptionsFormat {
     WORD.matcher(line)
         .results()
         .filter(word -> !word.group().isEmpty())
-        .forEach(
-            word -> {
-              String quoted = word.group(2);
-              String plain = word.group(3) == null ? "" : word.group(3);
-              options.put(word.group(1), quoted == null ? plain : quoted.replace("\"\"", "\""));
-            });
+        .forEach(word -> {
+          String quoted = word.group(2);
+          String plain = word.group(3) == null ? "" : word.group(3);
+          options.put(word.group(1), quoted == null ? plain : quoted.replace("\"\"", "\""));
+        });
     return options;
   }
 

@@ -50,11 +50,10 @@ final class FieldView extends VBox {
     input.setMinWidth(0);
     input
         .textProperty()
-        .addListener(
-            (_, _, _) -> {
-              hint = Optional.empty();
-              update();
-            });
+        .addListener((_, _, _) -> {
+          hint = Optional.empty();
+          update();
+        });
     input.accessibleTextProperty().bind(name);
     if (!field.prompt().isEmpty()) {
       // Gray alone does not set a placeholder apart from a value at the required contrast.
@@ -64,12 +63,11 @@ final class FieldView extends VBox {
     }
     input
         .focusedProperty()
-        .addListener(
-            (_, _, focused) -> {
-              if (!focused) {
-                model.visited(field);
-              }
-            });
+        .addListener((_, _, focused) -> {
+          if (!focused) {
+            model.visited(field);
+          }
+        });
     getChildren().addAll(title, input, problem);
     setMinWidth(0);
     form.language().observe(this::update, model.problems());

@@ -83,13 +83,12 @@ record FormField(String path, Kind kind, String preset, String name, String prom
 
   /// The fence device fields. The kind of device determines which of them apply.
   static final List<FormField> FENCING_FIELDS =
-      ofBoth(
-              node ->
-                  Stream.of(
-                          Stream.of(fenceAgent(node), fenceSecret(node)),
-                          FenceDeviceKind.OPTIONS.stream().map(option -> fenceOption(node, option)),
-                          Stream.of(fenceExtraOptions(node)))
-                      .flatMap(fields -> fields))
+      ofBoth(node ->
+              Stream.of(
+                      Stream.of(fenceAgent(node), fenceSecret(node)),
+                      FenceDeviceKind.OPTIONS.stream().map(option -> fenceOption(node, option)),
+                      Stream.of(fenceExtraOptions(node)))
+                  .flatMap(fields -> fields))
           .toList();
 
   /// The SSH fields of a host.

@@ -84,11 +84,10 @@ final class MailServerInput {
   }
 
   private void edit(Runnable adjustOtherParts) {
-    exclusively(
-        () -> {
-          adjustOtherParts.run();
-          join();
-        });
+    exclusively(() -> {
+      adjustOtherParts.run();
+      join();
+    });
   }
 
   private Matcher typedHost() {

@@ -37,17 +37,14 @@ record PageTests(ConnectModel model, Assistants assistants) {
     return assistants
         .hosts()
         .test(model, host)
-        .thenApply(
-            _ ->
-                model
-                        .report(host)
-                        .filter(
-                            report ->
-                                report.root()
-                                    && (report.canBeNode() || host == ConnectModel.WITNESS))
-                        .isPresent()
-                    ? PASSED
-                    : TestResult.failed(Message.of("wizard.test.host", address)));
+        .thenApply(_ ->
+            model
+                    .report(host)
+                    .filter(report ->
+                        report.root() && (report.canBeNode() || host == ConnectModel.WITNESS))
+                    .isPresent()
+                ? PASSED
+                : TestResult.failed(Message.of("wizard.test.host", address)));
   }
 
   private TestResult compareSystems() {
@@ -74,11 +71,8 @@ record PageTests(ConnectModel model, Assistants assistants) {
       return withSpec(this::preflight);
     }
     return inspect(ConnectModel.WITNESS)
-        .thenCompose(
-            third ->
-                third.passed()
-                    ? withSpec(this::preflight)
-                    : CompletableFuture.completedFuture(third));
+        .thenCompose(third ->
+            third.passed() ? withSpec(this::preflight) : CompletableFuture.completedFuture(third));
   }
 
   private CompletableFuture<TestResult> preflight(ClusterSpec spec) {
@@ -90,10 +84,9 @@ record PageTests(ConnectModel model, Assistants assistants) {
     List<AlertChannel> channels =
         spec.alerts().channels().stream().filter(AlertChannel::notifiesPeople).toList();
     return start(spec.backup().isPresent(), done -> assistants.backups().test(spec, done))
-        .thenCompose(
-            backups ->
-                start(!channels.isEmpty(), done -> assistants.alerts().test(spec, channels, done))
-                    .thenApply(backups::and));
+        .thenCompose(backups ->
+            start(!channels.isEmpty(), done -> assistants.alerts().test(spec, channels, done))
+                .thenApply(backups::and));
   }
 
   private CompletableFuture<TestResult> withSpec(

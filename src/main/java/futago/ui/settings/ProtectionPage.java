@@ -33,13 +33,12 @@ final class ProtectionPage extends VBox {
                     form.note("ui.connect.switch.text"),
                     new EqualColumns(24, FenceDeviceView.of(0, form), FenceDeviceView.of(1, form))))
             .openWhen(spec, ClusterSpec::hasFenceDevices);
-    chosen.subscribe(
-        now -> {
-          Widgets.setShown(fencing, now != Safeguards.Protection.NONE);
-          if (now == Safeguards.Protection.FENCING) {
-            fencing.reveal();
-          }
-        });
+    chosen.subscribe(now -> {
+      Widgets.setShown(fencing, now != Safeguards.Protection.NONE);
+      if (now == Safeguards.Protection.FENCING) {
+        fencing.reveal();
+      }
+    });
     CollapsibleSection network =
         new CollapsibleSection(
                 form,

@@ -39,18 +39,16 @@ final class Question<T extends Enum<T>> extends VBox {
     // The arrow keys select a radio button without firing it.
     button
         .selectedProperty()
-        .addListener(
-            (_, _, selected) -> {
-              if (selected) {
-                chosen.set(answer);
-              }
-            });
-    Label consequence = Widgets.wrappingLabel(language.bind(key + ".text"), "remedy");
-    chosen.subscribe(
-        now -> {
-          button.setSelected(now == answer);
-          Widgets.toggleStyle(consequence, "check-bad", now == answer && id.equals("none"));
+        .addListener((_, _, selected) -> {
+          if (selected) {
+            chosen.set(answer);
+          }
         });
+    Label consequence = Widgets.wrappingLabel(language.bind(key + ".text"), "remedy");
+    chosen.subscribe(now -> {
+      button.setSelected(now == answer);
+      Widgets.toggleStyle(consequence, "check-bad", now == answer && id.equals("none"));
+    });
     VBox details = Widgets.styled(new VBox(8, consequence), "answer");
     if (fields.length > 0) {
       details.getChildren().add(Widgets.showWhen(new VBox(10, fields), chosen.isEqualTo(answer)));

@@ -61,12 +61,9 @@ final class RepositoryInput {
     boolean s3 = kind.get() == BackupRepository.Kind.S3;
     server.set(
         parsed
-            .map(
-                each ->
-                    each.bracketedHost()
-                        + (List.of(0, s3 ? 443 : 22).contains(each.port())
-                            ? ""
-                            : ":" + each.port()))
+            .map(each ->
+                each.bracketedHost()
+                    + (List.of(0, s3 ? 443 : 22).contains(each.port()) ? "" : ":" + each.port()))
             .orElse(""));
     user.set(parsed.map(BackupRepository::user).orElse(""));
     path.set(parsed.map(each -> s3 ? each.path().substring(1) : each.path()).orElse(""));

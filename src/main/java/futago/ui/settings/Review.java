@@ -46,11 +46,10 @@ record Review(ClusterSpec spec, ConnectModel model) {
       return new Line(false, Message.of("wizard.review.erased-if-new", host.name(), path));
     }
     Message content =
-        disk.map(
-                each ->
-                    each.isSpare()
-                        ? Message.of("wizard.review.empty", StorageMessages.size(each.bytes()))
-                        : Message.of("wizard.review.not-empty"))
+        disk.map(each ->
+                each.isSpare()
+                    ? Message.of("wizard.review.empty", StorageMessages.size(each.bytes()))
+                    : Message.of("wizard.review.not-empty"))
             .orElse(Message.of("wizard.review.uninspected"));
     return new Line(false, Message.of("wizard.review.erased", host.name(), path, content));
   }
@@ -68,14 +67,13 @@ record Review(ClusterSpec spec, ConnectModel model) {
     Message text =
         new DiskProposal(model, node)
             .groupOfNewVolume()
-            .map(
-                group ->
-                    Message.of(
-                        "volume.review",
-                        host,
-                        volume.device(),
-                        volume.sizeGiB(),
-                        Math.max(0, group.freeBytes() - volume.bytes()) >> 30))
+            .map(group ->
+                Message.of(
+                    "volume.review",
+                    host,
+                    volume.device(),
+                    volume.sizeGiB(),
+                    Math.max(0, group.freeBytes() - volume.bytes()) >> 30))
             .orElse(
                 Message.of("volume.review.uninspected", host, volume.device(), volume.sizeGiB()));
     return new Line(true, text);

@@ -53,12 +53,11 @@ final class Safeguards {
 
   Safeguards(ConnectModel model) {
     this.model = model;
-    protection.addListener(
-        (_, _, now) -> {
-          if (now != Protection.WITNESS && backups.get() == Backups.WITNESS) {
-            backups.set(Backups.ELSEWHERE);
-          }
-        });
+    protection.addListener((_, _, now) -> {
+      if (now != Protection.WITNESS && backups.get() == Backups.WITNESS) {
+        backups.set(Backups.ELSEWHERE);
+      }
+    });
   }
 
   /// Derives the answers from the fields that have just been loaded.
@@ -183,10 +182,9 @@ final class Safeguards {
     return model
         .savedRepository()
         .filter(this::isOnWitness)
-        .or(
-            () ->
-                Optional.of(WitnessRepository.location(kind, witnessAddress(), port))
-                    .filter(this::isOnWitness));
+        .or(() ->
+            Optional.of(WitnessRepository.location(kind, witnessAddress(), port))
+                .filter(this::isOnWitness));
   }
 
   private boolean isOnWitness(String location) {

@@ -32,11 +32,10 @@ final class SubnetCheck {
     var virtualIp = new VirtualIp(AsciiNormalizer.text(typed), 0);
     List<Message> messages =
         hosts
-            .flatMap(
-                host ->
-                    host instanceof NodeCheck.Found(HostReport report)
-                        ? Stream.of(report)
-                        : Stream.empty())
+            .flatMap(host ->
+                host instanceof NodeCheck.Found(HostReport report)
+                    ? Stream.of(report)
+                    : Stream.empty())
             .filter(report -> isOutside(virtualIp, report.interfaces()))
             .map(report -> describe(virtualIp, report))
             .toList();

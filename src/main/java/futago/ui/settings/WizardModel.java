@@ -29,10 +29,9 @@ final class WizardModel {
     this.model = model;
     this.tests = tests;
     Stream.concat(Draft.FIELDS.stream(), FormField.FENCING_FIELDS.stream())
-        .forEach(
-            field ->
-                forgetOnChange(
-                    model.text(field), isLogin(field) ? WizardPage.HOSTS : laterPageOf(field)));
+        .forEach(field ->
+            forgetOnChange(
+                model.text(field), isLogin(field) ? WizardPage.HOSTS : laterPageOf(field)));
     forgetOnChange(model.diskKind(), WizardPage.DISK);
     forgetOnChange(model.safeguards().protection, WizardPage.PROTECTION);
     forgetOnChange(model.safeguards().backups, WizardPage.BACKUPS);
@@ -53,15 +52,14 @@ final class WizardModel {
 
   /// A test says nothing about answers that were changed after it began.
   private void forgetOnChange(ObservableValue<?> answer, WizardPage first) {
-    answer.addListener(
-        (_, _, _) -> {
-          var kept = new HashMap<>(results.get());
-          kept.keySet().removeIf(each -> each.compareTo(first) >= 0);
-          results.set(Map.copyOf(kept));
-          if (page.get().compareTo(first) >= 0) {
-            abandonTest();
-          }
-        });
+    answer.addListener((_, _, _) -> {
+      var kept = new HashMap<>(results.get());
+      kept.keySet().removeIf(each -> each.compareTo(first) >= 0);
+      results.set(Map.copyOf(kept));
+      if (page.get().compareTo(first) >= 0) {
+        abandonTest();
+      }
+    });
   }
 
   ReadOnlyObjectProperty<WizardPage> page() {
@@ -107,9 +105,8 @@ final class WizardModel {
     }
     boolean onlyLogins = current == WizardPage.HOSTS && !isAccepted(current);
     Optional<FormField> wrong =
-        model.validate(
-            field ->
-                onlyLogins ? isLogin(field) : WizardPage.of(field.path()).compareTo(current) <= 0);
+        model.validate(field ->
+            onlyLogins ? isLogin(field) : WizardPage.of(field.path()).compareTo(current) <= 0);
     if (wrong.isPresent()) {
       correct.accept(wrong.get());
     } else if (isAccepted(current)) {
@@ -126,12 +123,11 @@ final class WizardModel {
         tests
             .apply(tested)
             .exceptionally(failure -> TestResult.failed(DebugLog.internalError(failure)))
-            .thenAccept(
-                result -> {
-                  if (own == attempt) {
-                    finish(tested, result);
-                  }
-                });
+            .thenAccept(result -> {
+              if (own == attempt) {
+                finish(tested, result);
+              }
+            });
   }
 
   private void finish(WizardPage tested, TestResult result) {

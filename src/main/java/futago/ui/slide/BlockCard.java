@@ -31,19 +31,17 @@ final class BlockCard {
   /// Creates a copy button that shows a confirmation until it loses the focus.
   private static Button copy(Supplier<String> copied, Language language) {
     Button button = Widgets.noShrink(Widgets.styled(new Button(), "link", "block-copy"));
-    button.setOnAction(
-        _ -> {
-          Widgets.copy(copied.get());
-          setLabel(button, Icon.CHECK, language.format("ui.copied"));
-        });
+    button.setOnAction(_ -> {
+      Widgets.copy(copied.get());
+      setLabel(button, Icon.CHECK, language.format("ui.copied"));
+    });
     button
         .focusedProperty()
-        .addListener(
-            (_, _, focused) -> {
-              if (!focused) {
-                setLabel(button, Icon.COPY, language.format("ui.copy"));
-              }
-            });
+        .addListener((_, _, focused) -> {
+          if (!focused) {
+            setLabel(button, Icon.COPY, language.format("ui.copy"));
+          }
+        });
     setLabel(button, Icon.COPY, language.format("ui.copy"));
     return button;
   }

@@ -30,11 +30,10 @@ record BlockText(Texts texts, boolean full) {
   /// Conditional code is commented out too, because a shell would run it unconditionally.
   static String code(List<Piece> pieces) {
     return pieces.stream()
-        .map(
-            piece ->
-                piece.caption() || piece.depth() > 0
-                    ? piece.text().replaceAll("(?m)^", "# " + "  ".repeat(piece.depth()))
-                    : piece.text())
+        .map(piece ->
+            piece.caption() || piece.depth() > 0
+                ? piece.text().replaceAll("(?m)^", "# " + "  ".repeat(piece.depth()))
+                : piece.text())
         .collect(Collectors.joining("\n"));
   }
 
@@ -79,11 +78,10 @@ record BlockText(Texts texts, boolean full) {
     code(pieces, depth, command.text());
     command
         .input()
-        .ifPresent(
-            input -> {
-              caption(pieces, depth, "slide.input");
-              code(pieces, depth, input);
-            });
+        .ifPresent(input -> {
+          caption(pieces, depth, "slide.input");
+          code(pieces, depth, input);
+        });
   }
 
   private void caption(List<Piece> pieces, int depth, String key, Object... arguments) {

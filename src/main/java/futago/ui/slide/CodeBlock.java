@@ -37,12 +37,11 @@ public final class CodeBlock extends VBox {
     this.full = alwaysFull;
     this.shown = pieces(full);
     setMinWidth(0);
-    toggle.setOnAction(
-        _ -> {
-          full = !full;
-          shown = pieces(full);
-          draw();
-        });
+    toggle.setOnAction(_ -> {
+      full = !full;
+      shown = pieces(full);
+      draw();
+    });
     draw();
   }
 

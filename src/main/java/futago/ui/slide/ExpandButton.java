@@ -15,11 +15,10 @@ final class ExpandButton extends Button {
   ExpandButton(Language language, Runnable changed) {
     this.language = language;
     Widgets.styled(this, "#slide-fold", "link", "slide-fold").setMinHeight(USE_PREF_SIZE);
-    setOnAction(
-        _ -> {
-          open = !open;
-          changed.run();
-        });
+    setOnAction(_ -> {
+      open = !open;
+      changed.run();
+    });
   }
 
   /// Sets the number of hidden lines. Zero disables the button.

@@ -28,11 +28,10 @@ public final class SlideModel {
     this.current = new Value<>(slides.getFirst());
     language
         .locale()
-        .addListener(
-            (_, _, _) -> {
-              slides = Slides.of(plan, language.texts());
-              current.set(slides.get(index.get()));
-            });
+        .addListener((_, _, _) -> {
+          slides = Slides.of(plan, language.texts());
+          current.set(slides.get(index.get()));
+        });
   }
 
   public Plan plan() {

@@ -53,22 +53,20 @@ record BuildSlide(TalkModel model, Language language) {
       return model.progress().isFinished(slide);
     }
     return model.pages().stream()
-        .allMatch(
-            page ->
-                !(page instanceof Build other)
-                    || other.layer() != slide.layer()
-                    || model.work().isDoneThrough(other.last()));
+        .allMatch(page ->
+            !(page instanceof Build other)
+                || other.layer() != slide.layer()
+                || model.work().isDoneThrough(other.last()));
   }
 
   private Region output(Build slide, BuildDemo.Output output) {
     VBox terminal = terminal("#talk-output");
     output
         .command()
-        .ifPresent(
-            command ->
-                terminal
-                    .getChildren()
-                    .add(Widgets.styled(line(output.node() + "# " + command), "prompt")));
+        .ifPresent(command ->
+            terminal
+                .getChildren()
+                .add(Widgets.styled(line(output.node() + "# " + command), "prompt")));
     Excerpt excerpt = Excerpt.ofOutput(slide.layer(), output.lines());
     for (int i = 0; i < excerpt.lines().size(); i++) {
       Label line = line(excerpt.lines().get(i));
@@ -98,9 +96,8 @@ record BuildSlide(TalkModel model, Language language) {
     if (slide.chapter()) {
       steps
           .subList(Math.max(0, current - STEPS_SHOWN), current)
-          .forEach(
-              step ->
-                  terminal.getChildren().add(Widgets.styled(line("✓ " + step.title()), "prompt")));
+          .forEach(step ->
+              terminal.getChildren().add(Widgets.styled(line("✓ " + step.title()), "prompt")));
     }
     terminal.getChildren().add(line("→ " + steps.get(current).title()));
     return terminal;

@@ -29,24 +29,22 @@ record ClosingSlide(TalkProgress progress, Credits credits, boolean simulated, L
     Optional<ProbeResult> powerCut =
         measured(Live.POWER_OFF).filter(result -> !result.outages().isEmpty());
     var figures = new ArrayList<Node>();
-    powerCut.ifPresent(
-        result ->
+    powerCut.ifPresent(result ->
+        figures.add(
+            figure(
+                "#talk-downtime",
+                DowntimeText.of(result.lastOutageMillis(), true, language),
+                language.format(
+                    simulated ? "talk.closing.downtime-simulated" : "talk.closing.downtime"),
+                Tone.BUSY)));
+    Optional.ofNullable(progress.outcomes.get(Live.REPAIR))
+        .ifPresent(repair ->
             figures.add(
                 figure(
-                    "#talk-downtime",
-                    DowntimeText.of(result.lastOutageMillis(), true, language),
-                    language.format(
-                        simulated ? "talk.closing.downtime-simulated" : "talk.closing.downtime"),
-                    Tone.BUSY)));
-    Optional.ofNullable(progress.outcomes.get(Live.REPAIR))
-        .ifPresent(
-            repair ->
-                figures.add(
-                    figure(
-                        "#talk-lost-unprotected",
-                        language.format("talk.closing.rows", repair.lostRows()),
-                        language.format("talk.closing.unprotected"),
-                        Tone.BAD)));
+                    "#talk-lost-unprotected",
+                    language.format("talk.closing.rows", repair.lostRows()),
+                    language.format("talk.closing.unprotected"),
+                    Tone.BAD)));
     powerCut.ifPresent(result -> figures.add(lostByClient(result)));
     all.getChildren()
         .add(
@@ -56,11 +54,10 @@ record ClosingSlide(TalkProgress progress, Credits credits, boolean simulated, L
                 : new EqualColumns(14, figures.toArray(Node[]::new)));
     String first =
         powerCut
-            .map(
-                result ->
-                    language.format(
-                        "talk.closing.per-year",
-                        BUDGET.toMillis() / Math.max(1, result.lastOutageMillis())))
+            .map(result ->
+                language.format(
+                    "talk.closing.per-year",
+                    BUDGET.toMillis() / Math.max(1, result.lastOutageMillis())))
             .orElseGet(() -> language.format("talk.closing.failover"));
     for (String point :
         List.of(

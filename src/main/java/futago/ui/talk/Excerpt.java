@@ -67,11 +67,10 @@ record Excerpt(List<String> lines, OptionalInt marked, int omitted) {
     Rule rule = ruleOf(slide.layer());
     Stream<Gist.Point> points =
         steps.stream()
-            .filter(
-                step ->
-                    slide.chapter()
-                        ? step.id().value().matches(rule.steps())
-                        : step.id().equals(slide.shown()))
+            .filter(step ->
+                slide.chapter()
+                    ? step.id().value().matches(rule.steps())
+                    : step.id().equals(slide.shown()))
             .flatMap(step -> Gist.of(step, texts).points());
     // Only the clipboard text has a file's continuation lines.
     Function<Gist.Point, String> text =

@@ -51,20 +51,18 @@ public final class LiveDemo {
     script = new LiveScript(workshop, probe, language);
     workshop
         .situation()
-        .addListener(
-            (_, _, now) ->
-                current.ifPresent(run -> now.ifPresent(situation -> advance(run, situation))));
+        .addListener((_, _, now) ->
+            current.ifPresent(run -> now.ifPresent(situation -> advance(run, situation))));
     workshop.controls().failure().addListener((_, _, why) -> why.ifPresent(this::fail));
     workshop.recovery().failure().addListener((_, _, why) -> why.ifPresent(this::fail));
     workshop
         .guestBook()
         .error()
-        .addListener(
-            (_, _, error) -> {
-              if (!error.isEmpty()) {
-                fail(Message.of("workshop.book.failed", error));
-              }
-            });
+        .addListener((_, _, error) -> {
+          if (!error.isEmpty()) {
+            fail(Message.of("workshop.book.failed", error));
+          }
+        });
   }
 
   boolean canProtect() {
@@ -84,9 +82,8 @@ public final class LiveDemo {
     return diagram
         .diagram()
         .get()
-        .map(
-            each ->
-                workshop.recovery().awaitsReset() ? each.withoutHistory() : each.withoutEstimate());
+        .map(each ->
+            workshop.recovery().awaitsReset() ? each.withoutHistory() : each.withoutEstimate());
   }
 
   ReadOnlyObjectProperty<Message> waitingFor() {

@@ -176,11 +176,10 @@ record LiveScript(Workshop workshop, ProbeModel probe, Language language) {
         now ->
             now.spec()
                 .nodes()
-                .forEach(
-                    node ->
-                        workshop
-                            .guestBook()
-                            .add(node.name(), language.format("talk.row.on", node.name()))),
+                .forEach(node ->
+                    workshop
+                        .guestBook()
+                        .add(node.name(), language.format("talk.row.on", node.name()))),
         (_, now) -> now.book().hasDiverged(),
         _ -> Message.of("talk.wait.row"));
   }

@@ -64,11 +64,10 @@ public final class TalkModel {
             work.slides().plan(), live.isPresent(), live.filter(LiveDemo::canProtect).isPresent());
     build = new BuildDemo(work, nodes, fxExecutor);
     brief = new Value<>(progress.brief.orElse(offersBriefVersion()));
-    brief.addListener(
-        (_, _, now) -> {
-          progress.brief = Optional.of(now);
-          changed();
-        });
+    brief.addListener((_, _, now) -> {
+      progress.brief = Optional.of(now);
+      changed();
+    });
     progress.page = script.equivalentOf(progress.page, brief.get());
     live.ifPresent(demo -> demo.waitingFor().addListener((_, _, _) -> changed()));
   }
@@ -258,20 +257,18 @@ public final class TalkModel {
 
   private void leaveSlide(boolean keepClient) {
     build.abandon();
-    live.ifPresent(
-        demo -> {
-          if (page() instanceof Live slide && progress.isFinished(slide)) {
-            demo.picture()
-                .ifPresent(
-                    picture ->
-                        progress.pictures.putIfAbsent(
-                            slide, picture.stoppedAt(demo.diagram().clock().instant())));
-          }
-          demo.abandon();
-          if (page() instanceof Live && !keepClient) {
-            demo.stopClient();
-          }
-        });
+    live.ifPresent(demo -> {
+      if (page() instanceof Live slide && progress.isFinished(slide)) {
+        demo.picture()
+            .ifPresent(picture ->
+                progress.pictures.putIfAbsent(
+                    slide, picture.stoppedAt(demo.diagram().clock().instant())));
+      }
+      demo.abandon();
+      if (page() instanceof Live && !keepClient) {
+        demo.stopClient();
+      }
+    });
     progress.runningSince = Optional.empty();
     progress.failure = List.of();
   }

@@ -81,14 +81,13 @@ record TalkScript(Plan plan, boolean live, boolean protectable) {
             StepId.of("pacemaker.running"),
             StepId.of("verify.switchover"));
     return ids()
-        .map(
-            step ->
-                new Build(
-                    step,
-                    step,
-                    Layer.of(step),
-                    false,
-                    inspection(Layer.of(step)).filter(_ -> inspected.contains(step))))
+        .map(step ->
+            new Build(
+                step,
+                step,
+                Layer.of(step),
+                false,
+                inspection(Layer.of(step)).filter(_ -> inspected.contains(step))))
         .toList();
   }
 

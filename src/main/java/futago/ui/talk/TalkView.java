@@ -67,9 +67,8 @@ public final class TalkView extends VBox {
 
   private void follow(DiagramModel live) {
     live.diagram().addListener((_, _, _) -> drawDiagram());
-    live.addWriteListener(
-        node ->
-            diagram.filter(_ -> frozenPicture().isEmpty()).ifPresent(view -> view.showWrite(node)));
+    live.addWriteListener(node ->
+        diagram.filter(_ -> frozenPicture().isEmpty()).ifPresent(view -> view.showWrite(node)));
     Widgets.everySecond(this, live::tick);
   }
 

@@ -39,11 +39,10 @@ final class TitleSlide extends StackPane {
     controls.setVisible(false);
     var idle = new PauseTransition(CONTROLS_SHOWN);
     idle.setOnFinished(_ -> controls.setVisible(controls.isHover() || controls.isFocusWithin()));
-    setOnMouseMoved(
-        _ -> {
-          controls.setVisible(true);
-          idle.playFromStart();
-        });
+    setOnMouseMoved(_ -> {
+      controls.setVisible(true);
+      idle.playFromStart();
+    });
     getChildren().addAll(slide, controls);
     setAlignment(controls, Pos.BOTTOM_CENTER);
     setMinSize(0, 0);

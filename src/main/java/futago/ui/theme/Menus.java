@@ -18,16 +18,15 @@ public final class Menus {
 
   /// Rebuilds a menu's items each time it opens, so that they never change under the pointer.
   public static void fill(MenuButton menu, Supplier<List<MenuItem>> items) {
-    menu.setOnShowing(
-        _ -> {
-          // A menu is a separate window, so the scale of presentation mode does not apply to it.
-          String size =
-              "-fx-font-size: "
-                  + Math.round(FONT_SIZE * menu.getLocalToSceneTransform().getMxx())
-                  + "px";
-          menu.getItems().setAll(items.get());
-          menu.getItems().forEach(item -> item.setStyle(size));
-        });
+    menu.setOnShowing(_ -> {
+      // A menu is a separate window, so the scale of presentation mode does not apply to it.
+      String size =
+          "-fx-font-size: "
+              + Math.round(FONT_SIZE * menu.getLocalToSceneTransform().getMxx())
+              + "px";
+      menu.getItems().setAll(items.get());
+      menu.getItems().forEach(item -> item.setStyle(size));
+    });
   }
 
   /// Creates a menu item.

@@ -32,11 +32,10 @@ public final class Segments {
       button.setUserData(value);
       button.setSelected(value.equals(chosen.getValue()));
       // Clicking the selected button again must not deselect it.
-      button.setOnAction(
-          _ -> {
-            button.setSelected(true);
-            choose.accept(value);
-          });
+      button.setOnAction(_ -> {
+        button.setSelected(true);
+        choose.accept(value);
+      });
       chosen.addListener((_, _, now) -> button.setSelected(value.equals(now)));
       segments.getButtons().add(button);
     }

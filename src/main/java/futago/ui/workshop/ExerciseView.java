@@ -146,13 +146,8 @@ public final class ExerciseView extends VBox {
             : spec.act();
     attempt
         .mistake()
-        .ifPresent(
-            mistake ->
-                add(
-                    text(
-                        Message.of("workshop.mistake", mistake),
-                        "#exercise-mistake",
-                        "check-warn")));
+        .ifPresent(mistake ->
+            add(text(Message.of("workshop.mistake", mistake), "#exercise-mistake", "check-warn")));
     boolean needsHealthFirst = task == ExerciseTask.HEALTHY || task == ExerciseTask.PROTECT;
     Message next =
         wayBack

@@ -119,29 +119,27 @@ public final class GuestBookModel implements AutoCloseable {
       return;
     }
     reading = true;
-    worker.execute(
-        () -> {
-          var tables = new HashMap<String, List<GuestBook.Entry>>();
-          var failures = new ArrayList<Message>();
-          try {
-            for (NodeReport node : status.nodes()) {
-              if (node.isPrimary()) {
-                readInto(tables, node.node()).ifPresent(failures::add);
-              }
-            }
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return;
+    worker.execute(() -> {
+      var tables = new HashMap<String, List<GuestBook.Entry>>();
+      var failures = new ArrayList<Message>();
+      try {
+        for (NodeReport node : status.nodes()) {
+          if (node.isPrimary()) {
+            readInto(tables, node.node()).ifPresent(failures::add);
           }
-          fxExecutor.execute(
-              () -> {
-                reading = false;
-                readError.set(failures.stream().findFirst().filter(_ -> tables.isEmpty()));
-                needsPassword.set(lacksPassword());
-                state.set(state.get().after(tables, status));
-                then.run();
-              });
-        });
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return;
+      }
+      fxExecutor.execute(() -> {
+        reading = false;
+        readError.set(failures.stream().findFirst().filter(_ -> tables.isEmpty()));
+        needsPassword.set(lacksPassword());
+        state.set(state.get().after(tables, status));
+        then.run();
+      });
+    });
   }
 
   /// @return the error message, if the read fails
@@ -164,17 +162,16 @@ public final class GuestBookModel implements AutoCloseable {
     var entry = new GuestBook.Entry(lastId, node, message);
     error.set("");
     lastAdded.set(Optional.of(entry));
-    worker.execute(
-        () -> {
-          try {
-            book.add(entry);
-            fxExecutor.execute(() -> state.set(state.get().committed(entry)));
-          } catch (SQLException e) {
-            fxExecutor.execute(() -> error.set(describe(e)));
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    worker.execute(() -> {
+      try {
+        book.add(entry);
+        fxExecutor.execute(() -> state.set(state.get().committed(entry)));
+      } catch (SQLException e) {
+        fxExecutor.execute(() -> error.set(describe(e)));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   /// The row that was last sent to the database.
@@ -192,46 +189,43 @@ public final class GuestBookModel implements AutoCloseable {
   void clear(String node) {
     error.set("");
     lastAdded.set(Optional.empty());
-    worker.execute(
-        () -> {
-          try {
-            book.clear(node);
-            fxExecutor.execute(() -> state.set(GuestBookState.UNREAD));
-          } catch (SQLException e) {
-            fxExecutor.execute(() -> error.set(describe(e)));
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    worker.execute(() -> {
+      try {
+        book.clear(node);
+        fxExecutor.execute(() -> state.set(GuestBookState.UNREAD));
+      } catch (SQLException e) {
+        fxExecutor.execute(() -> error.set(describe(e)));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   /// Runs the user's own SQL on a node of a real cluster.
   void execute(String node, String sql) {
     running.set(true);
-    worker.execute(
-        () -> {
-          try {
-            finish(
-                client
-                    .orElseThrow()
-                    .execute(node, sql)
-                    .<SqlOutcome>map(result -> new SqlOutcome.Answered(node, result))
-                    .orElseGet(SqlOutcome.RolledBack::new));
-          } catch (SQLException e) {
-            finish(new SqlOutcome.Failed(describe(e)));
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    worker.execute(() -> {
+      try {
+        finish(
+            client
+                .orElseThrow()
+                .execute(node, sql)
+                .<SqlOutcome>map(result -> new SqlOutcome.Answered(node, result))
+                .orElseGet(SqlOutcome.RolledBack::new));
+      } catch (SQLException e) {
+        finish(new SqlOutcome.Failed(describe(e)));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   private void finish(SqlOutcome result) {
-    fxExecutor.execute(
-        () -> {
-          running.set(false);
-          outcome.set(Optional.of(result));
-          state.set(state.get().forgetting());
-        });
+    fxExecutor.execute(() -> {
+      running.set(false);
+      outcome.set(Optional.of(result));
+      state.set(state.get().forgetting());
+    });
   }
 
   private static String describe(SQLException error) {

@@ -77,15 +77,14 @@ final class GuestBookTables extends VBox {
                   "good"));
     }
     newest(rows)
-        .forEach(
-            entry ->
-                table
-                    .getChildren()
-                    .add(
-                        row(
-                            entry,
-                            (rows.indexOf(entry) + 1) + ".",
-                            book.isOnOneSide(entry) ? "workshop.book.only-here" : "")));
+        .forEach(entry ->
+            table
+                .getChildren()
+                .add(
+                    row(
+                        entry,
+                        (rows.indexOf(entry) + 1) + ".",
+                        book.isOnOneSide(entry) ? "workshop.book.only-here" : "")));
     if (rows.size() > MOST_ROWS) {
       table
           .getChildren()

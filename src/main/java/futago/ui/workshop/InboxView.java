@@ -64,11 +64,10 @@ public final class InboxView extends VBox {
   private void read() {
     try {
       List<AlertInbox.Alert> read = inbox.read();
-      fxExecutor.execute(
-          () -> {
-            alerts.set(read);
-            failure.set(Optional.empty());
-          });
+      fxExecutor.execute(() -> {
+        alerts.set(read);
+        failure.set(Optional.empty());
+      });
     } catch (RemoteException e) {
       fxExecutor.execute(() -> failure.set(Optional.of(e.userMessage())));
     } catch (InterruptedException e) {

@@ -79,10 +79,9 @@ public final class LabModel {
     state.set(
         obstacle.<State>map(State.Blocked::new).orElseGet(() -> new State.Starting(List.of())));
     if (obstacle.isEmpty()) {
-      inBackground(
-          () ->
-              new State.Running(
-                  lab.start(language, line -> fxExecutor.execute(() -> progressed(line)))));
+      inBackground(() ->
+          new State.Running(
+              lab.start(language, line -> fxExecutor.execute(() -> progressed(line)))));
     }
   }
 
@@ -96,11 +95,10 @@ public final class LabModel {
   /// Stops the lab and deletes its disks.
   public void delete(Locale language) {
     state.set(new State.Deleting());
-    inBackground(
-        () -> {
-          lab.delete(language);
-          return new State.Off();
-        });
+    inBackground(() -> {
+      lab.delete(language);
+      return new State.Off();
+    });
   }
 
   /// Cancels the start, or shuts down machines that were never handed over.
@@ -125,11 +123,10 @@ public final class LabModel {
     Thread.ofPlatform()
         .daemon()
         .name("futago-lab")
-        .start(
-            () -> {
-              State result = resultOf(task);
-              fxExecutor.execute(() -> finish(result));
-            });
+        .start(() -> {
+          State result = resultOf(task);
+          fxExecutor.execute(() -> finish(result));
+        });
   }
 
   private void finish(State result) {

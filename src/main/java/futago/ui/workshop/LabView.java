@@ -46,16 +46,15 @@ public final class LabView extends StackPane {
         add(Widgets.wrappingLabel(language.format(obstacle.why()), "#lab-obstacle"));
         obstacle
             .command()
-            .ifPresent(
-                command -> {
-                  add(Widgets.wrappingLabel(command, "#lab-command", "md-block"));
-                  buttons
-                      .getChildren()
-                      .addAll(
-                          Widgets.button(
-                              language.bind("ui.copy"), () -> Widgets.copy(command), "#lab-copy"),
-                          retry("ui.conflict.look"));
-                });
+            .ifPresent(command -> {
+              add(Widgets.wrappingLabel(command, "#lab-command", "md-block"));
+              buttons
+                  .getChildren()
+                  .addAll(
+                      Widgets.button(
+                          language.bind("ui.copy"), () -> Widgets.copy(command), "#lab-copy"),
+                      retry("ui.conflict.look"));
+            });
       }
       case LabModel.State.Starting starting -> {
         add(

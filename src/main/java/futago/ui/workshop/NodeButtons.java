@@ -31,28 +31,26 @@ final class NodeButtons extends FlowPane {
     Button only = Widgets.button(language.bind(single), this::fireIfEnabled, id, "small");
     model
         .state()
-        .subscribe(
-            state -> {
-              List<String> nodes = state.answering().stream().sorted().toList();
-              only.setDisable(nodes.isEmpty());
-              List<String> wanted = nodes.size() > 1 ? nodes : List.of();
-              if (!wanted.equals(drawn)) {
-                drawn = wanted;
-                getChildren()
-                    .setAll(
-                        wanted.isEmpty()
-                            ? List.of(only)
-                            : wanted.stream()
-                                .map(
-                                    node ->
-                                        Widgets.button(
-                                            language.bind(perNode, node),
-                                            () -> action.accept(node),
-                                            id + "-" + node,
-                                            "small"))
-                                .toList());
-              }
-            });
+        .subscribe(state -> {
+          List<String> nodes = state.answering().stream().sorted().toList();
+          only.setDisable(nodes.isEmpty());
+          List<String> wanted = nodes.size() > 1 ? nodes : List.of();
+          if (!wanted.equals(drawn)) {
+            drawn = wanted;
+            getChildren()
+                .setAll(
+                    wanted.isEmpty()
+                        ? List.of(only)
+                        : wanted.stream()
+                            .map(node ->
+                                Widgets.button(
+                                    language.bind(perNode, node),
+                                    () -> action.accept(node),
+                                    id + "-" + node,
+                                    "small"))
+                            .toList());
+          }
+        });
   }
 
   /// Runs the action if exactly one database answers.

@@ -98,9 +98,8 @@ public final class Recovery {
     if (change.isPresent() || host.isBusy()) {
       return change
           .map(Protection.Change::doing)
-          .or(
-              () ->
-                  Optional.of(now.built() ? activity.get() : Message.of("workshop.recovery.busy")));
+          .or(() ->
+              Optional.of(now.built() ? activity.get() : Message.of("workshop.recovery.busy")));
     }
     if (goal == Goal.RESET && !now.built() && !now.status().hasResources() && now.off().isEmpty()) {
       // The talk is about to build the cluster.

@@ -69,9 +69,8 @@ final class SqlConsole extends VBox {
   private static String table(ApplicationClient.Result result) {
     return Stream.concat(Stream.of(result.columns()), result.rows().stream())
         .filter(row -> !row.isEmpty())
-        .map(
-            row ->
-                row.stream().map(SqlConsole::shorten).collect(Collectors.joining(" | ", "", "\n")))
+        .map(row ->
+            row.stream().map(SqlConsole::shorten).collect(Collectors.joining(" | ", "", "\n")))
         .collect(Collectors.joining());
   }
 

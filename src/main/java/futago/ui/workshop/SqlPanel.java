@@ -50,9 +50,8 @@ public final class SqlPanel extends VBox {
     ObservableValue<String> text =
         model
             .lastAdded()
-            .map(
-                entry ->
-                    entry.map(each -> each.asInsert() + ";\n").orElse("") + GuestBook.SELECT + ";");
+            .map(entry ->
+                entry.map(each -> each.asInsert() + ";\n").orElse("") + GuestBook.SELECT + ";");
     return new VBox(
         2,
         Widgets.label(language.bind("workshop.book.statements"), "faint"),

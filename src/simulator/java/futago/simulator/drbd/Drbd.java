@@ -30,12 +30,11 @@ public final class Drbd {
     this.flavour = flavour;
     this.record = new FutagoRecord(this);
     wire.join(this);
-    machine.onPower(
-        on -> {
-          if (!on) {
-            powerLost();
-          }
-        });
+    machine.onPower(on -> {
+      if (!on) {
+        powerLost();
+      }
+    });
   }
 
   Network network() {
@@ -102,13 +101,12 @@ public final class Drbd {
     }
     Metadata found =
         metadataOn(backing)
-            .orElseThrow(
-                () ->
-                    DrbdRefusal.failure(
-                        119,
-                        "No valid meta-data signature found.\n\n"
-                            + "\t==> Use 'drbdadm create-md res' to initialize meta-data area."
-                            + " <==\n"));
+            .orElseThrow(() ->
+                DrbdRefusal.failure(
+                    119,
+                    "No valid meta-data signature found.\n\n"
+                        + "\t==> Use 'drbdadm create-md res' to initialize meta-data area."
+                        + " <==\n"));
     replica.backing = backing;
     replica.metadata = found;
     replica.metadata.attached();

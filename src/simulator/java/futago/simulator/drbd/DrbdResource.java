@@ -29,13 +29,12 @@ public final class DrbdResource {
 
   /// Attaches and connects the resource, unless it is up.
   public String up() {
-    return done(
-        () -> {
-          DrbdConfiguration configuration = DrbdConfiguration.of(drbd);
-          ResourceConfig resource = configuration.needed(name);
-          Drbdadm.loadModule(drbd.machine);
-          drbd.bringUp(resource, configuration.sectionOf(resource));
-        });
+    return done(() -> {
+      DrbdConfiguration configuration = DrbdConfiguration.of(drbd);
+      ResourceConfig resource = configuration.needed(name);
+      Drbdadm.loadModule(drbd.machine);
+      drbd.bringUp(resource, configuration.sectionOf(resource));
+    });
   }
 
   public String down() {

@@ -89,12 +89,11 @@ public final class DrbdWire {
         .filter(node -> machine.isPresent() && machine.get() == node.machine)
         .filter(node -> node.machine != replica.machine)
         .flatMap(node -> node.all().stream())
-        .filter(
-            peer -> {
-              return peer.host.port() == wanted.port()
-                  && peer.host.address().equals(wanted.address())
-                  && peer.remote.address().equals(replica.host.address());
-            })
+        .filter(peer -> {
+          return peer.host.port() == wanted.port()
+              && peer.host.address().equals(wanted.address())
+              && peer.remote.address().equals(replica.host.address());
+        })
         .findFirst();
   }
 

@@ -37,12 +37,11 @@ final class FutagoRecord {
   FutagoRecord(Drbd drbd) {
     this.drbd = drbd;
     this.machine = drbd.machine;
-    machine.onPower(
-        _ -> {
-          hasLeave = false;
-          admitted = false;
-          offersLoneStart = false;
-        });
+    machine.onPower(_ -> {
+      hasLeave = false;
+      admitted = false;
+      offersLoneStart = false;
+    });
   }
 
   static String setting(Machine machine, String name) {

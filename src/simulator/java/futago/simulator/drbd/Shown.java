@@ -192,14 +192,13 @@ final class Shown {
 
   private static String options(Map<String, String> options) {
     return options.entrySet().stream()
-        .map(
-            option ->
-                "%-16s\t%s\n"
-                    .formatted(
-                        option.getKey(),
-                        option.getKey().equals("resync-rate")
-                            ? ResourceConfig.rate(option.getValue()) + "k; # bytes/second"
-                            : option.getValue() + ";"))
+        .map(option ->
+            "%-16s\t%s\n"
+                .formatted(
+                    option.getKey(),
+                    option.getKey().equals("resync-rate")
+                        ? ResourceConfig.rate(option.getValue()) + "k; # bytes/second"
+                        : option.getValue() + ";"))
         .collect(Collectors.joining());
   }
 }

@@ -25,14 +25,13 @@ public record Account(String user, int uid, int gid, String home, String shell) 
   public static Optional<Account> find(Machine machine, String user) {
     return lines(machine, "/etc/passwd")
         .filter(fields -> fields.size() >= 7 && fields.getFirst().equals(user))
-        .map(
-            fields ->
-                new Account(
-                    user,
-                    Integer.parseInt(fields.get(2)),
-                    Integer.parseInt(fields.get(3)),
-                    fields.get(5),
-                    fields.get(6)))
+        .map(fields ->
+            new Account(
+                user,
+                Integer.parseInt(fields.get(2)),
+                Integer.parseInt(fields.get(3)),
+                fields.get(5),
+                fields.get(6)))
         .findFirst()
         .or(() -> user.equals("root") ? Optional.of(ROOT) : Optional.empty());
   }

@@ -65,11 +65,10 @@ public final class FileTree {
     // Call the supplier outside the lock to avoid a deadlock: it might wait for a thread that needs
     // this tree.
     return Optional.ofNullable(entry)
-        .map(
-            there ->
-                text == null
-                    ? there
-                    : there.with(text.get().getBytes(StandardCharsets.UTF_8), clock.instant()));
+        .map(there ->
+            text == null
+                ? there
+                : there.with(text.get().getBytes(StandardCharsets.UTF_8), clock.instant()));
   }
 
   /// Creates a file whose content is generated on each read, like those in `/proc`.

@@ -211,11 +211,10 @@ public final class Launcher {
       return Optional.empty();
     }
     if ((file.get().mode() & 0111) == 0) {
-      return Optional.of(
-          call -> {
-            call.err().println(call.process().argv().getFirst() + ": Permission denied");
-            return NOT_EXECUTABLE;
-          });
+      return Optional.of(call -> {
+        call.err().println(call.process().argv().getFirst() + ": Permission denied");
+        return NOT_EXECUTABLE;
+      });
     }
     List<String> interpreter = new ArrayList<>(List.of("/bin/sh"));
     String text = new String(file.get().content(), StandardCharsets.UTF_8);
@@ -226,11 +225,10 @@ public final class Launcher {
     }
     interpreter.add(path);
     List<String> start = List.copyOf(interpreter);
-    return Optional.of(
-        call -> {
-          List<String> argv = new ArrayList<>(start);
-          argv.addAll(call.arguments());
-          return call.become(call.launch().calling(argv));
-        });
+    return Optional.of(call -> {
+      List<String> argv = new ArrayList<>(start);
+      argv.addAll(call.arguments());
+      return call.become(call.launch().calling(argv));
+    });
   }
 }

@@ -35,12 +35,11 @@ public final class Mounts {
     FileTree tree =
         device
             .fileSystem()
-            .orElseThrow(
-                () ->
-                    new FileSystemException(
-                        device.path(),
-                        directory,
-                        "wrong fs type, bad option, bad superblock on " + device.path()));
+            .orElseThrow(() ->
+                new FileSystemException(
+                    device.path(),
+                    directory,
+                    "wrong fs type, bad option, bad superblock on " + device.path()));
     machine.files().mount(directory, tree);
     device.heldBy(directory);
     all.add(new Mount(device.path(), machine.files().real(directory), device.signature()));
@@ -52,21 +51,19 @@ public final class Mounts {
   public synchronized Optional<Mount> unmount(String directoryOrDevice) {
     Optional<Mount> mount =
         all.stream()
-            .filter(
-                each ->
-                    each.directory().equals(directoryOrDevice)
-                        || each.device().equals(directoryOrDevice))
+            .filter(each ->
+                each.directory().equals(directoryOrDevice)
+                    || each.device().equals(directoryOrDevice))
             .findFirst();
-    mount.ifPresent(
-        each -> {
-          try {
-            machine.files().unmount(each.directory());
-          } catch (FileSystemException e) {
-            throw new IllegalStateException(e);
-          }
-          machine.part(BlockDevices.class).find(each.device()).ifPresent(d -> d.heldBy(""));
-          all.remove(each);
-        });
+    mount.ifPresent(each -> {
+      try {
+        machine.files().unmount(each.directory());
+      } catch (FileSystemException e) {
+        throw new IllegalStateException(e);
+      }
+      machine.part(BlockDevices.class).find(each.device()).ifPresent(d -> d.heldBy(""));
+      all.remove(each);
+    });
     return mount;
   }
 

@@ -56,16 +56,15 @@ public final class WorldTimeline implements Timeline, AutoCloseable {
   public <T> void work(Duration takes, Work<T> work, Consumer<T> then) {
     Thread.ofVirtual()
         .name("simulated-work")
-        .start(
-            () -> {
-              try {
-                clock.sleep(takes);
-                T result = work.run();
-                after(Duration.ZERO, () -> then.accept(result));
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        .start(() -> {
+          try {
+            clock.sleep(takes);
+            T result = work.run();
+            after(Duration.ZERO, () -> then.accept(result));
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 
   /// Runs an event. An exception is a simulator bug; it is reported, and the simulation continues

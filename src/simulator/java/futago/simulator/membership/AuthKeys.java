@@ -17,10 +17,8 @@ final class AuthKeys {
         machine
             .files()
             .find(PATH)
-            .orElseThrow(
-                () ->
-                    new ConfigurationError(
-                        "Cannot open keyfile [" + SHOWN + "].  Stop." + TROUBLE));
+            .orElseThrow(() ->
+                new ConfigurationError("Cannot open keyfile [" + SHOWN + "].  Stop." + TROUBLE));
     if ((file.mode() & 0077) != 0) {
       throw new ConfigurationError(
           "Bad permissions on keyfile [" + SHOWN + "], 600 recommended." + TROUBLE);
@@ -32,9 +30,7 @@ final class AuthKeys {
         .filter(line -> line.startsWith(use + " "))
         .filter(line -> line.matches("\\S+\\s+(crc|(md5|sha1)\\s+\\S+)"))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ConfigurationError(
-                    "Bad authentication method or key in " + SHOWN + "." + TROUBLE));
+        .orElseThrow(() ->
+            new ConfigurationError("Bad authentication method or key in " + SHOWN + "." + TROUBLE));
   }
 }

@@ -52,10 +52,9 @@ public final class Corosync extends Membership {
             file.nodes().stream()
                 .filter(each -> machine.part(Addresses.class).has(each.address()))
                 .findFirst()
-                .orElseThrow(
-                    () ->
-                        new ConfigurationError(
-                            "No valid name found for local host: nodelist has no address of it"));
+                .orElseThrow(() ->
+                    new ConfigurationError(
+                        "No valid name found for local host: nodelist has no address of it"));
         key = file.encrypted() ? content(KEY) : new byte[0];
         running = Optional.of(file);
         sawAll = file.nodes().size() == 1;
@@ -167,10 +166,9 @@ public final class Corosync extends Membership {
         .filter(other -> Arrays.equals(other.key, key) && isOfOurCluster(other))
         .filter(other -> other.configuration().nodes().stream().anyMatch(self::is))
         .filter(other -> wire.network().connects(machine, other.machine, address))
-        .anyMatch(
-            other ->
-                letsIn(machine, link, address)
-                    && letsIn(other.machine, link, self.addresses().get(link)));
+        .anyMatch(other ->
+            letsIn(machine, link, address)
+                && letsIn(other.machine, link, self.addresses().get(link)));
   }
 
   private boolean isOfOurCluster(Corosync other) {

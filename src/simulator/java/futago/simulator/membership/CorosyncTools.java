@@ -123,10 +123,8 @@ record CorosyncTools(Corosync corosync) {
       case "nodelist.node.", "quorum.device.net." -> {
         Map<String, String> found =
             corosync.configuration().values().subMap(asked, asked + Character.MAX_VALUE);
-        found.forEach(
-            (key, value) ->
-                call.out()
-                    .printf("%s (%s) = %s\n", key, key.endsWith("id") ? "u32" : "str", value));
+        found.forEach((key, value) ->
+            call.out().printf("%s (%s) = %s\n", key, key.endsWith("id") ? "u32" : "str", value));
         return found.isEmpty() ? 1 : 0;
       }
       default -> throw new NotModelledException();

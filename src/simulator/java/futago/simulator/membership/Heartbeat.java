@@ -150,29 +150,27 @@ public final class Heartbeat extends Membership {
         .filter(other -> other.key.equals(key))
         .filter(other -> other.running.get().port() == mine.port())
         .filter(other -> wire.network().connects(machine, other.machine))
-        .filter(
-            other ->
-                machine
-                    .part(PacketFilter.class)
-                    .lets(
-                        "udp",
-                        mine.port(),
-                        other.machine.part(Addresses.class).all().getFirst().address()))
+        .filter(other ->
+            machine
+                .part(PacketFilter.class)
+                .lets(
+                    "udp",
+                    mine.port(),
+                    other.machine.part(Addresses.class).all().getFirst().address()))
         .filter(this::sendsHere)
         .findFirst();
   }
 
   private boolean sendsHere(Heartbeat other) {
     return other.running.orElseThrow().paths().stream()
-        .anyMatch(
-            path ->
-                switch (path.getFirst()) {
-                  case "ucast" -> machine.part(Addresses.class).has(path.get(2));
-                  case "mcast" ->
-                      running.orElseThrow().paths().stream()
-                          .anyMatch(own -> own.get(2).equals(path.get(2)));
-                  default -> true;
-                });
+        .anyMatch(path ->
+            switch (path.getFirst()) {
+              case "ucast" -> machine.part(Addresses.class).has(path.get(2));
+              case "mcast" ->
+                  running.orElseThrow().paths().stream()
+                      .anyMatch(own -> own.get(2).equals(path.get(2)));
+              default -> true;
+            });
   }
 
   private void progress(Instant now) {

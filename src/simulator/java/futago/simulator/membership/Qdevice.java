@@ -59,17 +59,14 @@ final class Qdevice implements Service {
     CorosyncConf configuration = corosync.configuration();
     return configuration
         .witness()
-        .flatMap(
-            host ->
-                machine
-                    .part(Network.class)
-                    .whoHas(host, machine)
-                    .filter(it -> PacketFilter.lets(it, "tcp", Qnetd.PORT, machine, host)))
+        .flatMap(host ->
+            machine
+                .part(Network.class)
+                .whoHas(host, machine)
+                .filter(it -> PacketFilter.lets(it, "tcp", Qnetd.PORT, machine, host)))
         .filter(witness -> witness.part(Listeners.class).listens("tcp", Qnetd.PORT))
-        .filter(
-            witness ->
-                !configuration.witnessIsEncrypted()
-                    || certificates.fit(witness, configuration.name()))
+        .filter(witness ->
+            !configuration.witnessIsEncrypted() || certificates.fit(witness, configuration.name()))
         .isPresent();
   }
 }

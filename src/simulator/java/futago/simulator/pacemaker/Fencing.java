@@ -116,11 +116,10 @@ public final class Fencing {
   /// The summed priority of the resources that were last known to run on a node.
   private int priority(String name) {
     return node.situation(false).model().primitives().stream()
-        .filter(
-            each ->
-                Optional.ofNullable(node.lastKnown(name).get(each.id()))
-                    .map(history -> history.state(each).active())
-                    .orElse(false))
+        .filter(each ->
+            Optional.ofNullable(node.lastKnown(name).get(each.id()))
+                .map(history -> history.state(each).active())
+                .orElse(false))
         .mapToInt(each -> Integer.parseInt(each.meta().getOrDefault("priority", "0")))
         .sum();
   }

@@ -244,12 +244,11 @@ public final class Pacemaker implements Membership.Follower {
   public Situation situation(boolean forDecision) {
     List<NodeView> nodes =
         cib().nodes().stream()
-            .map(
-                name ->
-                    world
-                        .find(name)
-                        .map(each -> each.viewedBy(this, forDecision))
-                        .orElseGet(() -> NodeView.away(name)))
+            .map(name ->
+                world
+                    .find(name)
+                    .map(each -> each.viewedBy(this, forDecision))
+                    .orElseGet(() -> NodeView.away(name)))
             .toList();
     return new Situation(model(), nodes, membership.quorate(), timeline.now());
   }

@@ -117,12 +117,11 @@ final class Environment {
   /// Builds the launch parameters for an external program.
   Launch launch(List<String> argv) {
     var exported = new HashMap<String, String>();
-    variables.forEach(
-        (each, variable) -> {
-          if (variable.exported()) {
-            exported.put(each, variable.value());
-          }
-        });
+    variables.forEach((each, variable) -> {
+      if (variable.exported()) {
+        exported.put(each, variable.value());
+      }
+    });
     return new Launch(user, argv, exported, directory, umask, descriptors);
   }
 }

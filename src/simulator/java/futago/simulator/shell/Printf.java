@@ -29,16 +29,14 @@ final class Printf {
       text.append(
           DIRECTIVE
               .matcher(format)
-              .replaceAll(
-                  found ->
-                      Matcher.quoteReplacement(
-                          switch (found.group(1)) {
-                            case "%" -> "%";
-                            case "s" -> arguments.isEmpty() ? "" : bytes(arguments.poll());
-                            case "b" ->
-                                arguments.isEmpty() ? "" : bytes(arguments.poll(), ECHO_ESCAPE);
-                            default -> throw new NotModelledException("printf " + words);
-                          })));
+              .replaceAll(found ->
+                  Matcher.quoteReplacement(
+                      switch (found.group(1)) {
+                        case "%" -> "%";
+                        case "s" -> arguments.isEmpty() ? "" : bytes(arguments.poll());
+                        case "b" -> arguments.isEmpty() ? "" : bytes(arguments.poll(), ECHO_ESCAPE);
+                        default -> throw new NotModelledException("printf " + words);
+                      })));
     } while (!arguments.isEmpty() && arguments.size() < left);
     return new String(text.toString().getBytes(ISO_8859_1), UTF_8);
   }
@@ -56,18 +54,17 @@ final class Printf {
   private static String bytes(String text, Pattern escape) {
     return escape
         .matcher(bytes(text))
-        .replaceAll(
-            found -> {
-              String name = found.group(1);
-              if (name.equals("c")) {
-                throw new NotModelledException(found.group());
-              }
-              int letter = "abfnrtv\\".indexOf(name);
-              char meaning =
-                  letter < 0
-                      ? (char) (Integer.parseInt(name, 8) & 0xff)
-                      : "\007\b\f\n\r\t\013\\".charAt(letter);
-              return Matcher.quoteReplacement(String.valueOf(meaning));
-            });
+        .replaceAll(found -> {
+          String name = found.group(1);
+          if (name.equals("c")) {
+            throw new NotModelledException(found.group());
+          }
+          int letter = "abfnrtv\\".indexOf(name);
+          char meaning =
+              letter < 0
+                  ? (char) (Integer.parseInt(name, 8) & 0xff)
+                  : "\007\b\f\n\r\t\013\\".charAt(letter);
+          return Matcher.quoteReplacement(String.valueOf(meaning));
+        });
   }
 }

@@ -84,11 +84,10 @@ final class Redirections {
   /// Restores the original descriptors.
   void undo() {
     environment.descriptors.flush();
-    before.forEach(
-        (number, file) ->
-            file.ifPresentOrElse(
-                each -> environment.descriptors.put(number, each),
-                () -> environment.descriptors.close(number)));
+    before.forEach((number, file) ->
+        file.ifPresentOrElse(
+            each -> environment.descriptors.put(number, each),
+            () -> environment.descriptors.close(number)));
     before.clear();
   }
 }

@@ -64,11 +64,10 @@ final class SimpleCommands {
       interpreter.complain(command.line(), e.getMessage());
       return environment.dialect.failure();
     } finally {
-      before.forEach(
-          (each, variable) ->
-              variable.ifPresentOrElse(
-                  was -> environment.variables.put(each, was),
-                  () -> environment.variables.remove(each)));
+      before.forEach((each, variable) ->
+          variable.ifPresentOrElse(
+              was -> environment.variables.put(each, was),
+              () -> environment.variables.remove(each)));
       redirections.undo();
     }
   }

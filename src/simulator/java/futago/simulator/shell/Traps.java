@@ -80,10 +80,9 @@ final class Traps {
       return status;
     }
     environment.status = status;
-    return guard(
-        () -> {
-          interpreter.runAll(action);
-          return status;
-        });
+    return guard(() -> {
+      interpreter.runAll(action);
+      return status;
+    });
   }
 }

@@ -37,15 +37,13 @@ final class SimulatedCommand implements Command {
 
   @Override
   public void start(ChannelSession channel, Environment environment) {
-    environment.addSignalListener(
-        (_, signal) ->
-            Signal.of(signal.name())
-                .ifPresent(
-                    sent -> {
-                      if (process != null) {
-                        process.send(sent);
-                      }
-                    }));
+    environment.addSignalListener((_, signal) ->
+        Signal.of(signal.name())
+            .ifPresent(sent -> {
+              if (process != null) {
+                process.send(sent);
+              }
+            }));
     String user = environment.getEnv().get(Environment.ENV_USER);
     Thread.ofVirtual().name("simulated-" + machine.name()).start(() -> live(channel, user));
   }

@@ -104,9 +104,8 @@ public final class SimulatedSshServer implements AutoCloseable {
     CoreModuleProperties.IDLE_TIMEOUT.set(server, Duration.ZERO);
     CoreModuleProperties.SERVER_IDENTIFICATION.set(server, "simulated");
     server.setKeyboardInteractiveAuthenticator(null);
-    server.setPasswordAuthenticator(
-        (user, password, _) ->
-            isUser(user) && machine.part(Passwords.class).matches(user, password));
+    server.setPasswordAuthenticator((user, password, _) ->
+        isUser(user) && machine.part(Passwords.class).matches(user, password));
     server.setPublickeyAuthenticator((user, key, _) -> isUser(user) && isAuthorized(user, key));
     server.setForwardingFilter(RejectAllForwardingFilter.INSTANCE);
     server.setShellFactory(null);

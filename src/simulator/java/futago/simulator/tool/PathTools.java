@@ -72,10 +72,9 @@ final class PathTools {
               .println(
                   FIELD
                       .matcher(format)
-                      .replaceAll(
-                          found ->
-                              Matcher.quoteReplacement(
-                                  field(call, path, entry, found.group(1).charAt(0)))));
+                      .replaceAll(found ->
+                          Matcher.quoteReplacement(
+                              field(call, path, entry, found.group(1).charAt(0)))));
         });
   }
 

@@ -156,14 +156,13 @@ final class Sed {
   private static String replacement(String text, MatchResult match) {
     return REFERENCE
         .matcher(text)
-        .replaceAll(
-            found -> {
-              char c = found.group(1) == null ? '0' : found.group(1).charAt(0);
-              if (Character.isLetter(c) && c != 'n') {
-                throw new NotModelledException();
-              }
-              String said = Character.isDigit(c) ? match.group(c - '0') : c == 'n' ? "\n" : "" + c;
-              return said == null ? "" : Matcher.quoteReplacement(said);
-            });
+        .replaceAll(found -> {
+          char c = found.group(1) == null ? '0' : found.group(1).charAt(0);
+          if (Character.isLetter(c) && c != 'n') {
+            throw new NotModelledException();
+          }
+          String said = Character.isDigit(c) ? match.group(c - '0') : c == 'n' ? "\n" : "" + c;
+          return said == null ? "" : Matcher.quoteReplacement(said);
+        });
   }
 }

@@ -45,9 +45,8 @@ final class UserTools {
     } else {
       String groups =
           account.groups(call.machine()).stream()
-              .map(
-                  each ->
-                      Account.gidOf(call.machine(), each).orElse(account.gid()) + "(" + each + ")")
+              .map(each ->
+                  Account.gidOf(call.machine(), each).orElse(account.gid()) + "(" + each + ")")
               .collect(Collectors.joining(","));
       call.out()
           .println(

@@ -130,11 +130,10 @@ class PlanGoldenTest {
     Set<String> known =
         sections(other).map(PlanGoldenTest::withoutNumber).collect(Collectors.toSet());
     return sections(plan)
-        .map(
-            section ->
-                STEP_NUMBER.matcher(section).find() && known.contains(withoutNumber(section))
-                    ? section.lines().findFirst().orElseThrow() + "  (as in " + otherName + ")\n"
-                    : section)
+        .map(section ->
+            STEP_NUMBER.matcher(section).find() && known.contains(withoutNumber(section))
+                ? section.lines().findFirst().orElseThrow() + "  (as in " + otherName + ")\n"
+                : section)
         .collect(Collectors.joining());
   }
 

@@ -73,15 +73,12 @@ class TalkTest {
   @Test
   void everyDifferenceIsOne() {
     List<String> texts = slides.stream().map(Line::text).toList();
-    differences.forEach(
-        (text, difference) -> {
-          assertThat(texts).as("a line of the slides").contains(text);
-          assertThat(isInPlan(new Line("", text)))
-              .as("in the plan all the same: " + text)
-              .isFalse();
-          assertThat(difference.why()).as("the reason for " + text).isNotBlank();
-          difference.done().ifPresent(done -> assertThat(plan).anyMatch(isOrBegins(done)));
-        });
+    differences.forEach((text, difference) -> {
+      assertThat(texts).as("a line of the slides").contains(text);
+      assertThat(isInPlan(new Line("", text))).as("in the plan all the same: " + text).isFalse();
+      assertThat(difference.why()).as("the reason for " + text).isNotBlank();
+      difference.done().ifPresent(done -> assertThat(plan).anyMatch(isOrBegins(done)));
+    });
   }
 
   @Test
@@ -165,11 +162,10 @@ class TalkTest {
       }
     }
     // Apply the `read` substitutions, because the plan contains the substituted words.
-    slides.replaceAll(
-        line ->
-            differences.containsKey(line.text())
-                ? line
-                : new Line(line.slide(), readAsMeant(line.text())));
+    slides.replaceAll(line ->
+        differences.containsKey(line.text())
+            ? line
+            : new Line(line.slide(), readAsMeant(line.text())));
   }
 
   private String readAsMeant(String text) {

@@ -34,13 +34,12 @@ class TemplateTest {
   }
 
   private TestCli.Result checkWithMail(String recipients, String server) throws IOException {
-    return check(
-        json -> {
-          json.remove("witness");
-          json.remove("backup");
-          json.withObject("/postgresql").put("version", "15");
-          json.withObject("/alerts/0").put("mail", recipients).put("by", server);
-        });
+    return check(json -> {
+      json.remove("witness");
+      json.remove("backup");
+      json.withObject("/postgresql").put("version", "15");
+      json.withObject("/alerts/0").put("mail", recipients).put("by", server);
+    });
   }
 
   @ParameterizedTest

@@ -126,11 +126,10 @@ class AlertsCommandTest {
     cli.connector =
         (node, _, _) ->
             new CapturedNode(node.name(), Map.of())
-                .whenAsked(
-                    _ -> {
-                      new CountDownLatch(1).await();
-                      throw new AssertionError("nothing releases this");
-                    });
+                .whenAsked(_ -> {
+                  new CountDownLatch(1).await();
+                  throw new AssertionError("nothing releases this");
+                });
 
     TestCli.Result result = cli.run("status", file, "--check", "--timeout", "1s");
 

@@ -99,12 +99,11 @@ class ProbeRunTest {
   @Test
   void aSecondCtrlCDoesNotWaitForADatabaseThatIsGone() {
     database.down(1_000, Long.MAX_VALUE);
-    database.meanwhile(
-        () -> {
-          if (database.now().toSeconds() >= 2) {
-            ctrlC.get().run();
-          }
-        });
+    database.meanwhile(() -> {
+      if (database.now().toSeconds() >= 2) {
+        ctrlC.get().run();
+      }
+    });
     assertThatExceptionOfType(InterruptedException.class)
         .isThrownBy(() -> run(Duration.ofHours(1), false, false));
     assertThat(database.now()).isLessThan(Duration.ofSeconds(30));
@@ -136,12 +135,11 @@ class ProbeRunTest {
   }
 
   private void pressAt(Duration time) {
-    database.meanwhile(
-        () -> {
-          if (database.now().compareTo(time.minus(PACE)) > 0) {
-            Runnable press = ctrlC.getAndSet(() -> {});
-            press.run();
-          }
-        });
+    database.meanwhile(() -> {
+      if (database.now().compareTo(time.minus(PACE)) > 0) {
+        Runnable press = ctrlC.getAndSet(() -> {});
+        press.run();
+      }
+    });
   }
 }

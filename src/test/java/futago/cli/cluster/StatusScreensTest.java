@@ -43,10 +43,8 @@ class StatusScreensTest {
 
     assertThat(screen)
         .anyMatch(line -> line.matches("  alice: online, no response for \\d+ s.*"))
-        .anyMatch(
-            line ->
-                line.matches(
-                    "alice has not responded for \\d+ s. If it has failed, bob will take.*"))
+        .anyMatch(line ->
+            line.matches("alice has not responded for \\d+ s. If it has failed, bob will take.*"))
         .noneMatch(line -> line.startsWith("  bob: ") && line.contains("no response"))
         .noneMatch(line -> line.startsWith(OLD));
   }

@@ -108,13 +108,12 @@ class BackupCommandsTest {
     assertThat(refused.err()).contains("No node has the data disk mounted");
 
     var polls = new AtomicInteger();
-    alice.whenAsked(
-        probes -> {
-          if (ScriptedNode.questions(probes).contains("backups") && polls.incrementAndGet() > 1) {
-            alice.says("backups", BACKUPS);
-          }
-          return alice.answer(probes, Captures.DEBIAN_12, "moving-starting");
-        });
+    alice.whenAsked(probes -> {
+      if (ScriptedNode.questions(probes).contains("backups") && polls.incrementAndGet() > 1) {
+        alice.says("backups", BACKUPS);
+      }
+      return alice.answer(probes, Captures.DEBIAN_12, "moving-starting");
+    });
     TestCli.Result waited = run("restore", TARGET);
 
     assertThat(waited.status()).as(waited.toString()).isZero();

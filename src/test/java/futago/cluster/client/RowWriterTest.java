@@ -108,12 +108,11 @@ class RowWriterTest {
   @Test
   void itIsStoppedAlsoBetweenTwoDistantRows() throws Exception {
     try (var probe = new RowWriter(database, database, 7)) {
-      database.meanwhile(
-          () -> {
-            if (!database.now().isZero()) {
-              probe.stop();
-            }
-          });
+      database.meanwhile(() -> {
+        if (!database.now().isZero()) {
+          probe.stop();
+        }
+      });
       probe.write(Duration.ofHours(1), Duration.ofMinutes(10), _ -> {});
       assertThat(probe.readBack(Duration.ZERO).acknowledged()).isEqualTo(1);
       assertThat(database.now()).isLessThan(Duration.ofSeconds(1));

@@ -52,10 +52,9 @@ class BackupFindingsTest {
   void eachIsSaidInOneSentence(String line, String said) {
     assertThat(BackupFindings.of(state(line), NOW))
         .singleElement()
-        .satisfies(
-            finding ->
-                assertThat(Texts.in(Locale.ENGLISH).format(finding.what()))
-                    .containsSubsequence(said.split(" … ", -1)));
+        .satisfies(finding ->
+            assertThat(Texts.in(Locale.ENGLISH).format(finding.what()))
+                .containsSubsequence(said.split(" … ", -1)));
   }
 
   @Test

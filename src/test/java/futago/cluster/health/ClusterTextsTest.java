@@ -19,11 +19,10 @@ class ClusterTextsTest {
     Set<String> keys = texts.stringPropertyNames();
 
     assertThat(keys)
-        .filteredOn(
-            key ->
-                key.matches("cluster\\.(finding|refused|failed|unreadable|no-answer)\\b.*")
-                    && !key.endsWith(".cure")
-                    && !key.endsWith(".window"))
+        .filteredOn(key ->
+            key.matches("cluster\\.(finding|refused|failed|unreadable|no-answer)\\b.*")
+                && !key.endsWith(".cure")
+                && !key.endsWith(".window"))
         .hasSizeGreaterThan(40)
         .allMatch(key -> keys.contains(key + ".cure"));
   }

@@ -287,16 +287,15 @@ class EvidenceTest {
   void aNodeThatWantsAPasswordIsNotCalledDown() {
     var bob =
         new CapturedNode("bob", Map.of())
-            .whenAsked(
-                _ -> {
-                  throw RemoteException.of(
-                      "bob",
-                      RemoteException.Kind.AUTHENTICATION_FAILED,
-                      null,
-                      "remote.connect-failed",
-                      "bob",
-                      "password");
-                });
+            .whenAsked(_ -> {
+              throw RemoteException.of(
+                  "bob",
+                  RemoteException.Kind.AUTHENTICATION_FAILED,
+                  null,
+                  "remote.connect-failed",
+                  "bob",
+                  "password");
+            });
 
     ClusterHealth health =
         ClusterHealth.of(Example.status(new CapturedNode("alice", Map.of()).dies(), bob));

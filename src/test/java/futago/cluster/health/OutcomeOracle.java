@@ -81,12 +81,10 @@ public record OutcomeOracle(List<Instant> writes, Instant end) {
     List<Gap> interruptions = gaps(INTERRUPTION);
     return views.stream()
         .filter(view -> isObserved(view.time()))
-        .filter(
-            view ->
-                (view.saysHealthy()
-                        && outages.stream()
-                            .anyMatch(gap -> gap.hasLasted(LONG_OUTAGE, view.time())))
-                    || (view.saysDown() && !wasInterrupted(interruptions, view.time(), VIEW_LAG)))
+        .filter(view ->
+            (view.saysHealthy()
+                    && outages.stream().anyMatch(gap -> gap.hasLasted(LONG_OUTAGE, view.time())))
+                || (view.saysDown() && !wasInterrupted(interruptions, view.time(), VIEW_LAG)))
         .map(View::toString)
         .toList();
   }
@@ -119,20 +117,17 @@ public record OutcomeOracle(List<Instant> writes, Instant end) {
   private static boolean isReported(Gap gap, List<Alert> alerts) {
     boolean stillOpen =
         alerts.stream()
-            .filter(
-                alert ->
-                    alert.time().isBefore(gap.start())
-                        && (alert.reportsOutage() || alert.endsOutage()))
+            .filter(alert ->
+                alert.time().isBefore(gap.start()) && (alert.reportsOutage() || alert.endsOutage()))
             .reduce((_, last) -> last)
             .filter(Alert::reportsOutage)
             .isPresent();
     return stillOpen
         || alerts.stream()
-            .anyMatch(
-                alert ->
-                    alert.reportsOutage()
-                        && !alert.time().isBefore(gap.start())
-                        && !alert.time().isAfter(deadline(gap)));
+            .anyMatch(alert ->
+                alert.reportsOutage()
+                    && !alert.time().isBefore(gap.start())
+                    && !alert.time().isAfter(deadline(gap)));
   }
 
   private static Instant deadline(Gap gap) {

@@ -133,10 +133,9 @@ public final class CapturedCluster {
   /// Makes the node unreachable.
   public CapturedCluster dies(String node) {
     node(node)
-        .whenAsked(
-            _ -> {
-              throw CapturedNode.unreachable(node);
-            });
+        .whenAsked(_ -> {
+          throw CapturedNode.unreachable(node);
+        });
     return this;
   }
 

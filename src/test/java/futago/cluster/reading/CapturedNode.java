@@ -58,12 +58,11 @@ public final class CapturedNode extends PassingNode {
 
   /// Replaces the probe results.
   public CapturedNode shows(Map<String, Facts.Answer> answers) {
-    return whenAsked(
-        run ->
-            ScriptedNode.answer(
-                run,
-                CapturedEvidence.completing(
-                    name(), question -> answers.getOrDefault(question, UNKNOWN))));
+    return whenAsked(run ->
+        ScriptedNode.answer(
+            run,
+            CapturedEvidence.completing(
+                name(), question -> answers.getOrDefault(question, UNKNOWN))));
   }
 
   /// Overrides a probe's output in every captured state.
@@ -85,33 +84,30 @@ public final class CapturedNode extends PassingNode {
 
   /// Prints this many lines of an answer, one every 50 ms, and then hangs.
   CapturedNode printsAndHangs(int lines) {
-    script.whenAsked(
-        (_, output) -> {
-          for (int line = 0; line < lines; line++) {
-            output.line(OutputListener.Stream.OUT, "part of the answer");
-            Thread.sleep(50);
-          }
-          new CountDownLatch(1).await();
-          throw unreachable(name());
-        });
+    script.whenAsked((_, output) -> {
+      for (int line = 0; line < lines; line++) {
+        output.line(OutputListener.Stream.OUT, "part of the answer");
+        Thread.sleep(50);
+      }
+      new CountDownLatch(1).await();
+      throw unreachable(name());
+    });
     return this;
   }
 
   /// Makes the node unreachable.
   public CapturedNode dies() {
-    return whenAsked(
-        _ -> {
-          throw unreachable(name());
-        });
+    return whenAsked(_ -> {
+      throw unreachable(name());
+    });
   }
 
   /// Blocks probes until the latch is released, then reports the healthy state.
   CapturedNode answersAfter(CountDownLatch release) {
-    return whenAsked(
-        run -> {
-          release.await();
-          return answer(run, Captures.DEBIAN_12, "healthy");
-        });
+    return whenAsked(run -> {
+      release.await();
+      return answer(run, Captures.DEBIAN_12, "healthy");
+    });
   }
 
   /// Sets the result of commands that contain this text. Other commands succeed without output.
@@ -159,10 +155,9 @@ public final class CapturedNode extends PassingNode {
   /// Returns the status polls, excluding the client check and the scheduler probe.
   List<Run> polls() {
     return commands().stream()
-        .filter(
-            run ->
-                ScriptedNode.questions(run).stream()
-                    .noneMatch(name -> name.matches("takeover|client\\..*")))
+        .filter(run ->
+            ScriptedNode.questions(run).stream()
+                .noneMatch(name -> name.matches("takeover|client\\..*")))
         .toList();
   }
 

@@ -74,17 +74,16 @@ class ClusterReaderTest {
     var hanging = new CountDownLatch(1);
     var interrupted = new CountDownLatch(1);
     bob.answersAfter(hanging);
-    alice.whenAsked(
-        _ -> {
-          hanging.countDown();
-          try {
-            new CountDownLatch(1).await();
-            throw new AssertionError();
-          } catch (InterruptedException e) {
-            interrupted.countDown();
-            throw e;
-          }
-        });
+    alice.whenAsked(_ -> {
+      hanging.countDown();
+      try {
+        new CountDownLatch(1).await();
+        throw new AssertionError();
+      } catch (InterruptedException e) {
+        interrupted.countDown();
+        throw e;
+      }
+    });
     try (ClusterNodes nodes = Example.nodes(() -> alice, () -> bob)) {
       var reader =
           new ClusterReader(Example.SPEC, nodes, InstantSource.system(), Duration.ofMillis(20));
@@ -106,12 +105,11 @@ class ClusterReaderTest {
           refused.countDown();
           throw CapturedNode.unreachable("alice");
         };
-    bob.whenAsked(
-        run -> {
-          refused.await();
-          Thread.sleep(Duration.ofMillis(100));
-          return bob.answer(run, Captures.DEBIAN_12, "healthy");
-        });
+    bob.whenAsked(run -> {
+      refused.await();
+      Thread.sleep(Duration.ofMillis(100));
+      return bob.answer(run, Captures.DEBIAN_12, "healthy");
+    });
     try (ClusterNodes nodes = Example.nodes(dead, () -> bob)) {
       var reader =
           new ClusterReader(Example.SPEC, nodes, InstantSource.system(), Duration.ofMillis(1));
@@ -170,14 +168,13 @@ class ClusterReaderTest {
             },
             () -> bob);
     var connection = new CompletableFuture<RemoteNode>();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            connection.complete(nodes.get("alice"));
-          } catch (Exception e) {
-            connection.completeExceptionally(e);
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        connection.complete(nodes.get("alice"));
+      } catch (Exception e) {
+        connection.completeExceptionally(e);
+      }
+    });
     assertThat(asked.await(30, TimeUnit.SECONDS)).isTrue();
 
     nodes.close();

@@ -50,12 +50,11 @@ class ClusterWatchTest {
   void aNodeThatOwesAnAnswerIsNotAskedAgainAndItsAnswerIsTakenWhenItComes() throws Exception {
     var asked = new AtomicInteger();
     var release = new CountDownLatch(1);
-    alice.whenAsked(
-        run -> {
-          asked.incrementAndGet();
-          release.await();
-          return alice.answer(run, Captures.DEBIAN_12, "healthy");
-        });
+    alice.whenAsked(run -> {
+      asked.incrementAndGet();
+      release.await();
+      return alice.answer(run, Captures.DEBIAN_12, "healthy");
+    });
     for (int i = 0; i < 5; i++) {
       assertThat(hurried.read().nodes().getFirst().answered()).isFalse();
     }
@@ -136,11 +135,10 @@ class ClusterWatchTest {
   @Test
   void aSlowNodeIsGivenTwiceTheTimeThatItTookBefore() throws Exception {
     Duration slow = Duration.ofSeconds(3);
-    alice.whenAsked(
-        run -> {
-          Thread.sleep(slow);
-          return alice.answer(run, Captures.DEBIAN_12, "healthy");
-        });
+    alice.whenAsked(run -> {
+      Thread.sleep(slow);
+      return alice.answer(run, Captures.DEBIAN_12, "healthy");
+    });
     assertThat(hurried.read().nodes().getFirst().answered())
         .as("longer than the patience")
         .isFalse();

@@ -101,15 +101,14 @@ class CrmMonTextTest {
                 .collect(Collectors.joining(", ")),
             briefly(view.resources()),
             view.failedActions().stream()
-                .map(
-                    failed ->
-                        "%s %s %s %d %s"
-                            .formatted(
-                                failed.resource(),
-                                failed.operation(),
-                                failed.node(),
-                                failed.exitCode(),
-                                failed.exitStatus()))
+                .map(failed ->
+                    "%s %s %s %d %s"
+                        .formatted(
+                            failed.resource(),
+                            failed.operation(),
+                            failed.node(),
+                            failed.exitCode(),
+                            failed.exitStatus()))
                 .collect(Collectors.joining(", ")));
   }
 

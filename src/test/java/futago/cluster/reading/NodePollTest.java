@@ -99,12 +99,11 @@ class NodePollTest {
   void aChangeBringsTheRestAlong(String part) throws Exception {
     NodePoll poll = poll(debian);
     poll.ask(debian, LONG);
-    debian.whenAsked(
-        run ->
-            ScriptedNode.questions(run).contains("crm_mon.xml")
-                ? debian.answerWith(
-                    run, part, part.replace("09:16", "09:17").replace("Connected", "SyncSource"))
-                : debian.answer(run, Captures.DEBIAN_12, "moved-constraints-left"));
+    debian.whenAsked(run ->
+        ScriptedNode.questions(run).contains("crm_mon.xml")
+            ? debian.answerWith(
+                run, part, part.replace("09:16", "09:17").replace("Connected", "SyncSource"))
+            : debian.answer(run, Captures.DEBIAN_12, "moved-constraints-left"));
 
     NodeAnswer after = poll.ask(debian, LONG);
     poll.ask(debian, LONG);

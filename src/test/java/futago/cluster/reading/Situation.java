@@ -76,13 +76,12 @@ public record Situation(String stack, String state, List<String> changes) {
       } else if (change.contains(" -> ")) {
         String[] parts = change.split(" -> ", -1);
         edits =
-            edits.andThen(
-                text -> {
-                  if (text.contains(text(parts[0]))) {
-                    replacedTexts.add(change);
-                  }
-                  return text.replace(text(parts[0]), text(parts[1]));
-                });
+            edits.andThen(text -> {
+              if (text.contains(text(parts[0]))) {
+                replacedTexts.add(change);
+              }
+              return text.replace(text(parts[0]), text(parts[1]));
+            });
         replacements.add(change);
       } else {
         String[] parts = change.split(" = ", 2);

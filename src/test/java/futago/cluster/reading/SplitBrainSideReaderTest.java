@@ -64,15 +64,14 @@ class SplitBrainSideReaderTest {
 
     assertThat(sides).extracting(SplitBrainSide::node).containsExactly("alice", "bob");
     assertThat(sides.getFirst())
-        .satisfies(
-            side -> {
-              assertThat(side.device().orElseThrow().role()).isEqualTo(DrbdRole.SECONDARY);
-              assertThat(side.device().orElseThrow().outOfSyncKib()).isEqualTo(116);
-              assertThat(side.generations()).startsWith("19338E67B8B11A54:6812A42F31337D26:");
-              assertThat(side.disconnectedAt()).contains(Instant.ofEpochSecond(1763969000));
-              assertThat(side.written()).contains(Instant.ofEpochSecond(1763969100));
-              assertThat(side.mounted()).isFalse();
-            });
+        .satisfies(side -> {
+          assertThat(side.device().orElseThrow().role()).isEqualTo(DrbdRole.SECONDARY);
+          assertThat(side.device().orElseThrow().outOfSyncKib()).isEqualTo(116);
+          assertThat(side.generations()).startsWith("19338E67B8B11A54:6812A42F31337D26:");
+          assertThat(side.disconnectedAt()).contains(Instant.ofEpochSecond(1763969000));
+          assertThat(side.written()).contains(Instant.ofEpochSecond(1763969100));
+          assertThat(side.mounted()).isFalse();
+        });
     assertThat(sides.getLast().device().orElseThrow().role()).isEqualTo(DrbdRole.PRIMARY);
     assertThat(sides.getLast().mounted()).isTrue();
   }

@@ -84,9 +84,8 @@ class CapturesTest {
     for (Locale language : List.of(Locale.ENGLISH, Locale.JAPANESE)) {
       assertThat(telling.status(language))
           .as("every text is there")
-          .noneMatch(
-              line ->
-                  line.matches(".*(cluster\\.(text|node|finding|refused|unreadable)|\\{\\d).*"));
+          .noneMatch(line ->
+              line.matches(".*(cluster\\.(text|node|finding|refused|unreadable)|\\{\\d).*"));
     }
     var lines = new ArrayList<String>();
     marked.forEach(line -> lines.add(MARK + line));

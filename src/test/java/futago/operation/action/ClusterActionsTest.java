@@ -238,13 +238,12 @@ class ClusterActionsTest {
 
   /// Makes each status query take 2 s, and withholds bob's promotion score for the given time.
   private void scoreBobAfter(Duration time) {
-    alice.whenAsked(
-        run -> {
-          pass(Duration.ofSeconds(2));
-          return now.get().isBefore(Example.NOW.plus(time))
-              ? alice.answerWith(run, SCORE_OF_BOB, "")
-              : alice.answer(run, STACK, "healthy");
-        });
+    alice.whenAsked(run -> {
+      pass(Duration.ofSeconds(2));
+      return now.get().isBefore(Example.NOW.plus(time))
+          ? alice.answerWith(run, SCORE_OF_BOB, "")
+          : alice.answer(run, STACK, "healthy");
+    });
   }
 
   private ClusterActions journalingIn(Path state) {

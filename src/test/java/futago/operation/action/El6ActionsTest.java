@@ -100,10 +100,9 @@ class El6ActionsTest {
   @Test
   void oneNodeIsDeadAndTheOtherIsStillToldWhatItRuns() throws Exception {
     show(Captures10.text("s6-threshold"));
-    alice.whenRun(
-        _ -> {
-          throw CapturedNode.unreachable("alice");
-        });
+    alice.whenRun(_ -> {
+      throw CapturedNode.unreachable("alice");
+    });
 
     var ready = ready(new ActionRequest.Cleanup(Optional.empty()));
 

@@ -155,11 +155,10 @@ record Telling(ClusterSpec spec, ClusterStatus status, boolean whole) {
     Stream.concat(ACTIONS.stream(), more.stream())
         .forEach(words -> said.merge(answer.apply(words), words, (all, one) -> all + "; " + one));
     var lines = new ArrayList<String>();
-    said.forEach(
-        (answers, words) -> {
-          lines.add(words);
-          answers.forEach(line -> lines.add("  " + line));
-        });
+    said.forEach((answers, words) -> {
+      lines.add(words);
+      answers.forEach(line -> lines.add("  " + line));
+    });
     return lines;
   }
 

@@ -88,19 +88,17 @@ class BackupAccessTest implements BackupAccess.UserPrompt {
   /// @param repository what the repository check prints for any key other than the correct one
   private BackupInput input(String onAlice, String onBob, String repository) throws Exception {
     Map.of(alice, onAlice, bob, onBob)
-        .forEach(
-            (node, key) ->
-                node.on("repo1-cipher-pass", (_, _) -> new CommandResult(0, key + "\n\n.\n", ""))
-                    .on(
-                        "openssl",
-                        (run, _) ->
-                            new CommandResult(
-                                0,
-                                new String(run.input().bytes(), StandardCharsets.UTF_8)
-                                        .startsWith(KEY)
-                                    ? "db-system-id=7\ndb-version=15"
-                                    : repository,
-                                "")));
+        .forEach((node, key) ->
+            node.on("repo1-cipher-pass", (_, _) -> new CommandResult(0, key + "\n\n.\n", ""))
+                .on(
+                    "openssl",
+                    (run, _) ->
+                        new CommandResult(
+                            0,
+                            new String(run.input().bytes(), StandardCharsets.UTF_8).startsWith(KEY)
+                                ? "db-system-id=7\ndb-version=15"
+                                : repository,
+                            "")));
     BackupAccess access = access(alice, bob);
     return access.withKey(access.resolve(this), BackupKey.generate(), this);
   }

@@ -82,10 +82,9 @@ class LinkCutTest {
 
     assertThat(run(cut(filter).cut())).isZero();
     assertThat(told())
-        .anyMatch(
-            line ->
-                line.contains("192.168.137.102")
-                    && line.contains("7788") == (filter != LinkCut.Filter.NFT_ALL));
+        .anyMatch(line ->
+            line.contains("192.168.137.102")
+                && line.contains("7788") == (filter != LinkCut.Filter.NFT_ALL));
     ProcessHandle timer = timer().orElseThrow();
     List<ProcessHandle> sleeping = timer.descendants().toList();
     assertThat(timer.isAlive()).as("the timer that mends it").isTrue();

@@ -91,9 +91,8 @@ class PlannedStopTest {
     assertThat(succeeds(cluster, "stop --yes")).contains("Nothing to do");
     succeeds(cluster, "stop --power-off --yes");
 
-    cluster.hosts.both(
-        node ->
-            assertThat(node.commands()).singleElement().asString().endsWith("systemctl poweroff"));
+    cluster.hosts.both(node ->
+        assertThat(node.commands()).singleElement().asString().endsWith("systemctl poweroff"));
   }
 
   @Test
@@ -136,11 +135,10 @@ class PlannedStopTest {
     PoweredHosts cluster = withAttribute("moving-demoted", "futago-stop");
     assertThat(run(cluster, "status").out()).contains("planned stop", "futago start");
     String healthy = Files.readString(Path.of(CAPTURE.formatted("healthy", "alice")));
-    cluster.hosts.both(
-        node ->
-            node.does(
-                "--node " + node.name() + " --lifetime reboot --name futago-stop --delete",
-                () -> CapturedCluster.replay("healthy", node.answers("crm_mon.xml", 0, healthy))));
+    cluster.hosts.both(node ->
+        node.does(
+            "--node " + node.name() + " --lifetime reboot --name futago-stop --delete",
+            () -> CapturedCluster.replay("healthy", node.answers("crm_mon.xml", 0, healthy))));
 
     assertThat(succeeds(cluster, "start")).contains("The database is running on alice");
   }

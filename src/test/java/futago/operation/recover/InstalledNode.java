@@ -112,10 +112,9 @@ public record InstalledNode(ClusterSpec spec, NodeSpec node, Path root) {
     String addresses =
         "2: %s    inet %s/24 scope global\n".formatted(node.interfaceName(), node.address())
             + node.replication()
-                .map(
-                    link ->
-                        "3: %s@if7    inet %s/24 scope global"
-                            .formatted(link.interfaceName(), link.address()))
+                .map(link ->
+                    "3: %s@if7    inet %s/24 scope global"
+                        .formatted(link.interfaceName(), link.address()))
                 .orElse("");
     return "ip() { echo '%s'; }; cibadmin() { :; }; losetup() { :; }\n".formatted(addresses);
   }

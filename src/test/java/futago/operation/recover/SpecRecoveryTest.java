@@ -140,10 +140,9 @@ class SpecRecoveryTest {
     Map<String, String> expected = SpecFields.of(lost);
     expected
         .keySet()
-        .removeIf(
-            path ->
-                !path.matches("(name|nodes|virtualIp|drbd|witness|postgresql.(port|version)).*")
-                    || path.contains("fencing"));
+        .removeIf(path ->
+            !path.matches("(name|nodes|virtualIp|drbd|witness|postgresql.(port|version)).*")
+                || path.contains("fencing"));
     assertThat(SpecFields.of(SpecReader.read(file()))).containsAllEntriesOf(expected);
   }
 

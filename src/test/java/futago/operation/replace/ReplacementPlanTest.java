@@ -182,9 +182,8 @@ class ReplacementPlanTest {
     Plan plan = plan(input(Progress.NOT_BEGUN), WITH_PEER);
 
     assertThat(plan.steps())
-        .filteredOn(
-            step ->
-                plan.hostsOf(List.of(step)).stream().anyMatch(host -> host.name().equals("bob")))
+        .filteredOn(step ->
+            plan.hostsOf(List.of(step)).stream().anyMatch(host -> host.name().equals("bob")))
         .extracting(step -> step.id().value())
         .containsExactly("replace.retire");
     assertThat(PlanJson.of(plan, TEXTS)).contains("systemctl disable --now");

@@ -66,10 +66,9 @@ class HostHistoryTest {
         """;
     assertThat(surveyAfter(sources).host().obstacles())
         .singleElement()
-        .satisfies(
-            obstacle ->
-                assertThat(obstacle.what().arguments())
-                    .containsExactly("bob", "stable-security", "trixie-security"));
+        .satisfies(obstacle ->
+            assertThat(obstacle.what().arguments())
+                .containsExactly("bob", "stable-security", "trixie-security"));
 
     NodeUpdates pinned =
         surveyAfter(
@@ -116,10 +115,9 @@ class HostHistoryTest {
     assertThat(surveyAfter(kernels).host().obstacles()).isEmpty();
     assertThat(surveyAfter(kernels + "mount -o remount,size=5m /boot").host().obstacles())
         .singleElement()
-        .satisfies(
-            obstacle ->
-                assertThat(obstacle.remedy().arguments())
-                    .endsWith("linux-image-6.1.0-30-amd64 linux-image-unsigned-6.1.0-30-amd64"));
+        .satisfies(obstacle ->
+            assertThat(obstacle.remedy().arguments())
+                .endsWith("linux-image-6.1.0-30-amd64 linux-image-unsigned-6.1.0-30-amd64"));
   }
 
   @Test

@@ -32,10 +32,9 @@ class LabProcessesTest {
   void aFailureShowsTheLastLines(@TempDir Path directory) {
     Path log = directory.resolve("log");
 
-    assertThatThrownBy(
-            () ->
-                LocalCommand.requireLogged(
-                    LocalCommand.SHORT_TIMEOUT, List.of("sh", "-c", "seq 100; exit 9"), log))
+    assertThatThrownBy(() ->
+            LocalCommand.requireLogged(
+                LocalCommand.SHORT_TIMEOUT, List.of("sh", "-c", "seq 100; exit 9"), log))
         .isInstanceOfSatisfying(
             LabException.class,
             e ->
@@ -76,10 +75,9 @@ class LabProcessesTest {
   void missingToolsAreNamedWithTheLineThatInstallsThem() {
     var missing = Map.of("ssh", 1, "ssh-keygen", 1, "mmdebstrap", 1);
 
-    assertThatThrownBy(
-            () ->
-                Prerequisites.requireAll(
-                    Prerequisites.PACKAGES, "apt-get install ", tool -> !missing.containsKey(tool)))
+    assertThatThrownBy(() ->
+            Prerequisites.requireAll(
+                Prerequisites.PACKAGES, "apt-get install ", tool -> !missing.containsKey(tool)))
         .isInstanceOfSatisfying(
             LabException.class,
             e -> {

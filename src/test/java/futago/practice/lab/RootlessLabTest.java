@@ -69,11 +69,10 @@ class RootlessLabTest {
   void itsPortsAreOpenedForThisComputerAlone() throws Exception {
     assertThat(asked("{\"return\": {\"id\": 1}}", ports::open))
         .hasSize(3)
-        .allSatisfy(
-            question -> {
-              assertThat(question.at("/execute").asString()).isEqualTo("add_hostfwd");
-              assertThat(question.at("/arguments/host_addr").asString()).isEqualTo("127.0.0.1");
-            });
+        .allSatisfy(question -> {
+          assertThat(question.at("/execute").asString()).isEqualTo("add_hostfwd");
+          assertThat(question.at("/arguments/host_addr").asString()).isEqualTo("127.0.0.1");
+        });
   }
 
   @Test

@@ -82,11 +82,10 @@ class BrokenWayTest {
     server.close();
     server =
         new TestServer(HOST_KEY)
-            .acceptingPassword(
-                (_, _) -> {
-                  server.cut();
-                  return false;
-                })
+            .acceptingPassword((_, _) -> {
+              server.cut();
+              return false;
+            })
             .start();
     try (Way way = new Way(server.port(), _ -> Integer.MAX_VALUE)) {
       var refused = catchThrowableOfType(RemoteException.class, () -> connect(way));

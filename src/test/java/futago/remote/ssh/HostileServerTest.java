@@ -191,14 +191,13 @@ class HostileServerTest {
       try {
         Socket socket = listening.accept();
         open.add(socket);
-        Thread.startVirtualThread(
-            () -> {
-              try {
-                greeting.say(socket.getOutputStream());
-              } catch (IOException | InterruptedException clientGone) {
-                return;
-              }
-            });
+        Thread.startVirtualThread(() -> {
+          try {
+            greeting.say(socket.getOutputStream());
+          } catch (IOException | InterruptedException clientGone) {
+            return;
+          }
+        });
       } catch (IOException closed) {
         return;
       }

@@ -139,13 +139,11 @@ class LoginTest {
   @Test
   void showsWhyABootingHostRefusesTheLogin() {
     String reason = "System is booting up. Unprivileged users are not permitted to log in yet.";
-    server.set(
-        sshd ->
-            sshd.setPublickeyAuthenticator(
-                (_, _, session) -> {
-                  sendBanner(session, reason + "\n");
-                  return false;
-                }));
+    server.set(sshd ->
+        sshd.setPublickeyAuthenticator((_, _, session) -> {
+          sendBanner(session, reason + "\n");
+          return false;
+        }));
     TestKeys.save(KEY, client.usualKey(), null);
 
     RemoteException refusal = refusal();
@@ -158,9 +156,8 @@ class LoginTest {
   @Test
   void aGreetingIsNoReasonForARefusal() {
     server.set(sshd -> CoreModuleProperties.WELCOME_BANNER.set(sshd, "Authorized use only."));
-    server.set(
-        sshd ->
-            CoreModuleProperties.WELCOME_BANNER_PHASE.set(sshd, WelcomeBannerPhase.FIRST_REQUEST));
+    server.set(sshd ->
+        CoreModuleProperties.WELCOME_BANNER_PHASE.set(sshd, WelcomeBannerPhase.FIRST_REQUEST));
     TestKeys.save(KEY, client.usualKey(), null);
 
     assertThat(refusal().userMessage().key()).isEqualTo("remote.key-refused");

@@ -44,15 +44,14 @@ class LostConnectionTest {
   @Test
   void saysThatTheOutcomeIsNotKnown() {
     var running = new CountDownLatch(1);
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            running.await();
-            server.cut();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        running.await();
+        server.cut();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
     var lost =
         catchThrowableOfType(
             RemoteException.class,

@@ -97,16 +97,15 @@ class OpenSshTest {
   @Test
   void endsCommandsAndKeepsRoomForOthers() throws Exception {
     List<String> kinds =
-        eightTimes(
-            i -> {
-              Path pid = scratch.resolve("pid" + i);
-              Run hanging =
-                  Run.script("echo $$ > \"$1\"; sleep 600; true", pid.toString())
-                      .within(Duration.ofSeconds(5));
-              var e = catchThrowableOfType(RemoteException.class, () -> node.run(hanging));
-              Processes.assertEnded(pid);
-              return e.kind().name();
-            });
+        eightTimes(i -> {
+          Path pid = scratch.resolve("pid" + i);
+          Run hanging =
+              Run.script("echo $$ > \"$1\"; sleep 600; true", pid.toString())
+                  .within(Duration.ofSeconds(5));
+          var e = catchThrowableOfType(RemoteException.class, () -> node.run(hanging));
+          Processes.assertEnded(pid);
+          return e.kind().name();
+        });
     assertThat(kinds).hasSize(8).containsOnly("DEADLINE_PASSED");
     assertThat(eightTimes(i -> node.run(Run.asRoot("echo", String.valueOf(i))).output().strip()))
         .containsExactly("0", "1", "2", "3", "4", "5", "6", "7");

@@ -49,9 +49,8 @@ class OutputPiecesTest {
     assertThat(lines).hasSizeGreaterThan(3);
     assertThat(String.join("", lines)).isEqualTo(endless);
     assertThat(lines)
-        .allSatisfy(
-            piece ->
-                assertThat(piece.getBytes(UTF_8)).hasSizeLessThanOrEqualTo(LineSplitter.MAX_CHUNK));
+        .allSatisfy(piece ->
+            assertThat(piece.getBytes(UTF_8)).hasSizeLessThanOrEqualTo(LineSplitter.MAX_CHUNK));
   }
 
   @Test

@@ -128,11 +128,10 @@ class RouteTest {
   @Test
   void tellsAServerThatDoesNotSpeakSsh() throws Exception {
     assertThat(
-            refusalOfServer(
-                socket ->
-                    socket
-                        .getOutputStream()
-                        .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII))))
+            refusalOfServer(socket ->
+                socket
+                    .getOutputStream()
+                    .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII))))
         .isEqualTo("remote.not-ssh");
   }
 
@@ -141,25 +140,23 @@ class RouteTest {
   void takesAServerThatHangsUpForOneThatIsStarting() throws Exception {
     assertThat(refusalOfServer(socket -> socket.setSoLinger(true, 0))).isEqualTo("remote.not-ssh");
     assertThat(
-            refusalOfServer(
-                socket -> {
-                  socket.getOutputStream().write("SSH-2.0-Starting\r\n".getBytes(US_ASCII));
-                  socket.setSoLinger(true, 0);
-                }))
+            refusalOfServer(socket -> {
+              socket.getOutputStream().write("SSH-2.0-Starting\r\n".getBytes(US_ASCII));
+              socket.setSoLinger(true, 0);
+            }))
         .isEqualTo("remote.not-ssh");
   }
 
   /// Returns the error message key for a server that runs this greeting and then disconnects.
   private String refusalOfServer(Greeting greeting) throws Exception {
     try (var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      Thread.startVirtualThread(
-          () -> {
-            try (Socket socket = server.accept()) {
-              greeting.give(socket);
-            } catch (IOException closed) {
-              return;
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        try (Socket socket = server.accept()) {
+          greeting.give(socket);
+        } catch (IOException closed) {
+          return;
+        }
+      });
       var refusal = refusal("127.0.0.1", server.getLocalPort());
       assertThat(refusal.kind()).isEqualTo(RemoteException.Kind.UNREACHABLE);
       return refusal.userMessage().key();
@@ -175,10 +172,9 @@ class RouteTest {
   void saysThatPostQuantumOnlyIsTooMuch() {
     try (TestServer server =
         new TestServer(HOST_KEY)
-            .set(
-                sshd ->
-                    sshd.setKeyExchangeFactories(
-                        List.of(ServerBuilder.DH2KEX.apply(BuiltinDHFactories.mlkem768x25519))))
+            .set(sshd ->
+                sshd.setKeyExchangeFactories(
+                    List.of(ServerBuilder.DH2KEX.apply(BuiltinDHFactories.mlkem768x25519))))
             .start()) {
       var refusal = refusal(server);
       assertThat(refusal.kind()).isEqualTo(RemoteException.Kind.PROTOCOL);

@@ -32,20 +32,19 @@ final class ShellCommand extends AbstractCommandSupport {
         Thread.startVirtualThread(() -> copy(process.getInputStream(), getOutputStream(), false));
     Thread errCopy =
         Thread.startVirtualThread(() -> copy(process.getErrorStream(), getErrorStream(), false));
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            int status = process.waitFor();
-            tellStatus(channel, status);
-            outCopy.join();
-            errCopy.join();
-            onExit(status);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          } catch (IOException clientGone) {
-            return;
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        int status = process.waitFor();
+        tellStatus(channel, status);
+        outCopy.join();
+        errCopy.join();
+        onExit(status);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (IOException clientGone) {
+        return;
+      }
+    });
   }
 
   /// OpenSSH sends the exit status when the command exits, which can be long before the channel

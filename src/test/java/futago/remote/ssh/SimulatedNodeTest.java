@@ -104,12 +104,8 @@ class SimulatedNodeTest {
 
   @Test
   void refusesAWrongPassword() {
-    assertThatThrownBy(
-            () ->
-                client()
-                    .with(SecretRequest.Kind.SSH_PASSWORD, "wrong")
-                    .connect(server.port())
-                    .close())
+    assertThatThrownBy(() ->
+            client().with(SecretRequest.Kind.SSH_PASSWORD, "wrong").connect(server.port()).close())
         .isInstanceOf(RemoteException.class);
   }
 
@@ -127,10 +123,9 @@ class SimulatedNodeTest {
     assertThatThrownBy(() -> lost.get(60, TimeUnit.SECONDS))
         .hasCauseInstanceOf(RemoteException.class)
         .cause()
-        .satisfies(
-            e ->
-                assertThat(((RemoteException) e).kind())
-                    .isEqualTo(RemoteException.Kind.CONNECTION_LOST));
+        .satisfies(e ->
+            assertThat(((RemoteException) e).kind())
+                .isEqualTo(RemoteException.Kind.CONNECTION_LOST));
     await("nothing runs", () -> machine.processes().all().isEmpty());
     assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
         .isInstanceOf(ConnectException.class);
@@ -195,17 +190,16 @@ class SimulatedNodeTest {
     try (RemoteNode node = connect()) {
       Thread waiting =
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    try {
-                      node.run(
-                          Run.script(
-                              "trap 'echo ended > /run/trace' EXIT; trap 'exit 1' TERM;"
-                                  + " su - postgres -s /bin/sh -c 'sleep 1000' | cat"));
-                    } catch (RemoteException | InterruptedException e) {
-                      Thread.currentThread().interrupt();
-                    }
-                  });
+              .start(() -> {
+                try {
+                  node.run(
+                      Run.script(
+                          "trap 'echo ended > /run/trace' EXIT; trap 'exit 1' TERM;"
+                              + " su - postgres -s /bin/sh -c 'sleep 1000' | cat"));
+                } catch (RemoteException | InterruptedException e) {
+                  Thread.currentThread().interrupt();
+                }
+              });
       await("the command runs", () -> runs("sleep"));
 
       waiting.interrupt();
@@ -222,15 +216,13 @@ class SimulatedNodeTest {
   void letsACommandLiveWhoseConnectionIsClosed() throws Exception {
     try (RemoteNode node = connect()) {
       Thread.ofVirtual()
-          .start(
-              () -> {
-                try {
-                  node.run(
-                      Run.script("while [ ! -e /run/go ]; do sleep 0.01; done; : > /run/went"));
-                } catch (RemoteException | InterruptedException lost) {
-                  // Expected: the test drops the connection.
-                }
-              });
+          .start(() -> {
+            try {
+              node.run(Run.script("while [ ! -e /run/go ]; do sleep 0.01; done; : > /run/went"));
+            } catch (RemoteException | InterruptedException lost) {
+              // Expected: the test drops the connection.
+            }
+          });
       await("the command runs", () -> runs("sleep"));
       server.cutConnections();
     }

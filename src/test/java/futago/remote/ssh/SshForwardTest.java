@@ -127,14 +127,12 @@ class SshForwardTest {
         Forward forward = node.forward("127.0.0.1", behind.getLocalPort())) {
       assertThat(said("hello", forward.port())).isEmpty();
       assertThat(forward.lastError())
-          .hasValueSatisfying(
-              why ->
-                  assertThat(why)
-                      .isInstanceOfSatisfying(
-                          RemoteException.class,
-                          e ->
-                              assertThat(e.userMessage().key())
-                                  .isEqualTo("remote.forward-forbidden")));
+          .hasValueSatisfying(why ->
+              assertThat(why)
+                  .isInstanceOfSatisfying(
+                      RemoteException.class,
+                      e ->
+                          assertThat(e.userMessage().key()).isEqualTo("remote.forward-forbidden")));
     }
   }
 
@@ -182,14 +180,13 @@ class SshForwardTest {
   /// Sends the text and returns the echo, or an empty string if the connection was closed.
   private static String said(String text, int port) {
     try (var socket = new Socket(LOOPBACK, port)) {
-      Thread.startVirtualThread(
-          () -> {
-            try {
-              socket.getOutputStream().write(text.getBytes(UTF_8));
-            } catch (IOException hungUp) {
-              return;
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        try {
+          socket.getOutputStream().write(text.getBytes(UTF_8));
+        } catch (IOException hungUp) {
+          return;
+        }
+      });
       return new String(socket.getInputStream().readNBytes(text.length()), UTF_8);
     } catch (java.net.SocketException reset) {
       return "";

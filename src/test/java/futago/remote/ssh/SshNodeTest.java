@@ -172,17 +172,16 @@ class SshNodeTest {
     var running = new CountDownLatch(1);
     var outcome = new CompletableFuture<Throwable>();
     Thread caller =
-        Thread.startVirtualThread(
-            () -> {
-              try {
-                node.run(
-                    Run.script("echo $$ > \"$1\"; echo on; sleep 600", pid.toString()),
-                    (_, _) -> running.countDown());
-                outcome.complete(null);
-              } catch (RemoteException | InterruptedException e) {
-                outcome.complete(e);
-              }
-            });
+        Thread.startVirtualThread(() -> {
+          try {
+            node.run(
+                Run.script("echo $$ > \"$1\"; echo on; sleep 600", pid.toString()),
+                (_, _) -> running.countDown());
+            outcome.complete(null);
+          } catch (RemoteException | InterruptedException e) {
+            outcome.complete(e);
+          }
+        });
     running.await();
     caller.interrupt();
     assertThat(outcome.get()).isInstanceOf(InterruptedException.class);
@@ -211,13 +210,12 @@ class SshNodeTest {
 
   @Test
   void passesOnWhatAListenerThrows() {
-    assertThatThrownBy(
-            () ->
-                node.run(
-                    Run.script("seq 100000"),
-                    (_, _) -> {
-                      throw new IllegalStateException("listener");
-                    }))
+    assertThatThrownBy(() ->
+            node.run(
+                Run.script("seq 100000"),
+                (_, _) -> {
+                  throw new IllegalStateException("listener");
+                }))
         .isInstanceOf(IllegalStateException.class)
         .hasMessage("listener");
   }

@@ -41,11 +41,10 @@ final class TestServer implements AutoCloseable {
     server.setKeyboardInteractiveAuthenticator(null);
     server.setPublickeyAuthenticator((_, _, _) -> false);
     server.setForwardingFilter(RejectAllForwardingFilter.INSTANCE);
-    server.setCommandFactory(
-        (_, line) -> {
-          lines.add(line);
-          return new ShellCommand(line, environment);
-        });
+    server.setCommandFactory((_, line) -> {
+      lines.add(line);
+      return new ShellCommand(line, environment);
+    });
   }
 
   TestServer accepting(PublicKey... keys) {
@@ -55,11 +54,10 @@ final class TestServer implements AutoCloseable {
   }
 
   TestServer acceptingPassword(BiPredicate<String, String> check) {
-    server.setPasswordAuthenticator(
-        (user, password, _) -> {
-          passwordTries.incrementAndGet();
-          return check.test(user, password);
-        });
+    server.setPasswordAuthenticator((user, password, _) -> {
+      passwordTries.incrementAndGet();
+      return check.test(user, password);
+    });
     return this;
   }
 

@@ -20,14 +20,13 @@ class ProcessesTest {
   private CompletableFuture<Launcher.Outcome> start(String script) {
     var outcome = new CompletableFuture<Launcher.Outcome>();
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try {
-                outcome.complete(machine.launcher().run("", "sh", "-c", script));
-              } catch (InterruptedException | RuntimeException e) {
-                outcome.completeExceptionally(e);
-              }
-            });
+        .start(() -> {
+          try {
+            outcome.complete(machine.launcher().run("", "sh", "-c", script));
+          } catch (InterruptedException | RuntimeException e) {
+            outcome.completeExceptionally(e);
+          }
+        });
     return outcome;
   }
 

@@ -44,10 +44,9 @@ class MigrationTest {
         .containsExactly("An old message.", "An old message.");
     assertThat(cluster.after(10, 10, 20, 10, 600))
         .hasSize(2)
-        .allSatisfy(
-            sent ->
-                assertThat(sent.text())
-                    .startsWith("Resolved: bob is not a member")
-                    .contains("Also: The disk / on alice"));
+        .allSatisfy(sent ->
+            assertThat(sent.text())
+                .startsWith("Resolved: bob is not a member")
+                .contains("Also: The disk / on alice"));
   }
 }

@@ -74,10 +74,9 @@ class NotificationTest {
     cluster.shows("healthy", "both: cs:Connected -> cs:StandAlone");
     cluster.checks(UP, STANDBY);
     assertThat(cluster.during(90))
-        .anyMatch(
-            sent ->
-                sent.severity() == 30
-                    && sent.text().matches("(?s)DRBD on \\w+ is disconnected and is not trying.*"));
+        .anyMatch(sent ->
+            sent.severity() == 30
+                && sent.text().matches("(?s)DRBD on \\w+ is disconnected and is not trying.*"));
   }
 
   @Test

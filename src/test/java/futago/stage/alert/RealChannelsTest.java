@@ -50,11 +50,10 @@ class RealChannelsTest {
     post(ALERT.repeat(200));
     assertThat(ntfyMessages())
         .singleElement()
-        .satisfies(
-            message -> {
-              assertThat(message.path("title").asString()).isEqualTo("pgha");
-              assertThat(message.path("message").asString()).startsWith(ALERT);
-            });
+        .satisfies(message -> {
+          assertThat(message.path("title").asString()).isEqualTo("pgha");
+          assertThat(message.path("message").asString()).startsWith(ALERT);
+        });
 
     // The token may not read the topic, which is no fault.
     assertThat(stateAfter(DAY)).contains("\tworks");

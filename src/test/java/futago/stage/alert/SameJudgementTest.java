@@ -57,10 +57,9 @@ class SameJudgementTest {
           .filter(name -> !name.matches("(el6|foreign|pacemaker-1).*"))
           // Skip states that only Futago can detect: a mismatch with its spec, its lock, or an
           // unreachable or unreadable node.
-          .filter(
-              name ->
-                  !name.matches(
-                      "(other-address|somebody-moves|both-away|unreadable|.*just-started.txt).*"));
+          .filter(name ->
+              !name.matches(
+                  "(other-address|somebody-moves|both-away|unreadable|.*just-started.txt).*"));
     }
   }
 
@@ -99,13 +98,12 @@ class SameJudgementTest {
         ClusterHealth.of(status).findings().stream()
             // Ignore failed actions (sent as events), a stopped database (found by the client
             // check), and problems between Futago and the nodes.
-            .filter(
-                finding ->
-                    !finding
-                        .what()
-                        .key()
-                        .matches(
-                            ".*failed-action.*|.*(group-stopped|group-under-way|settling).*|remote.*|cluster.unreadable.*"))
+            .filter(finding ->
+                !finding
+                    .what()
+                    .key()
+                    .matches(
+                        ".*failed-action.*|.*(group-stopped|group-under-way|settling).*|remote.*|cluster.unreadable.*"))
             .toList();
     Optional<List<String>> gravest =
         found.stream().min(Comparator.comparingInt(line -> -Integer.parseInt(line.get(1))));
@@ -124,8 +122,7 @@ class SameJudgementTest {
     Texts texts = Texts.in(Locale.ENGLISH);
     assertThat(judged)
         .as("%s: %s", name, said)
-        .anyMatch(
-            finding ->
-                texts.format(finding.what()).equals(said) || finding.what().key().matches(finer));
+        .anyMatch(finding ->
+            texts.format(finding.what()).equals(said) || finding.what().key().matches(finer));
   }
 }

@@ -130,10 +130,9 @@ class BackupScriptsTest {
     Files.writeString(
         home.resolve("listing"),
         List.of(numbers).stream()
-            .map(
-                number ->
-                    "\"15-1/0000000100000000/%s-%s.zst\":{\"type\":\"file\",\"size\":1,\"time\":%d}"
-                        .formatted(segment(1, number), "a".repeat(40), NOW - 2 * DAY))
+            .map(number ->
+                "\"15-1/0000000100000000/%s-%s.zst\":{\"type\":\"file\",\"size\":1,\"time\":%d}"
+                    .formatted(segment(1, number), "a".repeat(40), NOW - 2 * DAY))
             .collect(Collectors.joining(",", "{", "}")));
   }
 

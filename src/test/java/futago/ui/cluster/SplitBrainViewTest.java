@@ -42,12 +42,11 @@ class SplitBrainViewTest {
     Diagram diagram = DiagramBuilderTest.of(partitioned());
 
     assertThat(diagram.hosts())
-        .allSatisfy(
-            host -> {
-              assertThat(host.address()).isEqualTo(Host.Resource.RUNNING);
-              assertThat(host.takesWrites()).isTrue();
-              assertThat(host.disk()).isEqualTo(Host.Disk.DIVERGED);
-            });
+        .allSatisfy(host -> {
+          assertThat(host.address()).isEqualTo(Host.Resource.RUNNING);
+          assertThat(host.takesWrites()).isTrue();
+          assertThat(host.disk()).isEqualTo(Host.Disk.DIVERGED);
+        });
     assertThat(diagram.tally()).map(Diagram.Tally::tone).contains(Tone.BAD);
   }
 

@@ -32,12 +32,11 @@ class AccessibilityTest extends WindowFixture {
       List<Node> reachable = window.ask(() -> Named.reachable(root()));
       assertThat(reachable).isNotEmpty();
       List<String> nameless =
-          window.ask(
-              () ->
-                  reachable.stream()
-                      .filter(node -> Named.name(node, root()).isEmpty())
-                      .map(Named::where)
-                      .toList());
+          window.ask(() ->
+              reachable.stream()
+                  .filter(node -> Named.name(node, root()).isEmpty())
+                  .map(Named::where)
+                  .toList());
       assertThat(nameless).as("has no name for a screen reader").isEmpty();
     }
   }

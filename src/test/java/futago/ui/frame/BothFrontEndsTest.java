@@ -140,23 +140,18 @@ class BothFrontEndsTest {
         window.ask(() -> window.frame().opened().get().orElseThrow().controller());
     window.await(() -> controller.model().status().isPresent());
     var states = new CopyOnWriteArrayList<OperationState>();
-    window.on(
-        () ->
-            controller
-                .operations()
-                .forEach(
-                    each ->
-                        each.state().addListener((_, _, state) -> state.ifPresent(states::add))));
+    window.on(() ->
+        controller
+            .operations()
+            .forEach(
+                each -> each.state().addListener((_, _, state) -> state.ifPresent(states::add))));
     if (clicks.getFirst().startsWith("action-")) {
       window.act(clicks.getFirst().substring("action-".length()));
       clicks.stream().skip(1).forEach(click -> use(window, click));
     } else {
-      window.on(
-          () ->
-              List.of(
-                      "backups", "updates", "disk", "import", "upgrade", "power", "replace",
-                      "remove")
-                  .forEach(controller.checklist()::open));
+      window.on(() ->
+          List.of("backups", "updates", "disk", "import", "upgrade", "power", "replace", "remove")
+              .forEach(controller.checklist()::open));
       window.turnTo(ClusterPage.CARE);
       window.draw();
       clicks.forEach(click -> use(window, click));

@@ -21,11 +21,10 @@ class ClosedClusterTest extends WindowFixture {
 
   private void isForgotten(List<? extends WeakReference<?>> references) {
     assertThat(references).allMatch(ClosedClusterTest::isHeld);
-    window.on(
-        () -> {
-          window.frame().closeCluster();
-          window.frame().home();
-        });
+    window.on(() -> {
+      window.frame().closeCluster();
+      window.frame().home();
+    });
     Instant deadline = Instant.now().plus(Duration.ofSeconds(20));
     while (references.stream().anyMatch(ClosedClusterTest::isHeld)
         && Instant.now().isBefore(deadline)) {
@@ -45,15 +44,14 @@ class ClosedClusterTest extends WindowFixture {
       window.settle();
     }
     window.speak(Locale.JAPANESE);
-    return window.ask(
-        () -> {
-          ClusterController place = window.frame().cluster().orElseThrow();
-          return List.of(
-              new WeakReference<>(window.work()),
-              new WeakReference<>(place),
-              new WeakReference<>(place.view()),
-              new WeakReference<>(place.drillView()));
-        });
+    return window.ask(() -> {
+      ClusterController place = window.frame().cluster().orElseThrow();
+      return List.of(
+          new WeakReference<>(window.work()),
+          new WeakReference<>(place),
+          new WeakReference<>(place.view()),
+          new WeakReference<>(place.drillView()));
+    });
   }
 
   @Test

@@ -56,14 +56,13 @@ class FailoverAnimation extends WindowFixture {
   private WritableImage frame() {
     Instant next = Instant.now().plus(BETWEEN_FRAMES);
     WritableImage frame =
-        window.ask(
-            () -> {
-              Parent root = window.frame().node();
-              root.resize(WIDTH, HEIGHT);
-              root.applyCss();
-              root.layout();
-              return Picturing.snapshot(root);
-            });
+        window.ask(() -> {
+          Parent root = window.frame().node();
+          root.resize(WIDTH, HEIGHT);
+          root.applyCss();
+          root.layout();
+          return Picturing.snapshot(root);
+        });
     window.await(() -> Instant.now().isAfter(next));
     return frame;
   }

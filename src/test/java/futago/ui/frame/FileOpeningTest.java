@@ -58,14 +58,11 @@ class FileOpeningTest extends WindowFixture {
 
   @Test
   void aFileThatTheSystemNamesIsOpened() {
-    window.on(
-        () -> {
-          FileOpening.handleOpenFileEvents(window.frame());
-          Application desktop = Application.GetApplication();
-          desktop
-              .getEventHandler()
-              .handleOpenFilesAction(desktop, 0, new String[] {file.toString()});
-        });
+    window.on(() -> {
+      FileOpening.handleOpenFileEvents(window.frame());
+      Application desktop = Application.GetApplication();
+      desktop.getEventHandler().handleOpenFilesAction(desktop, 0, new String[] {file.toString()});
+    });
     assertIsOpened();
   }
 
@@ -99,17 +96,16 @@ class FileOpeningTest extends WindowFixture {
                       case "getContent" -> List.of(dragged.toFile());
                       default -> throw new UnsupportedOperationException(method.getName());
                     });
-    return window.ask(
-        () -> {
-          var make = Dragboard.class.getDeclaredMethod("createDragboard", TKClipboard.class);
-          make.setAccessible(true);
-          var board = (Dragboard) make.invoke(null, carried);
-          Scene scene = window.stage().getScene();
-          var place = new PickResult(scene.getRoot(), 400, 300);
-          var event =
-              new DragEvent(type, board, 400, 300, 400, 300, TransferMode.COPY, null, scene, place);
-          Event.fireEvent(scene, event);
-          return event;
-        });
+    return window.ask(() -> {
+      var make = Dragboard.class.getDeclaredMethod("createDragboard", TKClipboard.class);
+      make.setAccessible(true);
+      var board = (Dragboard) make.invoke(null, carried);
+      Scene scene = window.stage().getScene();
+      var place = new PickResult(scene.getRoot(), 400, 300);
+      var event =
+          new DragEvent(type, board, 400, 300, 400, 300, TransferMode.COPY, null, scene, place);
+      Event.fireEvent(scene, event);
+      return event;
+    });
   }
 }

@@ -48,19 +48,17 @@ class HeapBenchmark {
     SimulatedPair.open(window, PlatformName.EL6_HEARTBEAT, SPEED);
     window.runAll();
     window.await(DEMO, () -> !window.work().isBusy() && window.has("#node-alice"));
-    window.on(
-        () -> {
-          window.frame().closeCluster();
-          window.frame().home();
-        });
+    window.on(() -> {
+      window.frame().closeCluster();
+      window.frame().home();
+    });
     window.settle();
   }
 
   private static void grown(Map<String, Long> before, Map<String, Long> after) {
     after.entrySet().stream()
-        .map(
-            each ->
-                Map.entry(each.getKey(), each.getValue() - before.getOrDefault(each.getKey(), 0L)))
+        .map(each ->
+            Map.entry(each.getKey(), each.getValue() - before.getOrDefault(each.getKey(), 0L)))
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .limit(SHOWN)
         .forEach(each -> System.out.printf("  %+6d KiB %s%n", kib(each.getValue()), each.getKey()));

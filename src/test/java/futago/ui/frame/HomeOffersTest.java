@@ -65,11 +65,10 @@ class HomeOffersTest {
     ScriptedHosts hosts = PoweredHosts.stopped().hosts;
     Path file = hosts.writeSpec(home);
     try (var window = open((node, _, _) -> hosts.connect(node))) {
-      window.on(
-          () -> {
-            window.frame().remember(window.frame().settings().opened(file.toString()));
-            window.frame().home();
-          });
+      window.on(() -> {
+        window.frame().remember(window.frame().settings().opened(file.toString()));
+        window.frame().home();
+      });
       window.await(() -> window.says(".welcome", "The cluster is stopped"));
 
       window.fire(".welcome .primary");

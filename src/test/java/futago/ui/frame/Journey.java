@@ -114,11 +114,10 @@ final class Journey {
   /// Opens an existing cluster from the welcome page. The cluster page appears immediately, unless
   /// a later run has started to check the cluster; then the plan appears first.
   void openSaved(Path file) throws Exception {
-    window.on(
-        () -> {
-          window.frame().remember(window.frame().settings().opened(file.toString()));
-          window.frame().home();
-        });
+    window.on(() -> {
+      window.frame().remember(window.frame().settings().opened(file.toString()));
+      window.frame().home();
+    });
     await(() -> window.exists(".card-open"));
     window.fire(".card-open");
     await(() -> window.has("#node-alice") || window.isReady());
@@ -213,11 +212,10 @@ final class Journey {
     picture("drill-asked");
     // Fire and check in one task: on a busy machine, a simulated drill can end before the next.
     boolean asksBeforeItCloses =
-        window.ask(
-            () -> {
-              window.part(Button.class, "#drill-yes").fire();
-              return window.frame().isBusy();
-            });
+        window.ask(() -> {
+          window.part(Button.class, "#drill-yes").fire();
+          return window.frame().isBusy();
+        });
     if (!asksBeforeItCloses) {
       throw new AssertionError("a drill went on, and the window could be closed unasked");
     }

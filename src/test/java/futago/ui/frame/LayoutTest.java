@@ -72,10 +72,9 @@ class LayoutTest extends WindowFixture {
   /// Resizes and measures in one task, because the switch to full screen might still be in
   /// progress.
   private double titleAt(int width, int height) {
-    return window.ask(
-        () -> {
-          window.frame().node().resize(width, height);
-          return places("#slide-title").getFirst().getHeight();
-        });
+    return window.ask(() -> {
+      window.frame().node().resize(width, height);
+      return places("#slide-title").getFirst().getHeight();
+    });
   }
 }

@@ -44,15 +44,14 @@ class LockWindowTest {
         Duration.ofHours(30),
         (window, simulation) -> {
           assertThat(window.words("#conflict-card"))
-              .anySatisfy(
-                  words ->
-                      assertThat(words)
-                          .contains("carol@far-away")
-                          .contains("alice is locked by")
-                          .contains("2026-01-02T03:04:05Z")
-                          .containsPattern("inactive for 1[01][0-9,]{4,6} s")
-                          .contains("break the lock here")
-                          .doesNotContain("--take-over-lock"));
+              .anySatisfy(words ->
+                  assertThat(words)
+                      .contains("carol@far-away")
+                      .contains("alice is locked by")
+                      .contains("2026-01-02T03:04:05Z")
+                      .containsPattern("inactive for 1[01][0-9,]{4,6} s")
+                      .contains("break the lock here")
+                      .doesNotContain("--take-over-lock"));
           Button go = window.part(Button.class, "#conflict-go");
           TextField word = window.part(TextField.class, "#conflict-word");
           assertThat(go.isDisabled()).isTrue();

@@ -81,13 +81,12 @@ public final class OfficeWindow implements AutoCloseable {
   public String build(String password) throws Exception {
     window.fire("#wizard-next");
     journey.await(() -> window.has("#dialog-secret"));
-    window.on(
-        () ->
-            window
-                .frame()
-                .node()
-                .lookupAll("#dialog .password-field")
-                .forEach(field -> ((PasswordField) field).setText(password)));
+    window.on(() ->
+        window
+            .frame()
+            .node()
+            .lookupAll("#dialog .password-field")
+            .forEach(field -> ((PasswordField) field).setText(password)));
     window.fire("#secrets-ok");
     journey.await(() -> window.has("#backup-key-show"));
     window.fire("#backup-key-show");
@@ -167,16 +166,15 @@ public final class OfficeWindow implements AutoCloseable {
   /// Waits until the window has a status from that time, by the active node's clock. The restore
   /// form rejects any later target.
   public void awaitStatusFrom(Instant time) {
-    journey.await(
-        () ->
-            window
-                .frame()
-                .cluster()
-                .flatMap(cluster -> cluster.model().status())
-                .flatMap(ClusterStatus::backups)
-                .flatMap(Backups::now)
-                .filter(now -> !now.isBefore(time))
-                .isPresent());
+    journey.await(() ->
+        window
+            .frame()
+            .cluster()
+            .flatMap(cluster -> cluster.model().status())
+            .flatMap(ClusterStatus::backups)
+            .flatMap(Backups::now)
+            .filter(now -> !now.isBefore(time))
+            .isPresent());
   }
 
   /// Opens a row of the Operations page, and waits for one of its controls.

@@ -59,11 +59,10 @@ record Participant(TestWindow window, Duration timeout) {
             "#power-bob",
             "#power-line")
         .filter(window::has)
-        .map(
-            part ->
-                window.visibleWords(part).toString().replaceAll("[0-9.]", "")
-                    + window.has(part + " .unavailable")
-                    + window.isOn(part))
+        .map(part ->
+            window.visibleWords(part).toString().replaceAll("[0-9.]", "")
+                + window.has(part + " .unavailable")
+                + window.isOn(part))
         .collect(Collectors.joining());
   }
 

@@ -62,29 +62,26 @@ class PasswordsTest extends WindowFixture {
   }
 
   private List<PasswordField> fields() {
-    return window.ask(
-        () ->
-            window.frame().node().lookupAll(".password-field").stream()
-                .map(PasswordField.class::cast)
-                .sorted(
-                    Comparator.comparingInt(
-                        field ->
-                            field
-                                .getParent()
-                                .getParent()
-                                .getChildrenUnmodifiable()
-                                .indexOf(field.getParent())))
-                .toList());
+    return window.ask(() ->
+        window.frame().node().lookupAll(".password-field").stream()
+            .map(PasswordField.class::cast)
+            .sorted(
+                Comparator.comparingInt(field ->
+                    field
+                        .getParent()
+                        .getParent()
+                        .getChildrenUnmodifiable()
+                        .indexOf(field.getParent())))
+            .toList());
   }
 
   private void answer(String... texts) {
     window.await(() -> fields().size() == texts.length);
-    window.on(
-        () -> {
-          for (int i = 0; i < texts.length; i++) {
-            fields().get(i).setText(texts[i]);
-          }
-        });
+    window.on(() -> {
+      for (int i = 0; i < texts.length; i++) {
+        fields().get(i).setText(texts[i]);
+      }
+    });
     window.fire("#secrets-ok");
   }
 
@@ -105,10 +102,8 @@ class PasswordsTest extends WindowFixture {
     assertThat(window.ask(() -> fields().getFirst().getScene().getFocusOwner()))
         .isEqualTo(fields().getFirst());
     answer("alice", "");
-    window.await(
-        () ->
-            window.has("#dialog")
-                && window.says("#dialog", "bob: the password for root was rejected"));
+    window.await(() ->
+        window.has("#dialog") && window.says("#dialog", "bob: the password for root was rejected"));
     answer("bob");
     for (Future<RemoteNode> each : both) {
       each.get(60, TimeUnit.SECONDS);
@@ -146,17 +141,16 @@ class PasswordsTest extends WindowFixture {
   @Test
   void aNewOneThatDiffersIsTypedAgainAndTheOthersStay() throws Exception {
     Future<List<Secret>> asked =
-        begun(
-            () ->
-                dialogs()
-                    .ask(
-                        List.of(
-                            SecretsForm.SecretField.of(
-                                Message.of("ui.open.password", "app"), true, _ -> Optional.empty()),
-                            SecretsForm.SecretField.of(
-                                Message.of("ui.open.switch", "bob", "fence_ipmilan"),
-                                false,
-                                _ -> Optional.empty()))));
+        begun(() ->
+            dialogs()
+                .ask(
+                    List.of(
+                        SecretsForm.SecretField.of(
+                            Message.of("ui.open.password", "app"), true, _ -> Optional.empty()),
+                        SecretsForm.SecretField.of(
+                            Message.of("ui.open.switch", "bob", "fence_ipmilan"),
+                            false,
+                            _ -> Optional.empty()))));
     answer("long enough", "long enuogh", "switch");
     assertThat(window.says("#dialog", "do not match")).isTrue();
     assertThat(fields()).map(PasswordField::getText).containsExactly("", "", "switch");
@@ -168,15 +162,12 @@ class PasswordsTest extends WindowFixture {
   @Test
   void homeAsksForNone() throws Exception {
     Path file = file();
-    window.on(
-        () -> {
-          window.frame().remember(window.frame().settings().opened(file.toString()));
-          window.frame().home();
-        });
-    window.await(
-        () ->
-            window.has(".cluster-card")
-                && window.says(".cluster-card", "Open the cluster to log in"));
+    window.on(() -> {
+      window.frame().remember(window.frame().settings().opened(file.toString()));
+      window.frame().home();
+    });
+    window.await(() ->
+        window.has(".cluster-card") && window.says(".cluster-card", "Open the cluster to log in"));
     assertThat(window.has("#dialog")).isFalse();
   }
 }

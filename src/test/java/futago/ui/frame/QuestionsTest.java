@@ -170,24 +170,22 @@ class QuestionsTest extends WindowFixture {
 
   @Test
   void everyExplanationCanBeDrawn() {
-    window.on(
-        () -> {
-          for (Locale language : Language.ALL) {
-            for (Stage stage : plan.stages()) {
-              String text = StageExplanation.of(stage, plan.spec(), language).orElseThrow();
-              assertThat(Markdown.of(text).getChildren()).as(stage.name()).hasSizeGreaterThan(4);
-            }
-          }
-        });
+    window.on(() -> {
+      for (Locale language : Language.ALL) {
+        for (Stage stage : plan.stages()) {
+          String text = StageExplanation.of(stage, plan.spec(), language).orElseThrow();
+          assertThat(Markdown.of(text).getChildren()).as(stage.name()).hasSizeGreaterThan(4);
+        }
+      }
+    });
   }
 
   private String texts() {
     Node reading = window.part(Node.class, "#dialog-reading");
-    return window.ask(
-        () ->
-            Stream.concat(
-                    reading.lookupAll(".md-text").stream().map(text -> ((Text) text).getText()),
-                    reading.lookupAll(".md-block").stream().map(text -> ((Labeled) text).getText()))
-                .collect(Collectors.joining()));
+    return window.ask(() ->
+        Stream.concat(
+                reading.lookupAll(".md-text").stream().map(text -> ((Text) text).getText()),
+                reading.lookupAll(".md-block").stream().map(text -> ((Labeled) text).getText()))
+            .collect(Collectors.joining()));
   }
 }

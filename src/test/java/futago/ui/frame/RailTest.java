@@ -31,11 +31,10 @@ class RailTest extends WindowFixture {
 
   @BeforeEach
   void slides() {
-    window.on(
-        () -> {
-          window.stage().setWidth(WIDTH);
-          window.stage().setHeight(HEIGHT);
-        });
+    window.on(() -> {
+      window.stage().setWidth(WIDTH);
+      window.stage().setHeight(HEIGHT);
+    });
     begin();
   }
 

@@ -63,10 +63,9 @@ class RecentTest {
     int middle =
         events.indexOf(
             events.stream()
-                .filter(
-                    event ->
-                        event instanceof RunEvent.Started started
-                            && started.step().value().equals("drbd.disk"))
+                .filter(event ->
+                    event instanceof RunEvent.Started started
+                        && started.step().value().equals("drbd.disk"))
                 .findFirst()
                 .orElseThrow());
     assertThat(lastOf(events.subList(0, middle + 1)))

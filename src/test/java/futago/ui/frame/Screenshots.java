@@ -146,66 +146,57 @@ class Screenshots {
     views.put("ready", new View(scene -> scene.openAt("drbd.resource")));
     views.put(
         "running",
-        new View(
-            scene -> {
-              scene.runs().doneBefore("drbd.initial-sync").haltingAt("drbd.initial-sync");
-              scene.runUntil(scene.window()::percentShown);
-            }));
+        new View(scene -> {
+          scene.runs().doneBefore("drbd.initial-sync").haltingAt("drbd.initial-sync");
+          scene.runUntil(scene.window()::percentShown);
+        }));
     views.put(
         "failed",
-        new View(
-            scene -> {
-              scene.runs().doneBefore("install.pacemaker").failing("install.pacemaker");
-              scene.runUntil(() -> scene.window().has("#failure-card"));
-            }));
+        new View(scene -> {
+          scene.runs().doneBefore("install.pacemaker").failing("install.pacemaker");
+          scene.runUntil(() -> scene.window().has("#failure-card"));
+        }));
     views.put(
         "conflict",
-        new View(
-            scene -> {
-              scene.runs().doneBefore("drbd.disk").conflictOfTheDisk();
-              scene.runUntil(() -> scene.window().has("#conflict-card"));
-            }));
+        new View(scene -> {
+          scene.runs().doneBefore("drbd.disk").conflictOfTheDisk();
+          scene.runUntil(() -> scene.window().has("#conflict-card"));
+        }));
     views.put("built", new View(Scene::build));
     views.put(
         "crm-mon",
-        new View(
-            scene -> {
-              scene.build();
-              scene.window().fire("#show-crm-mon");
-            }));
+        new View(scene -> {
+          scene.build();
+          scene.window().fire("#show-crm-mon");
+        }));
     views.put(
         "home",
-        new View(
-            scene -> {
-              TestWindow window = scene.window();
-              window.click("#enter-hosts");
-              window.write("#field-nodes-0-name", "carol");
-              window.on(
-                  () ->
-                      window
-                          .frame()
-                          .remember(
-                              window.frame().settings().opened(scene.file("shop").toString())));
-              scene.build();
-              window.click("#home");
-            }));
+        new View(scene -> {
+          TestWindow window = scene.window();
+          window.click("#enter-hosts");
+          window.write("#field-nodes-0-name", "carol");
+          window.on(() ->
+              window
+                  .frame()
+                  .remember(window.frame().settings().opened(scene.file("shop").toString())));
+          scene.build();
+          window.click("#home");
+        }));
     for (ClusterPage page : List.of(ClusterPage.CARE, ClusterPage.DRILLS)) {
       views.put(
           page.name().toLowerCase(Locale.ROOT),
-          new View(
-              scene -> {
-                scene.build();
-                scene.window().turnTo(page);
-              }));
+          new View(scene -> {
+            scene.build();
+            scene.window().turnTo(page);
+          }));
     }
     views.put(
         "field",
-        new View(
-            scene -> {
-              scene.runs().doneBefore("drbd.disk").conflictOfTheDisk();
-              scene.runUntil(() -> scene.window().has("#notice-form"));
-              scene.window().fire("#notice-form");
-            }));
+        new View(scene -> {
+          scene.runs().doneBefore("drbd.disk").conflictOfTheDisk();
+          scene.runUntil(() -> scene.window().has("#notice-form"));
+          scene.window().fire("#notice-form");
+        }));
     views.put(
         "words",
         new View(
@@ -224,37 +215,33 @@ class Screenshots {
                   new LoginDialogs(
                       window.frame().dialogs(), window.frame().language(), Platform::runLater);
               for (String node : List.of("alice", "bob")) {
-                Thread.startVirtualThread(
-                    () ->
-                        login.supply(
-                            new SecretRequest(
-                                SecretRequest.Kind.SSH_PASSWORD, node, "root@" + node, "")));
+                Thread.startVirtualThread(() ->
+                    login.supply(
+                        new SecretRequest(
+                            SecretRequest.Kind.SSH_PASSWORD, node, "root@" + node, "")));
               }
               window.await(() -> window.frame().node().lookupAll(".password-field").size() == 2);
             }));
     views.put(
         "present",
-        new View(
-            scene -> {
-              scene.openAt("drbd.resource");
-              scene.present();
-            }));
+        new View(scene -> {
+          scene.openAt("drbd.resource");
+          scene.present();
+        }));
     views.put(
         "present-cluster",
-        new View(
-            scene -> {
-              scene.build();
-              scene.present();
-            }));
+        new View(scene -> {
+          scene.build();
+          scene.present();
+        }));
     views.put(
         "present-drill",
-        new View(
-            scene -> {
-              scene.openAt("drbd.resource");
-              scene.window().turnTo(ClusterPage.DRILLS);
-              scene.window().await(() -> scene.window().isOn("#drill-run"));
-              scene.present();
-            }));
+        new View(scene -> {
+          scene.openAt("drbd.resource");
+          scene.window().turnTo(ClusterPage.DRILLS);
+          scene.window().await(() -> scene.window().isOn("#drill-run"));
+          scene.present();
+        }));
     // Dialogs keep the language in which they were opened, so reopen them for each screenshot.
     views.put(
         "explained",
@@ -289,12 +276,11 @@ class Screenshots {
             window -> {
               window.press(KeyCode.ESCAPE);
               String text = window.frame().language().format("ui.closing.text");
-              window.on(
-                  () ->
-                      window
-                          .frame()
-                          .dialogs()
-                          .confirm("ui.closing", text, "ui.closing.yes", true, () -> {}));
+              window.on(() ->
+                  window
+                      .frame()
+                      .dialogs()
+                      .confirm("ui.closing", text, "ui.closing.yes", true, () -> {}));
               window.settle();
             }));
     return views;

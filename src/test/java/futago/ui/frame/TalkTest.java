@@ -44,23 +44,18 @@ class TalkTest extends WindowFixture {
   private void inspect(PictureSeries pictures) {
     for (Locale language : Language.ALL) {
       window.speak(language);
-      window.on(
-          () ->
-              window
-                  .frame()
-                  .theme()
-                  .set(language.equals(Locale.JAPANESE) ? Theme.DARK : Theme.LIGHT));
+      window.on(() ->
+          window.frame().theme().set(language.equals(Locale.JAPANESE) ? Theme.DARK : Theme.LIGHT));
       for (int[] size : PROJECTORS) {
         List<String> unreadable =
-            window.ask(
-                () -> {
-                  Parent root = window.frame().node();
-                  root.resize(size[0], size[1]);
-                  root.applyCss();
-                  root.layout();
-                  root.layout();
-                  return Stream.concat(CutOff.in(root).stream(), tooSmall()).toList();
-                });
+            window.ask(() -> {
+              Parent root = window.frame().node();
+              root.resize(size[0], size[1]);
+              root.applyCss();
+              root.layout();
+              root.layout();
+              return Stream.concat(CutOff.in(root).stream(), tooSmall()).toList();
+            });
         pictures.accept(language + "-" + size[0]);
         softly.assertThat(unreadable).as("%s at %d", window.text("#talk-title"), size[0]).isEmpty();
         assertThat(window.words("#talk"))
@@ -76,10 +71,8 @@ class TalkTest extends WindowFixture {
 
   private Stream<String> tooSmall() {
     return window.visibleLabels("#talk").stream()
-        .filter(
-            label ->
-                label.getFont().getSize() * label.getLocalToSceneTransform().getMxx()
-                    < SMALLEST_PIXELS)
+        .filter(label ->
+            label.getFont().getSize() * label.getLocalToSceneTransform().getMxx() < SMALLEST_PIXELS)
         .map(label -> "too small: " + label.getText());
   }
 
@@ -108,12 +101,10 @@ class TalkTest extends WindowFixture {
     List<String> screens = steps.wholePass(platform.hasCorosync());
 
     assertThat(screens)
-        .anySatisfy(
-            screen ->
-                assertThat(screen).contains("1. Let the nodes", "alice# crm_mon", "Online: ["))
-        .anySatisfy(
-            screen ->
-                assertThat(screen).contains("alice# crm_mon -1 -r", "colocation", "Started alice"));
+        .anySatisfy(screen ->
+            assertThat(screen).contains("1. Let the nodes", "alice# crm_mon", "Online: ["))
+        .anySatisfy(screen ->
+            assertThat(screen).contains("alice# crm_mon -1 -r", "colocation", "Started alice"));
     assertThat(screens.get(TalkSteps.indexOf(screens, "We cut the power")))
         .doesNotContain("Powered off");
 
@@ -228,11 +219,10 @@ class TalkTest extends WindowFixture {
     window.press(KeyCode.N);
     Label notes = new FxRobot().lookup("#talk-notes").query();
     assertThat(notes.getText()).startsWith("Promise the audience");
-    window.on(
-        () ->
-            notes.fireEvent(
-                new KeyEvent(
-                    KeyEvent.KEY_PRESSED, "", "", KeyCode.PAGE_DOWN, false, false, false, false)));
+    window.on(() ->
+        notes.fireEvent(
+            new KeyEvent(
+                KeyEvent.KEY_PRESSED, "", "", KeyCode.PAGE_DOWN, false, false, false, false)));
     assertThat(window.text("#talk-number")).startsWith("2 /");
     assertThat(notes.getText()).startsWith("Ask how long");
   }

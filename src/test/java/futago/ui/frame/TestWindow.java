@@ -104,19 +104,18 @@ final class TestWindow extends WindowParts implements AutoCloseable {
     // Discard exceptions that threads of earlier tests, such as servers, threw on shutdown.
     WaitForAsyncUtils.clearExceptions();
     TestWindow window =
-        get(
-            () -> {
-              var stage = new Stage();
-              var frame = new Frame(context, SettingsFile.of(context).read(), Platform::runLater);
-              new FutagoWindow(stage, frame).show();
-              if (width > 0) {
-                stage.setX(0);
-                stage.setY(0);
-                stage.setWidth(width);
-                stage.setHeight(height);
-              }
-              return new TestWindow(stage, frame);
-            });
+        get(() -> {
+          var stage = new Stage();
+          var frame = new Frame(context, SettingsFile.of(context).read(), Platform::runLater);
+          new FutagoWindow(stage, frame).show();
+          if (width > 0) {
+            stage.setX(0);
+            stage.setY(0);
+            stage.setWidth(width);
+            stage.setHeight(height);
+          }
+          return new TestWindow(stage, frame);
+        });
     window.awaitFocus();
     return window;
   }
@@ -272,10 +271,9 @@ final class TestWindow extends WindowParts implements AutoCloseable {
 
   @Override
   public void close() {
-    on(
-        () -> {
-          frame.close();
-          stage().hide();
-        });
+    on(() -> {
+      frame.close();
+      stage().hide();
+    });
   }
 }

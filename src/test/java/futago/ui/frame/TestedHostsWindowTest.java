@@ -77,13 +77,12 @@ class TestedHostsWindowTest extends WindowFixture {
     window.write("#field-backup-to", "/mnt/missing");
     window.finishWizard();
     window.await(LONG, () -> window.has("#dialog-secret"));
-    window.on(
-        () ->
-            window
-                .frame()
-                .node()
-                .lookupAll("#dialog .password-field")
-                .forEach(field -> ((PasswordField) field).setText("a long password")));
+    window.on(() ->
+        window
+            .frame()
+            .node()
+            .lookupAll("#dialog .password-field")
+            .forEach(field -> ((PasswordField) field).setText("a long password")));
     window.fire("#secrets-ok");
     window.await(LONG, () -> window.has("#dialog") && window.says("#dialog", "/mnt/missing"));
     assertThat(window.text(".dialog-title")).isEqualTo("Backups will not be set up");

@@ -185,13 +185,12 @@ class WindowBenchmark {
     return (_, onlyLook, listener, ended) -> {
       Thread.ofPlatform()
           .daemon()
-          .start(
-              () -> {
-                if (!onlyLook) {
-                  teller.tell(listener);
-                }
-                ended.accept(Optional.empty());
-              });
+          .start(() -> {
+            if (!onlyLook) {
+              teller.tell(listener);
+            }
+            ended.accept(Optional.empty());
+          });
       return () -> {};
     };
   }

@@ -47,11 +47,10 @@ abstract class WindowFixture {
 
   /// Opens the cluster without its plan.
   final void watch() {
-    window.on(
-        () ->
-            window
-                .frame()
-                .watch(CapturedCluster.spec(), Optional.empty(), cluster.connections(), () -> {}));
+    window.on(() ->
+        window
+            .frame()
+            .watch(CapturedCluster.spec(), Optional.empty(), cluster.connections(), () -> {}));
     window.await(() -> window.has("#node-alice"));
   }
 

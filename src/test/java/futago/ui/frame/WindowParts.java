@@ -50,21 +50,19 @@ class WindowParts {
 
   /// Returns whether the control exists and is visible.
   final boolean has(String selector) {
-    return ask(
-        () -> {
-          Node node = root().lookup(selector);
-          return node != null
-              && Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible);
-        });
+    return ask(() -> {
+      Node node = root().lookup(selector);
+      return node != null
+          && Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible);
+    });
   }
 
   final <T extends Node> T part(Class<T> type, String selector) {
-    return ask(
-        () -> {
-          Node node = root().lookup(selector);
-          assertThat(node).as("there is no " + selector).isNotNull();
-          return type.cast(node);
-        });
+    return ask(() -> {
+      Node node = root().lookup(selector);
+      assertThat(node).as("there is no " + selector).isNotNull();
+      return type.cast(node);
+    });
   }
 
   /// Returns the text of a label, button or input field.
@@ -146,11 +144,10 @@ class WindowParts {
 
   /// Runs an action on the JavaFX thread and waits for it to finish.
   final void on(Runnable action) {
-    ask(
-        () -> {
-          action.run();
-          return true;
-        });
+    ask(() -> {
+      action.run();
+      return true;
+    });
   }
 
   /// Waits for a condition, which is evaluated on the JavaFX thread.
@@ -172,11 +169,10 @@ class WindowParts {
   /// Applies CSS and layout without waiting for the next pulse. Until then, a new button has no
   /// skin and ignores keys.
   final void draw() {
-    on(
-        () -> {
-          root().applyCss();
-          root().layout();
-        });
+    on(() -> {
+      root().applyCss();
+      root().layout();
+    });
   }
 
   /// Lets the JavaFX thread run its queued tasks and draw a frame.

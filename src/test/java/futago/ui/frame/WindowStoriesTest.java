@@ -102,15 +102,11 @@ class WindowStoriesTest extends WindowFixture {
       case "begin" -> begin();
       case "watch" -> watch();
       case "look" ->
-          window.on(
-              () ->
-                  window
-                      .frame()
-                      .watch(
-                          CapturedCluster.spec(),
-                          Optional.empty(),
-                          cluster.connections(),
-                          () -> {}));
+          window.on(() ->
+              window
+                  .frame()
+                  .watch(
+                      CapturedCluster.spec(), Optional.empty(), cluster.connections(), () -> {}));
       case "build" -> build();
       // Script the runs: fail, pause or start at a step; report a disk conflict; resume.
       case "fails" -> runs.failing(first);
@@ -160,11 +156,10 @@ class WindowStoriesTest extends WindowFixture {
       }
       case "knows" -> {
         Path file = file();
-        window.on(
-            () -> {
-              window.frame().remember(window.frame().settings().opened(file.toString()));
-              window.frame().home();
-            });
+        window.on(() -> {
+          window.frame().remember(window.frame().settings().opened(file.toString()));
+          window.frame().home();
+        });
       }
       case "begin-file" -> beginWithFile();
       case "file" -> Files.writeString(home.resolve(first), rest);

@@ -71,11 +71,10 @@ class WindowTest extends WindowFixture {
   /// Resizes the window and waits for the scene. The stage reports the requested size immediately,
   /// but the display's response to an earlier request might still be pending.
   private void resize(int width, int height) {
-    window.on(
-        () -> {
-          window.stage().setWidth(width);
-          window.stage().setHeight(height);
-        });
+    window.on(() -> {
+      window.stage().setWidth(width);
+      window.stage().setHeight(height);
+    });
     window.await(() -> window.sceneIs(width, height));
   }
 
@@ -98,13 +97,12 @@ class WindowTest extends WindowFixture {
 
   @Test
   void noActionIsOfferedBeforeTheFirstLookForItWouldChangeUnderThePointer() {
-    window.on(
-        () -> {
-          window
-              .frame()
-              .watch(CapturedCluster.spec(), Optional.empty(), cluster.connections(), () -> {});
-          assertThat(window.has("#action-switchover") || window.has("#action-more")).isFalse();
-        });
+    window.on(() -> {
+      window
+          .frame()
+          .watch(CapturedCluster.spec(), Optional.empty(), cluster.connections(), () -> {});
+      assertThat(window.has("#action-switchover") || window.has("#action-more")).isFalse();
+    });
     window.await(() -> window.has("#action-switchover") && window.has("#action-more"));
     window.await(() -> window.isFocused("#action-switchover"));
   }
@@ -114,17 +112,14 @@ class WindowTest extends WindowFixture {
     watch();
     window.click("#action-more");
     List<Double> radii =
-        window.ask(
-            () ->
-                Window.getWindows().stream()
-                    .filter(ContextMenu.class::isInstance)
-                    .flatMap(menu -> menu.getScene().getRoot().lookupAll(".context-menu").stream())
-                    .map(part -> ((Region) part).getBackground())
-                    .filter(Objects::nonNull)
-                    .map(
-                        drawn ->
-                            drawn.getFills().getFirst().getRadii().getTopLeftHorizontalRadius())
-                    .toList());
+        window.ask(() ->
+            Window.getWindows().stream()
+                .filter(ContextMenu.class::isInstance)
+                .flatMap(menu -> menu.getScene().getRoot().lookupAll(".context-menu").stream())
+                .map(part -> ((Region) part).getBackground())
+                .filter(Objects::nonNull)
+                .map(drawn -> drawn.getFills().getFirst().getRadii().getTopLeftHorizontalRadius())
+                .toList());
     boolean showsThrough =
         window.ask(() -> Platform.isSupported(ConditionalFeature.TRANSPARENT_WINDOW));
     assertThat(radii).isNotEmpty().containsOnly(showsThrough ? 10.0 : 0.0);

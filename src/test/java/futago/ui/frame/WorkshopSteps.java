@@ -23,11 +23,8 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
   }
 
   private void awaitBuild() {
-    await(
-        () ->
-            window.has("#node-alice")
-                || window.has("#failure-card")
-                || window.has("#conflict-card"));
+    await(() ->
+        window.has("#node-alice") || window.has("#failure-card") || window.has("#conflict-card"));
     assertThat(window.has("#node-alice")).as(() -> window.words(".slide").toString()).isTrue();
   }
 
@@ -185,10 +182,9 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
   }
 
   private void runAction(String button) {
-    await(
-        () ->
-            window.has(button)
-                && !window.part(Node.class, button).getStyleClass().contains("unavailable"));
+    await(() ->
+        window.has(button)
+            && !window.part(Node.class, button).getStyleClass().contains("unavailable"));
     window.click(button);
     confirmAndClose();
   }

@@ -50,23 +50,21 @@ class WorkshopTest extends WindowFixture {
     window.click("#tab-events");
     OpenCluster cluster = window.ask(() -> window.frame().opened().get().orElseThrow());
     var forgotten = new AtomicBoolean();
-    window.on(
-        () -> {
-          GuestBookModel model = cluster.workshop().workshop().orElseThrow().guestBook();
-          Runnable selectNextExercise =
-              () -> {
-                model.forgetLost();
-                forgotten.set(true);
-              };
-          model
-              .state()
-              .subscribe(
-                  book -> {
-                    if (!book.lost().isEmpty()) {
-                      Platform.runLater(selectNextExercise);
-                    }
-                  });
-        });
+    window.on(() -> {
+      GuestBookModel model = cluster.workshop().workshop().orElseThrow().guestBook();
+      Runnable selectNextExercise =
+          () -> {
+            model.forgetLost();
+            forgotten.set(true);
+          };
+      model
+          .state()
+          .subscribe(book -> {
+            if (!book.lost().isEmpty()) {
+              Platform.runLater(selectNextExercise);
+            }
+          });
+    });
 
     cluster.practice().orElseThrow().hosts().simulatedGuestBook().orElseThrow().clear(active);
 

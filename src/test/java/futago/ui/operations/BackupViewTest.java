@@ -48,11 +48,10 @@ class BackupViewTest {
     model =
         new BackupModel(
             new OperationWorker(cluster, Optional.empty(), Platform::runLater), Path.of("."));
-    on(
-        () -> {
-          view = new BackupView(model, new Language(Locale.ENGLISH));
-          model.update(backups, BackupExample.NOW);
-        });
+    on(() -> {
+      view = new BackupView(model, new Language(Locale.ENGLISH));
+      model.update(backups, BackupExample.NOW);
+    });
   }
 
   @Test
@@ -173,10 +172,9 @@ class BackupViewTest {
   @Test
   void aBackupRunsWithoutAnUnreachableStandby() throws Exception {
     show(ScriptedHosts.backedUp(""));
-    hosts.bob.whenAsked(
-        (_, _) -> {
-          throw CapturedNode.unreachable("bob");
-        });
+    hosts.bob.whenAsked((_, _) -> {
+      throw CapturedNode.unreachable("bob");
+    });
     var proceed = new CountDownLatch(1);
     hosts.alice.on(
         "backup backup",

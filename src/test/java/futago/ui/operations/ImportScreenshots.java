@@ -65,12 +65,11 @@ class ImportScreenshots {
     model
         .operation()
         .state()
-        .addListener(
-            (_, _, state) -> {
-              if (confirms && state.orElse(null) instanceof OperationState.Confirming) {
-                Platform.runLater(model.operation()::confirm);
-              }
-            });
+        .addListener((_, _, state) -> {
+          if (confirms && state.orElse(null) instanceof OperationState.Confirming) {
+            Platform.runLater(model.operation()::confirm);
+          }
+        });
     var input =
         new ImportRequest.Typed(
             "postgresql://old-server",

@@ -43,10 +43,9 @@ class ImportViewTest {
   void showView() throws Exception {
     TestToolkit.start();
     view =
-        get(
-            () ->
-                new ImportView(
-                    model(hosts), FileDialogs.nativeDialogs(), new Language(Locale.ENGLISH)));
+        get(() ->
+            new ImportView(
+                model(hosts), FileDialogs.nativeDialogs(), new Language(Locale.ENGLISH)));
   }
 
   @Test
@@ -103,11 +102,10 @@ class ImportViewTest {
   }
 
   private String labels() {
-    return get(
-        () ->
-            view.lookupAll(".label").stream()
-                .map(each -> ((Label) each).getText())
-                .collect(Collectors.joining("\n")));
+    return get(() ->
+        view.lookupAll(".label").stream()
+            .map(each -> ((Label) each).getText())
+            .collect(Collectors.joining("\n")));
   }
 
   private static <T> T get(Callable<T> value) {

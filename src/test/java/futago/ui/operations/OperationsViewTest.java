@@ -147,9 +147,8 @@ class OperationsViewTest {
 
   private static List<String> visibleTexts(Node part) {
     return Stream.concat(part.lookupAll(".label").stream(), part.lookupAll(".button").stream())
-        .filter(
-            node ->
-                Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible))
+        .filter(node ->
+            Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible))
         .map(node -> ((Labeled) node).getText())
         .toList();
   }

@@ -91,20 +91,19 @@ class UpkeepScreenshots {
             new PackageUpdate("corosync", Optional.of("3.1.7-1"), "3.1.7-1+deb12u1", false));
     return new PendingUpdates(
         SPEC.nodes().stream()
-            .map(
-                node ->
-                    new NodeUpdates(
-                        node.name(),
-                        packages,
-                        List.of(),
-                        true,
-                        false,
-                        false,
-                        false,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        new HostState(Map.of(), List.of(), List.of())))
+            .map(node ->
+                new NodeUpdates(
+                    node.name(),
+                    packages,
+                    List.of(),
+                    true,
+                    false,
+                    false,
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    new HostState(Map.of(), List.of(), List.of())))
             .toList());
   }
 
@@ -123,11 +122,10 @@ class UpkeepScreenshots {
   private static Proposal.Ready proposal(String command) {
     List<Step> steps =
         Stream.of("standby", "resync", "online", "check")
-            .<Step>map(
-                name ->
-                    StepBuilder.of("action." + name, SPEC.sby())
-                        .always()
-                        .runs(Run.asRoot(name.equals("resync") ? command : name)))
+            .<Step>map(name ->
+                StepBuilder.of("action." + name, SPEC.sby())
+                    .always()
+                    .runs(Run.asRoot(name.equals("resync") ? command : name)))
             .toList();
     return Proposal.ready(
             new Plan(SPEC, List.of(new Stage("action", steps))),

@@ -71,10 +71,9 @@ class OperationPanelTest {
         new ClusterContext(spec, Example.nodes(() -> alice, () -> bob), Clock.systemUTC(), 1);
     model =
         new OperationModel(new OperationWorker(cluster, Optional.of(state), Platform::runLater));
-    on(
-        () -> {
-          panel = OperationPanel.of("test", model, new Language(Locale.ENGLISH));
-        });
+    on(() -> {
+      panel = OperationPanel.of("test", model, new Language(Locale.ENGLISH));
+    });
   }
 
   private StepBuilder step(String name) {
@@ -88,11 +87,10 @@ class OperationPanelTest {
 
   @Test
   void nothingRunsUntilTheConfirmationIsTyped() throws Exception {
-    propose(
-        () ->
-            ready(step("discard").always())
-                .confirmedByTyping(
-                    new TypedConfirmation(TypedConfirmation.Subject.NODE, "bob", TITLE)));
+    propose(() ->
+        ready(step("discard").always())
+            .confirmedByTyping(
+                new TypedConfirmation(TypedConfirmation.Subject.NODE, "bob", TITLE)));
     type("alice");
     press("#test-yes");
     assertThat(bob.commands()).isEmpty();
@@ -105,11 +103,9 @@ class OperationPanelTest {
 
   @Test
   void aConflictIsOverwrittenOnlyAfterItsTokenIsTyped() throws Exception {
-    propose(
-        () ->
-            ready(
-                step("discard")
-                    .rule(_ -> Optional.of(new StepState.Conflict(TITLE, "bob:/dev/sdb")))));
+    propose(() ->
+        ready(
+            step("discard").rule(_ -> Optional.of(new StepState.Conflict(TITLE, "bob:/dev/sdb")))));
     press("#test-yes");
     press("#test-take-over");
     press("#test-yes");
@@ -184,10 +180,9 @@ class OperationPanelTest {
 
   @Test
   void anInternalErrorLeavesThePanelUsable() throws Exception {
-    propose(
-        () -> {
-          throw new IllegalStateException("while planning");
-        });
+    propose(() -> {
+      throw new IllegalStateException("while planning");
+    });
     assertThat(results()).contains("Check the cluster status");
     bob.does(
         "standby",

@@ -44,13 +44,12 @@ class PolledOutagesTest {
     char[] seconds = ".".repeat((int) (strip.untilMillis() / 1000)).toCharArray();
     strip
         .intervals()
-        .forEach(
-            each ->
-                Arrays.fill(
-                    seconds,
-                    (int) (each.fromMillis() / 1000),
-                    (int) (each.untilMillis() / 1000),
-                    colorOf(each)));
+        .forEach(each ->
+            Arrays.fill(
+                seconds,
+                (int) (each.fromMillis() / 1000),
+                (int) (each.untilMillis() / 1000),
+                colorOf(each)));
     assertThat(new String(seconds)).isEqualTo(drawn);
     assertThat(strip.lastOutageMillis()).isEqualTo(last * 1000);
     assertThat(strip.down()).isEqualTo(looks.endsWith("-"));

@@ -18,29 +18,27 @@ record ShownSlides(SlideModel model, StackPane root) {
   /// @param looks style classes of the root, separated by spaces
   static ShownSlides of(PlatformName platform, Locale locale, String looks) throws Exception {
     TestToolkit.start();
-    return ask(
-        () -> {
-          var language = new Language(locale);
-          var model = new SlideModel(EveryPlan.example(platform), language);
-          var root = new StackPane(new SlideView(model, language, model::turn, () -> {}));
-          Stylesheets.applyTo(Widgets.styled(root, looks.split(" ")));
-          boolean present = looks.contains("present");
-          var stage = new Stage();
-          stage.setScene(new Scene(root, present ? 1090 : 730, present ? 360 : 330));
-          stage.show();
-          return new ShownSlides(model, root);
-        });
+    return ask(() -> {
+      var language = new Language(locale);
+      var model = new SlideModel(EveryPlan.example(platform), language);
+      var root = new StackPane(new SlideView(model, language, model::turn, () -> {}));
+      Stylesheets.applyTo(Widgets.styled(root, looks.split(" ")));
+      boolean present = looks.contains("present");
+      var stage = new Stage();
+      stage.setScene(new Scene(root, present ? 1090 : 730, present ? 360 : 330));
+      stage.show();
+      return new ShownSlides(model, root);
+    });
   }
 
   /// Runs an action on the JavaFX thread, then applies CSS and layout.
   void on(Runnable action) {
-    ask(
-        () -> {
-          action.run();
-          root.applyCss();
-          root.layout();
-          return true;
-        });
+    ask(() -> {
+      action.run();
+      root.applyCss();
+      root.layout();
+      return true;
+    });
     WaitForAsyncUtils.waitForFxEvents();
   }
 

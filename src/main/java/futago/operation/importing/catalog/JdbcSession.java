@@ -55,10 +55,9 @@ public record JdbcSession(ServerUri uri, String host, int port) implements SqlSe
     }
     properties.setProperty("user", uri.user());
     uri.password()
-        .ifPresent(
-            password ->
-                properties.setProperty(
-                    "password", new String(password.reveal(), StandardCharsets.UTF_8)));
+        .ifPresent(password ->
+            properties.setProperty(
+                "password", new String(password.reveal(), StandardCharsets.UTF_8)));
     properties.setProperty("ApplicationName", "futago-import");
     properties.setProperty("connectTimeout", "10");
     properties.setProperty("loginTimeout", "20");

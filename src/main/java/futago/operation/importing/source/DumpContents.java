@@ -51,21 +51,16 @@ public record DumpContents(
           .matcher(text)
           .results()
           .findFirst()
-          .map(
-              found ->
-                  new Database(
-                      found.group(1).replaceAll("^\"|\"$", ""),
-                      ENCODING
-                          .matcher(found.group(2))
-                          .results()
-                          .map(each -> each.group(1))
-                          .findFirst(),
-                      LOCALE
-                          .matcher(found.group(2))
-                          .results()
-                          .map(each -> each.group(1).replace("''", "'"))
-                          .distinct()
-                          .toList()));
+          .map(found ->
+              new Database(
+                  found.group(1).replaceAll("^\"|\"$", ""),
+                  ENCODING.matcher(found.group(2)).results().map(each -> each.group(1)).findFirst(),
+                  LOCALE
+                      .matcher(found.group(2))
+                      .results()
+                      .map(each -> each.group(1).replace("''", "'"))
+                      .distinct()
+                      .toList()));
     }
   }
 

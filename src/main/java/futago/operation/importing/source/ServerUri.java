@@ -136,10 +136,9 @@ public record ServerUri(
     }
     values.keySet().stream()
         .filter(name -> !PARAMETERS.contains(name))
-        .forEach(
-            name ->
-                problems.add(
-                    Message.of("import.source.parameter", name, String.join(", ", PARAMETERS))));
+        .forEach(name ->
+            problems.add(
+                Message.of("import.source.parameter", name, String.join(", ", PARAMETERS))));
     files.values().stream()
         .filter(file -> !new Content.LocalFile(file).isReadable())
         .forEach(file -> problems.add(Message.of("import.source.no-certificate", file.toString())));

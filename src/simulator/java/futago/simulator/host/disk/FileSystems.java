@@ -114,13 +114,8 @@ final class FileSystems {
     if (!request.has('m') || !request.has('k')) {
       return request.refuse();
     }
-    users.forEach(
-        pid ->
-            request
-                .machine()
-                .processes()
-                .find(pid)
-                .ifPresent(process -> process.send(Signal.KILL)));
+    users.forEach(pid ->
+        request.machine().processes().find(pid).ifPresent(process -> process.send(Signal.KILL)));
     return users.isEmpty()
         ? 1
         : request.say(users.stream().map("%6d"::formatted).collect(Collectors.joining()));

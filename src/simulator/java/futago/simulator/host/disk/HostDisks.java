@@ -33,14 +33,13 @@ public final class HostDisks {
     add(machine, "/dev/sdb1", host.dataDisk(), "", "");
     KernelViews.install(machine);
     var loops = new LoopDevices(machine);
-    machine.onPower(
-        on -> {
-          if (!on) {
-            Mounts mounts = machine.part(Mounts.class);
-            mounts.all().reversed().forEach(each -> mounts.unmount(each.directory()));
-            loops.detachAll();
-          }
-        });
+    machine.onPower(on -> {
+      if (!on) {
+        Mounts mounts = machine.part(Mounts.class);
+        mounts.all().reversed().forEach(each -> mounts.unmount(each.directory()));
+        loops.detachAll();
+      }
+    });
     Request.install(machine, "losetup", "ndO:", loops::losetup);
     Request.install(machine, "lsblk", "nro:b", request -> new Lsblk(request).run());
     Request.install(machine, "blkid", "po:s:S:", DeviceProbes::blkid);

@@ -75,11 +75,10 @@ final class Ip {
     for (Addresses.Address each :
         Stream.concat(LOOPBACK.stream(), request.part(Addresses.class).all().stream())
             .filter(each -> each.device().equals(device))
-            .filter(
-                each ->
-                    wanted.isEmpty()
-                        || Addresses.isIn(
-                            wanted + (wanted.contains(":") ? "/128" : "/32"), each.address()))
+            .filter(each ->
+                wanted.isEmpty()
+                    || Addresses.isIn(
+                        wanted + (wanted.contains(":") ? "/128" : "/32"), each.address()))
             .filter(each -> !request.has(each.isSix() ? '4' : '6'))
             .toList()) {
       request.say(

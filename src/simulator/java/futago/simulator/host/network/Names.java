@@ -78,14 +78,13 @@ public final class Names {
     Addresses addresses = request.part(Addresses.class);
     return addresses
         .nearTo(to)
-        .map(
-            near ->
-                request.say(
-                    (addresses.has(to) ? "local %1$s dev lo src %1$s" : "%s dev %s src %s")
-                        + " uid 0\n    cache",
-                    to,
-                    near.device(),
-                    near.address()))
+        .map(near ->
+            request.say(
+                (addresses.has(to) ? "local %1$s dev lo src %1$s" : "%s dev %s src %s")
+                    + " uid 0\n    cache",
+                to,
+                near.device(),
+                near.address()))
         .orElseGet(() -> request.complain(2, "RTNETLINK answers: Network is unreachable"));
   }
 }

@@ -85,12 +85,11 @@ public final class NetworkPrograms {
     ADDRESS
         .matcher(configured)
         .results()
-        .map(
-            found ->
-                new Addresses.Address(
-                    found.group(1) == null ? "eth0" : found.group(1),
-                    found.group(2),
-                    Integer.parseInt(found.group(3))))
+        .map(found ->
+            new Addresses.Address(
+                found.group(1) == null ? "eth0" : found.group(1),
+                found.group(2),
+                Integer.parseInt(found.group(3))))
         .forEach(addresses::add);
     Stream.of("/etc/hostname", "/etc/sysconfig/network")
         .map(path -> Pattern.compile("(?m)^(?:HOSTNAME=)?([^\\s=]+)$").matcher(text(machine, path)))

@@ -68,10 +68,9 @@ record Access(int port, String addresses, List<List<String>> lines, Map<String, 
     return lines.stream()
         .filter(line -> List.of("all", "postgres").contains(line.get(1)))
         .filter(line -> List.of("all", role).contains(line.get(2)))
-        .filter(
-            line ->
-                from.map(each -> line.getFirst().startsWith("host") && covers(line.get(3), each))
-                    .orElse(line.getFirst().equals("local")))
+        .filter(line ->
+            from.map(each -> line.getFirst().startsWith("host") && covers(line.get(3), each))
+                .orElse(line.getFirst().equals("local")))
         .map(List::getLast)
         .findFirst();
   }

@@ -46,10 +46,9 @@ final class ClientPrograms {
     String asStatements =
         PASSWORD
             .matcher(text)
-            .replaceAll(
-                it ->
-                    "ALTER ROLE %s PASSWORD '%s';\n"
-                        .formatted(it.group(1), Store.kept(it.group(1), it.group(2))));
+            .replaceAll(it ->
+                "ALTER ROLE %s PASSWORD '%s';\n"
+                    .formatted(it.group(1), Store.kept(it.group(1), it.group(2))));
     return Stream.of(asStatements.split(";\\s*(\n|$)")).filter(each -> !each.isBlank()).toList();
   }
 

@@ -65,16 +65,11 @@ final class Configuration {
     return new TreeMap<>(server.access().settings())
         .entrySet().stream()
             .filter(setting -> names.contains("'" + setting.getKey() + "'"))
-            .map(
-                setting ->
-                    kind.equals("shown")
-                        ? List.of(kind, setting.getKey(), setting.getValue())
-                        : List.of(
-                            kind,
-                            setting.getKey(),
-                            "sighup",
-                            "configuration file",
-                            setting.getValue()))
+            .map(setting ->
+                kind.equals("shown")
+                    ? List.of(kind, setting.getKey(), setting.getValue())
+                    : List.of(
+                        kind, setting.getKey(), "sighup", "configuration file", setting.getValue()))
             .toList();
   }
 

@@ -42,10 +42,8 @@ public record LanClient(Login login, Session session) {
       Server server =
           Connection.server(found.get(), address, port)
               .filter(each -> each.store.isThere())
-              .orElseThrow(
-                  () ->
-                      PostgresException.noConnection(
-                          "Connection to %s:%d refused.", address, port));
+              .orElseThrow(() ->
+                  PostgresException.noConnection("Connection to %s:%d refused.", address, port));
       return new LanClient(this, Session.open(server, Optional.of(from), "", user, password));
     }
   }

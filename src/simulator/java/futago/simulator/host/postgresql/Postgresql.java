@@ -46,12 +46,11 @@ public final class Postgresql {
   }
 
   private static void clients(Machine machine, PostgresVersion version) {
-    CLIENTS.forEach(
-        (name, deed) -> {
-          String options = "XAtqwh:p:U:d:c:v:";
-          Request.install(machine, name, options, deed);
-          Request.install(machine, version.programs() + "/" + name, options, deed);
-        });
+    CLIENTS.forEach((name, deed) -> {
+      String options = "XAtqwh:p:U:d:c:v:";
+      Request.install(machine, name, options, deed);
+      Request.install(machine, version.programs() + "/" + name, options, deed);
+    });
   }
 
   private static void server(Machine machine, PostgresVersion version) {

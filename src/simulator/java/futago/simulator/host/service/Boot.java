@@ -19,27 +19,25 @@ public record Boot(Machine machine, ServiceTable table) {
   /// Registers setup, such as setting the host name, that runs at each boot before any service.
   /// Call it before {@link #follow}.
   public static void before(Machine machine, Runnable settings) {
-    machine.onPower(
-        on -> {
-          if (on) {
-            settings.run();
-          }
-        });
+    machine.onPower(on -> {
+      if (on) {
+        settings.run();
+      }
+    });
   }
 
   /// Makes a machine boot every time it is powered on.
   public static void follow(Machine machine, ServiceTable table) {
     var boot = new Boot(machine, table);
     machine.install(INIT, boot::run);
-    machine.onPower(
-        on -> {
-          if (on) {
-            boot.clean();
-            aside(() -> machine.launcher().run("", INIT));
-          } else {
-            table.powerLost();
-          }
-        });
+    machine.onPower(on -> {
+      if (on) {
+        boot.clean();
+        aside(() -> machine.launcher().run("", INIT));
+      } else {
+        table.powerLost();
+      }
+    });
   }
 
   /// An interruptible task.
@@ -49,15 +47,14 @@ public record Boot(Machine machine, ServiceTable table) {
 
   /// Runs a task on its own thread, because the caller's thread might die with the machine.
   public static void aside(Work work) {
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            work.run();
-          } catch (InterruptedException e) {
-            // The machine was powered off before the task finished.
-            Thread.currentThread().interrupt();
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        work.run();
+      } catch (InterruptedException e) {
+        // The machine was powered off before the task finished.
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   /// Deletes the files that do not survive a reboot, keeping the directories.

@@ -94,11 +94,10 @@ record Debian(Software software, Mirrors mirrors) {
       status =
           software
               .available(name, unit -> isListed(request, unit))
-              .map(
-                  unit ->
-                      request.say(
-                          "Package: %s\nVersion: %s\nInstalled-Size: %d\n",
-                          unit.name(), unit.version(), unit.installedKilobytes()))
+              .map(unit ->
+                  request.say(
+                      "Package: %s\nVersion: %s\nInstalled-Size: %d\n",
+                      unit.name(), unit.version(), unit.installedKilobytes()))
               .orElseGet(() -> request.complain(ERROR, "E: No packages found"));
     }
     return status;

@@ -79,11 +79,10 @@ record Installation(
       return request.complain(1, "Operation aborted.");
     }
     if (request.has('s')) {
-      all.forEach(
-          unit ->
-              request.say(
-                  "Inst %s (%s %s [%s])",
-                  unit.name(), unit.version(), unit.source(), unit.architecture()));
+      all.forEach(unit ->
+          request.say(
+              "Inst %s (%s %s [%s])",
+              unit.name(), unit.version(), unit.source(), unit.architecture()));
       return request.say(
           "0 upgraded, %d newly installed, 0 to remove and 0 not upgraded.", all.size());
     }
@@ -132,12 +131,11 @@ record Installation(
     String text =
         FIELD
             .matcher(line)
-            .replaceAll(
-                field ->
-                    Matcher.quoteReplacement(
-                        Optional.ofNullable(field.group(2))
-                            .orElse("%s")
-                            .formatted(value(field.group(1), unit, number))));
+            .replaceAll(field ->
+                Matcher.quoteReplacement(
+                    Optional.ofNullable(field.group(2))
+                        .orElse("%s")
+                        .formatted(value(field.group(1), unit, number))));
     if (text.startsWith(">")) {
       Descriptors open = request.call().launch().descriptors();
       if (request.options().values('o').contains("APT::Status-Fd=3") && open.get(3).isPresent()) {

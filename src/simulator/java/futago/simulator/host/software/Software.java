@@ -80,10 +80,9 @@ final class Software implements InstalledPackages {
   /// the path of its RPM file.
   Optional<SoftwarePackage> available(String name, Predicate<SoftwarePackage> from) {
     return catalogue.stream()
-        .filter(
-            each ->
-                name.endsWith("/" + each.full() + ".rpm")
-                    || (name.equals(each.name()) && from.test(each)))
+        .filter(each ->
+            name.endsWith("/" + each.full() + ".rpm")
+                || (name.equals(each.name()) && from.test(each)))
         .findFirst();
   }
 

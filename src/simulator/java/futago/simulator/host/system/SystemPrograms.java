@@ -61,14 +61,13 @@ public final class SystemPrograms {
       machine.noteUnknown("echo " + command + " >" + TRIGGER);
     } else if (!command.isEmpty()) {
       // Not on the caller's thread, which might die with the machine.
-      Boot.aside(
-          () -> {
-            machine.power(false);
-            if (command.equals("b")) {
-              machine.clock().sleep(FIRMWARE);
-              machine.power(true);
-            }
-          });
+      Boot.aside(() -> {
+        machine.power(false);
+        if (command.equals("b")) {
+          machine.clock().sleep(FIRMWARE);
+          machine.power(true);
+        }
+      });
     }
   }
 

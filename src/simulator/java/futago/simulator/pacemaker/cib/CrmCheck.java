@@ -83,10 +83,9 @@ public final class CrmCheck {
         .filter(each -> each.endsWith("!"))
         .map(each -> each.replace("!", ""))
         .filter(each -> !primitive.params().containsKey(each))
-        .forEach(
-            each ->
-                errors.add(
-                    "ERROR: " + primitive.id() + ": required parameter " + each + " not defined"));
+        .forEach(each ->
+            errors.add(
+                "ERROR: " + primitive.id() + ": required parameter " + each + " not defined"));
     known(primitive.id(), primitive.agent(), "parameter", primitive.params().keySet());
     boolean valid =
         primitive.operations().stream()
@@ -100,10 +99,9 @@ public final class CrmCheck {
   /// Reports unknown names. The old DRBD agent does not support `unfence_if_all_uptodate`.
   private void known(String who, String kind, String what, Set<String> names) {
     names.stream()
-        .filter(
-            name ->
-                Stream.of(name, name + "!").noneMatch(KNOWN.get(kind)::contains)
-                    || (old && name.equals("unfence_if_all_uptodate")))
+        .filter(name ->
+            Stream.of(name, name + "!").noneMatch(KNOWN.get(kind)::contains)
+                || (old && name.equals("unfence_if_all_uptodate")))
         .forEach(
             name -> errors.add("ERROR: " + who + ": " + what + " " + name + " does not exist"));
   }

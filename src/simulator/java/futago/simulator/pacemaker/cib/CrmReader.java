@@ -192,13 +192,12 @@ public final class CrmReader {
   private static Element withPairs(Element set, Map<String, String> pairs) {
     Stream<Element> each =
         pairs.entrySet().stream()
-            .map(
-                pair ->
-                    Element.of(
-                        "nvpair id={} name={} value={}",
-                        set.id() + "-" + pair.getKey(),
-                        pair.getKey(),
-                        pair.getValue()));
+            .map(pair ->
+                Element.of(
+                    "nvpair id={} name={} value={}",
+                    set.id() + "-" + pair.getKey(),
+                    pair.getKey(),
+                    pair.getValue()));
     return set.with(each.toList());
   }
 

@@ -215,10 +215,8 @@ public record Model(
 
   private static Map<String, String> pairs(List<Element> sets) {
     var pairs = new LinkedHashMap<String, String>();
-    sets.forEach(
-        set ->
-            set.all("nvpair")
-                .forEach(pair -> pairs.putIfAbsent(pair.get("name"), pair.get("value"))));
+    sets.forEach(set ->
+        set.all("nvpair").forEach(pair -> pairs.putIfAbsent(pair.get("name"), pair.get("value"))));
     return pairs;
   }
 
@@ -229,10 +227,9 @@ public record Model(
   /// The top-level resource that has the ID or contains a primitive with the ID.
   public Optional<Resource> find(String id) {
     return resources.stream()
-        .filter(
-            each ->
-                each.id().equals(id)
-                    || each.primitives().stream().anyMatch(inside -> inside.id().equals(id)))
+        .filter(each ->
+            each.id().equals(id)
+                || each.primitives().stream().anyMatch(inside -> inside.id().equals(id)))
         .findFirst();
   }
 

@@ -43,12 +43,11 @@ final class ClonePlacement {
   private boolean isHeld(NodeView node) {
     return node.state(clone.child()).active()
         && dependents().stream()
-            .anyMatch(
-                each ->
-                    new GroupPlacement(situation, each)
-                        .pinned()
-                        .filter(node.name()::equals)
-                        .isPresent());
+            .anyMatch(each ->
+                new GroupPlacement(situation, each)
+                    .pinned()
+                    .filter(node.name()::equals)
+                    .isPresent());
   }
 
   /// The resources that must be colocated with the master.

@@ -52,22 +52,20 @@ final class Placement {
     Optional<String> chosen =
         groupPlacement
             .pinned()
-            .or(
-                () ->
-                    situation.isWanted(group) && mayFollow(group)
-                        ? groupPlacement.best(candidates)
-                        : Optional.empty());
-    chosen.ifPresent(
-        name -> {
-          NodeView node =
-              situation.nodes().stream()
-                  .filter(each -> each.name().equals(name))
-                  .findFirst()
-                  .orElseThrow();
-          groupPlacement
-              .runnable(node)
-              .forEach(member -> wanted.put(member.id(), Map.of(name, ResourceRole.STARTED)));
-        });
+            .or(() ->
+                situation.isWanted(group) && mayFollow(group)
+                    ? groupPlacement.best(candidates)
+                    : Optional.empty());
+    chosen.ifPresent(name -> {
+      NodeView node =
+          situation.nodes().stream()
+              .filter(each -> each.name().equals(name))
+              .findFirst()
+              .orElseThrow();
+      groupPlacement
+          .runnable(node)
+          .forEach(member -> wanted.put(member.id(), Map.of(name, ResourceRole.STARTED)));
+    });
   }
 
   /// The nodes that the mandatory colocation constraints allow.
@@ -88,14 +86,13 @@ final class Placement {
   private boolean mayFollow(Model.Resource resource) {
     return situation.model().orders().stream()
         .filter(order -> order.then().equals(resource.id()))
-        .noneMatch(
-            order ->
-                runs(
-                        order.first(),
-                        order.firstAction().equals("promote")
-                            ? ResourceRole.MASTER
-                            : ResourceRole.STARTED)
-                    .isEmpty());
+        .noneMatch(order ->
+            runs(
+                    order.first(),
+                    order.firstAction().equals("promote")
+                        ? ResourceRole.MASTER
+                        : ResourceRole.STARTED)
+                .isEmpty());
   }
 
   private Set<String> runs(String id, ResourceRole atLeast) {
@@ -103,12 +100,11 @@ final class Placement {
         .model()
         .find(id)
         .map(resource -> resource.primitives().getFirst())
-        .map(
-            primitive ->
-                wanted.getOrDefault(primitive.id(), Map.of()).entrySet().stream()
-                    .filter(each -> each.getValue().compareTo(atLeast) >= 0)
-                    .map(Map.Entry::getKey)
-                    .collect(Collectors.toSet()))
+        .map(primitive ->
+            wanted.getOrDefault(primitive.id(), Map.of()).entrySet().stream()
+                .filter(each -> each.getValue().compareTo(atLeast) >= 0)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet()))
         .orElse(Set.of());
   }
 }

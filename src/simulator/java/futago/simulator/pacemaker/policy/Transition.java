@@ -137,29 +137,27 @@ public final class Transition {
         .filter(each -> each.resource().equals(resource.id()) && each.withMaster())
         .flatMap(each -> situation.model().find(each.with()).stream())
         .flatMap(each -> each.primitives().stream())
-        .anyMatch(
-            child -> {
-              ResourceState now = node.state(child);
-              return now.role() == ResourceRole.MASTER
-                  && (now.failed()
-                      || masters(child) > 1
-                      || placement.wanted(child, node) != ResourceRole.MASTER);
-            });
+        .anyMatch(child -> {
+          ResourceState now = node.state(child);
+          return now.role() == ResourceRole.MASTER
+              && (now.failed()
+                  || masters(child) > 1
+                  || placement.wanted(child, node) != ResourceRole.MASTER);
+        });
   }
 
   private List<TransitionStep> ordered() {
     return steps.stream()
-        .map(
-            step ->
-                new TransitionStep(
-                    step.number(),
-                    step.kind(),
-                    step.resource(),
-                    step.node(),
-                    steps.stream()
-                        .filter(other -> !other.equals(step) && comesBefore(other, step))
-                        .map(TransitionStep::number)
-                        .collect(Collectors.toSet())))
+        .map(step ->
+            new TransitionStep(
+                step.number(),
+                step.kind(),
+                step.resource(),
+                step.node(),
+                steps.stream()
+                    .filter(other -> !other.equals(step) && comesBefore(other, step))
+                    .map(TransitionStep::number)
+                    .collect(Collectors.toSet())))
         .toList();
   }
 

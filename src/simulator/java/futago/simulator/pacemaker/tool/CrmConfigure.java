@@ -34,9 +34,8 @@ record CrmConfigure(Pacemaker pacemaker) {
     pacemaker.keptCib.change(
         "cibadmin",
         cib ->
-            cib.change(
-                all ->
-                    all.without(each -> ids.contains(each.id()) || ids.contains(each.get("rsc")))));
+            cib.change(all ->
+                all.without(each -> ids.contains(each.id()) || ids.contains(each.get("rsc")))));
     return 0;
   }
 

@@ -86,10 +86,9 @@ final class CrmResource {
   private List<NodeView> places(Model.Primitive first) {
     ShownCluster view = ShownCluster.of(pacemaker);
     return view.nodes().stream()
-        .filter(
-            node ->
-                node.state(first).active()
-                    || (!old && view.pending(first, node).filter("start"::equals).isPresent()))
+        .filter(node ->
+            node.state(first).active()
+                || (!old && view.pending(first, node).filter("start"::equals).isPresent()))
         .toList();
   }
 

@@ -30,10 +30,9 @@ final class CrmSimulate {
                   new Situation(now.model(), nodes, now.quorum() && !options.has('q'), now.now()))
               .stream()
               .filter(step -> step.kind() == TransitionStep.Kind.START)
-              .forEach(
-                  step ->
-                      call.out()
-                          .println("  * %s\t Started %s".formatted(step.resource(), step.node())));
+              .forEach(step ->
+                  call.out()
+                      .println("  * %s\t Started %s".formatted(step.resource(), step.node())));
           return 0;
         });
   }

@@ -139,12 +139,9 @@ final class MonXml {
     return Element.of("node name={}", node.name())
         .with(
             node.masterScores().entrySet().stream()
-                .map(
-                    score ->
-                        Element.of(
-                            "attribute name={} value={}",
-                            "master-" + score.getKey(),
-                            score.getValue()))
+                .map(score ->
+                    Element.of(
+                        "attribute name={} value={}", "master-" + score.getKey(), score.getValue()))
                 .toList());
   }
 

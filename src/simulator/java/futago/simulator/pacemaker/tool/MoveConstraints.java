@@ -23,10 +23,9 @@ record MoveConstraints(boolean old, String resource) {
     Element moved =
         to.isPresent() || old
             ? section.without(this::isOurs)
-            : section.without(
-                each ->
-                    each.id().equals(preferId())
-                        || from.map(this::banId).equals(Optional.of(each.id())));
+            : section.without(each ->
+                each.id().equals(preferId())
+                    || from.map(this::banId).equals(Optional.of(each.id())));
     if (to.isPresent()) {
       moved = moved.plus(constraint(preferId(), "prefer", to.get(), "INFINITY"));
     }

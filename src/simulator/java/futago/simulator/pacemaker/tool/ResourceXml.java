@@ -52,15 +52,14 @@ record ResourceXml(ShownCluster view) {
   /// The label of the pending operation on a node. Monitors are not shown.
   private Optional<String> pending(Model.Primitive primitive, NodeView node) {
     return view.pending(primitive, node)
-        .map(
-            operation ->
-                switch (operation) {
-                  case "start" -> "Starting";
-                  case "stop" -> "Stopping";
-                  case "promote" -> "Promoting";
-                  case "demote" -> "Demoting";
-                  default -> null;
-                });
+        .map(operation ->
+            switch (operation) {
+              case "start" -> "Starting";
+              case "stop" -> "Stopping";
+              case "promote" -> "Promoting";
+              case "demote" -> "Demoting";
+              default -> null;
+            });
   }
 
   /// The instances of a clone, with the stopped ones last.
@@ -98,9 +97,8 @@ record ResourceXml(ShownCluster view) {
             nodes.size())
         .with(
             nodes.stream()
-                .map(
-                    node ->
-                        Element.of("node name={} id={} cached=true", node.name(), view.idOf(node)))
+                .map(node ->
+                    Element.of("node name={} id={} cached=true", node.name(), view.idOf(node)))
                 .toList());
   }
 
@@ -109,10 +107,9 @@ record ResourceXml(ShownCluster view) {
     return Element.of("node name={}", node.name())
         .with(
             view.model().primitives().stream()
-                .filter(
-                    each ->
-                        outcomes(node, each).stream()
-                            .anyMatch(one -> !one.isProbe() || one.rc() != Outcome.NOT_RUNNING))
+                .filter(each ->
+                    outcomes(node, each).stream()
+                        .anyMatch(one -> !one.isProbe() || one.rc() != Outcome.NOT_RUNNING))
                 .map(each -> history(node, each))
                 .toList());
   }

@@ -54,10 +54,8 @@ class ServerUriTest {
 
   @Test
   void allProblemsAreReportedAtOnce() {
-    assertThatThrownBy(
-            () ->
-                parse(
-                    "postgresql://one,two:99999/shop?sslmode=on&service=x&sslrootcert=~/none.pem"))
+    assertThatThrownBy(() ->
+            parse("postgresql://one,two:99999/shop?sslmode=on&service=x&sslrootcert=~/none.pem"))
         .isInstanceOfSatisfying(
             PlanningException.class,
             e ->
