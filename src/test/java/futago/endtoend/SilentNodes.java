@@ -34,7 +34,9 @@ record SilentNodes(RecommendedCluster cluster) {
   void afterAPowerCut() throws Exception {
     int earlier = cluster.alerts().size();
     Instant cut = Instant.now();
-    LabMachines.inParallel(cluster.nodes(), cluster.lab()::powerOff);
+    for (String node : cluster.nodes()) {
+      cluster.lab().powerOff(node);
+    }
 
     await("the witness sends an alert", DEADLINE, () -> hasAlert(earlier, SILENT));
 
@@ -48,7 +50,9 @@ record SilentNodes(RecommendedCluster cluster) {
   }
 
   private void powerOn() throws Exception {
-    LabMachines.inParallel(cluster.nodes(), cluster.lab()::powerOn);
+    for (String node : cluster.nodes()) {
+      cluster.lab().powerOn(node);
+    }
     cluster.application().awaitWrites();
     cluster.application().assertHealthyAndComplete();
   }
