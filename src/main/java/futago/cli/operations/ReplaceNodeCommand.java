@@ -1,8 +1,10 @@
 package futago.cli.operations;
 
 import futago.cli.context.Cli;
+import futago.cli.plan.CliConnections;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
+import futago.operation.ClusterContext;
 import futago.operation.replace.ReplaceNode;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -10,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `futago replace-node`: replaces the node that was edited in `cluster.json` with a new host.
+/// `futago replace-node`: replaces a node, the witness or both with new hosts.
 @Command
 public final class ReplaceNodeCommand implements Callable<Integer> {
   private final Cli cli;
@@ -26,7 +28,9 @@ public final class ReplaceNodeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    try (var runner = new OperationRunner(cli, options)) {
+    ClusterContext cluster =
+        CliConnections.connectReplacingKeys(cli, options.file().read(cli), options);
+    try (var runner = new OperationRunner(cli, cluster, options)) {
       return runner.run(
           new ReplaceNode(cli.context().home(), options.consent().conflictTokens(erase)),
           options.consent());

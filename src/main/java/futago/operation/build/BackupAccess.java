@@ -179,7 +179,9 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
             .filter(each -> !each.isEmpty())
             .findFirst();
     if (WitnessRepository.isUsedBy(site.survey().spec())) {
+      // A new node comes with a new key, which locks the old node out.
       return theirs
+          .filter(key -> held.values().stream().map(BackupSecrets::login).allMatch(key::equals))
           .filter(key -> SshKeys.publicKeyOf(key).isPresent())
           .or(() -> Optional.of(SshKeys.generate()));
     }

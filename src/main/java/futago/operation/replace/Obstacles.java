@@ -24,7 +24,8 @@ record Obstacles(PlanInput input, Survivor survivor, Optional<Long> newDiskBytes
     return Stream.of(
             Optional.of(Finding.of("replacement.host-in-use", replacement.newcomer().name()))
                 .filter(_ -> replacement.progress() == Replacement.Progress.HOST_IN_USE),
-            otherChanges(replacement.newcomer()),
+            otherChanges(replacement),
+            new WitnessMove(input).backupsLeftBehind(),
             smallDisk(replacement),
             // If the old node is not running, nothing can be repaired, and the user is only warned.
             survivor
@@ -39,11 +40,15 @@ record Obstacles(PlanInput input, Survivor survivor, Optional<Long> newDiskBytes
   }
 
   /// Other changes can need a restart, and the plan would apply only some of them.
-  private Optional<Finding> otherChanges(NodeSpec newcomer) {
+  private Optional<Finding> otherChanges(Replacement replacement) {
+    NodeSpec newcomer = replacement.newcomer();
+    // A running old node would keep using the old witness.
+    boolean witnessCanMove = !ReplacementPlan.retiresOldNode(replacement, survivor);
     String own = "nodes[%d].".formatted(input.spec().nodes().indexOf(newcomer));
     return input.changes().all().stream()
         .map(Change::field)
         .filter(field -> !field.startsWith(own) && !SOFTWARE_FIELDS.contains(field))
+        .filter(field -> !(witnessCanMove && new WitnessMove(input).includes(field)))
         .reduce((one, other) -> one + ", " + other)
         .map(fields -> Finding.of("replacement.other-changes", fields, newcomer.name()));
   }

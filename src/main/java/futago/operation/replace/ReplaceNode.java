@@ -37,7 +37,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Replaces the node that was edited in `cluster.json`, or whose host was reinstalled.
+/// Replaces the machines that were edited in `cluster.json` or reinstalled: a node, the witness, or
+/// both.
 ///
 /// @param home the directory that `~` expands to
 /// @param erase the confirmation tokens for what may be overwritten on the new host
@@ -63,7 +64,7 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
         return propose(cluster, site, replacement.get());
       }
       return CommonProbes.isManaged(site.survey().facts())
-          ? new Proposal.NothingToDo(Message.of("replacement.nothing"))
+          ? proposeForWitness(cluster, site)
           : Proposal.refused("replacement.no-cluster");
     } catch (HostSurvey.UnsupportedHostException e) {
       if (e.kind() == PlanningException.Kind.NEWER_CLUSTER) {
@@ -75,6 +76,31 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
     } catch (UnansweredProbeException e) {
       return refused(new Finding(e.userMessage(), Message.of("remote.untold.cure")));
     }
+  }
+
+  private Proposal proposeForWitness(ClusterContext cluster, Site site)
+      throws RemoteException, InterruptedException {
+    PlanInput.Secrets keys = PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN);
+    var witness = new WitnessReplacement(cluster, withAlerts(cluster, site).input(keys));
+    if (!witness.isDue()) {
+      return new Proposal.NothingToDo(Message.of("replacement.nothing"));
+    }
+    List<Finding> obstacles = witness.obstacles(site.changes());
+    return obstacles.isEmpty()
+        ? witness.propose(backups(cluster, site)).overwriting(erase)
+        : refused(obstacles);
+  }
+
+  private static Site withAlerts(ClusterContext cluster, Site site)
+      throws RemoteException, InterruptedException {
+    return site.withAlerts(new AlertSecrets(site, cluster.secrets().environment()).fresh());
+  }
+
+  private BackupInput backups(ClusterContext cluster, Site site)
+      throws RemoteException, InterruptedException {
+    return site.survey().backedUp()
+        ? new BackupAccess(site, cluster.secrets().environment(), home).resolve(NO_PROMPT)
+        : BackupInput.unchecked(cluster.spec());
   }
 
   private Proposal propose(ClusterContext cluster, Site site, Replacement replacement)
@@ -94,21 +120,17 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
       return refused(obstacles);
     }
 
-    Map<String, String> environment = cluster.secrets().environment();
     var fencePasswords = new HashMap<String, Secret>();
     Optional<Finding> noPassword = resolveFencePasswords(cluster, site, fencePasswords);
     if (noPassword.isPresent()) {
       return refused(noPassword.get());
     }
-    PlanInput input =
-        site.withAlerts(new AlertSecrets(site, environment).fresh())
-            .input(keys.withFenceDevices(fencePasswords));
-    BackupInput backups =
-        input.backedUp()
-            ? new BackupAccess(site, environment, home).resolve(NO_PROMPT)
-            : BackupInput.unchecked(input.spec());
+    PlanInput input = withAlerts(cluster, site).input(keys.withFenceDevices(fencePasswords));
+    BackupInput backups = backups(cluster, site);
     Plan plan = new ReplacementPlan(cluster, input, backups, survivor).build();
-    return ready(plan, input, survivor, ExpiringAddresses.warnings(site));
+    var warnings = new ArrayList<>(ExpiringAddresses.warnings(site));
+    backups.lossWarning().ifPresent(warnings::add);
+    return ready(plan, input, survivor, warnings);
   }
 
   private Proposal ready(Plan plan, PlanInput input, Survivor survivor, List<Message> warnings) {
@@ -135,6 +157,12 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
               old));
       survivor.divergenceFrom(replacement).map(Finding::what).ifPresent(announcement::add);
     }
+    input
+        .spec()
+        .witness()
+        .filter(_ -> !survivor.witnessVotes() || new WitnessMove(input).formerAddress().isPresent())
+        .map(witness -> Message.of("replacement.announce.witness", witness.address()))
+        .ifPresent(announcement::add);
     announcement.addAll(warnings);
     return Proposal.ready(plan, announcement)
         .confirmedByTyping(

@@ -32,20 +32,25 @@ final class ReplacementPlan {
   private static final List<String> CHECKS_BEFORE_LEAVING =
       List.of("ossettings.switch", "drbd.disk");
 
-  /// The new node can take over as soon as it joins, and must be able to archive WAL by then.
-  private static final List<String> BACKUP_INSTALLATION =
+  /// These revoke the old node's backup key, so that node must have left. The new node can take
+  /// over as soon as it joins, and must be able to archive WAL by then.
+  private static final List<String> ARCHIVING =
       List.of(
           "backup.witness",
           "backup.vault-program",
           "backup.vault",
           "backup.vault-service",
           "backup.witness-key",
+          "backup.host-key",
           "backup.place",
-          "backup.pgbackrest",
           "backup.program",
           "backup.blocks",
           "backup.secrets",
-          "backup.host-key");
+          "backup.lost",
+          "backup.archive");
+
+  private static final List<String> WITNESS_PORT =
+      List.of("ossettings.witness-port", "ossettings.witness");
 
   /// These revoke the old node's key and give the survivor its new peer, so the old node must have
   /// left.
@@ -92,7 +97,7 @@ final class ReplacementPlan {
                 new Stage("drbd", replicate()),
                 new Stage("messaging", join()),
                 new Stage("pacemaker", loadResources()),
-                new Stage("backup", input.backedUp() ? only(List.of("backup.timer")) : List.of()),
+                new Stage("backup", backupSteps(List.of("backup.first", "backup.timer"))),
                 new Stage("alert", alerts()),
                 new Stage("verify", verify()))
             .filter(stage -> !stage.steps().isEmpty())
@@ -106,7 +111,7 @@ final class ReplacementPlan {
         StepBuilder.inOrder(newNode.begin(), newNode.postgresUser(survivor.uid(), survivor.gid())),
         stageWithout("install", joined(List.of("install.changes"), ENROLLMENT)),
         only(CHECKS_BEFORE_LEAVING),
-        input.backedUp() ? only(BACKUP_INSTALLATION) : List.of(),
+        backupSteps(List.of("backup.pgbackrest")),
         StepBuilder.inOrder(checkReadiness()));
   }
 
@@ -130,19 +135,23 @@ final class ReplacementPlan {
     var hasLeft =
         new SurvivorGuard(
             cluster, input, now -> now.obstacleToDetaching(input.spec(), replacement));
-    return StepBuilder.inOrder(
-        oldNode.retire().plannedIf(retiresOldNode(replacement, survivor)).guardedBy(mayLeave),
-        oldNode.awaitLeavingWitness(),
-        oldNode.revokeCertificate().guardedBy(hasLeft),
-        oldNode.detach().guardedBy(hasLeft));
+    return joined(
+        StepBuilder.inOrder(
+            oldNode.retire().plannedIf(retiresOldNode(replacement, survivor)).guardedBy(mayLeave),
+            oldNode.awaitLeavingWitness()),
+        only(WITNESS_PORT),
+        new CorosyncSteps(input).connectToWitness(replacement.survivor()),
+        StepBuilder.inOrder(
+            oldNode.revokeCertificate().guardedBy(hasLeft), oldNode.detach().guardedBy(hasLeft)));
   }
 
   /// These steps close the survivor's firewall to the old node, so they come after its removal.
   private List<Step> settings() {
     return joined(
-        stageWithout("ossettings", CHECKS_BEFORE_LEAVING),
+        stageWithout("ossettings", joined(CHECKS_BEFORE_LEAVING, WITNESS_PORT)),
         only(List.of("postgresql.clients")),
-        only(ENROLLMENT));
+        only(ENROLLMENT),
+        backupSteps(ARCHIVING));
   }
 
   /// The new shared secret locks the old node out. The survivor must use it before the new node
@@ -215,6 +224,10 @@ final class ReplacementPlan {
         // The result of the last drill might have been on the old node. The timer runs a new one.
         StepBuilder.inOrder(BackupSteps.marker(input)),
         only(List.of(WITNESS_TEST)));
+  }
+
+  private List<Step> backupSteps(List<String> ids) {
+    return input.backedUp() ? only(ids) : List.of();
   }
 
   /// Returns these installation steps in the given order. The installation omits those that the

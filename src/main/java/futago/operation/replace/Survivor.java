@@ -117,9 +117,10 @@ record Survivor(
       return Optional.of(
           Finding.of(hasPeer ? "replacement.old-is-active" : "replacement.not-serving", name, old));
     }
+    // A survivor that is alone has no quorum to lose, and the plan gets it the vote.
     return spec.witness()
-        .filter(_ -> !witnessVotes)
-        .map(witness -> Finding.of("replacement.no-witness-vote", name, witness.address()));
+        .filter(_ -> hasPeer && !witnessVotes)
+        .map(witness -> Finding.of("replacement.no-witness-vote", name, witness.address(), old));
   }
 
   /// Returns why the old node must not be deleted from the configuration now. A running node that

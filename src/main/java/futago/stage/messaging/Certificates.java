@@ -40,13 +40,20 @@ final class Certificates {
           "[ -e %1$s ] || exit 1; sha256sum < %1$s || exit 2".formatted(Witness.AUTHORITY));
 
   private final PlanInput input;
+  private final Optional<NodeSpec> onlyNode;
   private final String cluster;
   private final String accepted;
   private final String signed;
   private final Probe accepts;
 
   Certificates(PlanInput input) {
+    this(input, Optional.empty());
+  }
+
+  /// @param onlyNode the node that gets its certificate ahead of its peer
+  Certificates(PlanInput input, Optional<NodeSpec> onlyNode) {
     this.input = input;
+    this.onlyNode = onlyNode;
     this.cluster = input.spec().name();
     this.accepted = acceptedAuthority(input);
     this.signed = Witness.CERTIFICATES + "/cluster-" + cluster + ".crt";
@@ -87,9 +94,15 @@ final class Certificates {
         : Optional.of(StepState.missing("stage.missing.certificate", node.name()));
   }
 
+  private StepBuilder step(String id) {
+    return onlyNode
+        .map(node -> StepBuilder.of(id, node))
+        .orElseGet(() -> StepBuilder.of(id))
+        .plannedIf(input.setsUpWitness());
+  }
+
   private StepBuilder onNodes(String id) {
-    return StepBuilder.of(id)
-        .plannedIf(input.setsUpWitness())
+    return step(id)
         .probingWitness(true)
         .probing(host -> List.of(authorityProbe(host)))
         .rule(context -> missing(context.node(), context));
@@ -140,10 +153,9 @@ final class Certificates {
             .withInput(new Content.Text(nodes)));
     // The witness must keep the certificate that the other node really uses, to revoke it one day.
     List<NodeSpec> requesting =
-        input
-            .hosts()
-            .replacement()
-            .map(each -> List.of(each.newcomer()))
+        onlyNode
+            .or(() -> input.hosts().replacement().map(Replacement::newcomer))
+            .map(List::of)
             .orElse(input.spec().nodes());
     for (NodeSpec node : requesting) {
       actions.add(
@@ -154,8 +166,7 @@ final class Certificates {
                   "corosync-qnetd-certutil -s -c qdevice-net-node.crq -n " + cluster));
     }
     Probe owner = owner(note);
-    return StepBuilder.of("messaging.witness-sign")
-        .plannedIf(input.setsUpWitness())
+    return step("messaging.witness-sign")
         .on(Target.WITNESS)
         .probing(host ->
             input.spec().nodes().contains(host)
@@ -169,9 +180,7 @@ final class Certificates {
                     context.refusedUnlessConfirmed(
                         cluster, "stage.conflict.witness-name", cluster, owner)))
         .rule(context ->
-            input.spec().nodes().stream()
-                .flatMap(node -> missing(node, context).stream())
-                .findFirst())
+            requesting.stream().flatMap(node -> missing(node, context).stream()).findFirst())
         .runs(actions);
   }
 

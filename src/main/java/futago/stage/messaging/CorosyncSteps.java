@@ -183,6 +183,17 @@ public final class CorosyncSteps {
         .waitsFor(this::waits);
   }
 
+  /// Returns the steps that get the survivor of a replacement the vote of a witness that is new
+  /// too.
+  public List<Step> connectToWitness(NodeSpec survivor) {
+    var certificates = new Certificates(input, Optional.of(survivor));
+    return StepBuilder.inOrder(
+        certificates.request(),
+        certificates.sign(),
+        certificates.install(),
+        WitnessVote.joinAlone(input, survivor));
+  }
+
   /// Makes the running Corosync of a replacement's survivor read the new node list and the new key.
   /// Corosync 3.1 can change both at runtime, so the step that starts the new node restarts nothing
   /// on this one.

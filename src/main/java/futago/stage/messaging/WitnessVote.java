@@ -6,10 +6,12 @@ import futago.command.FileScripts;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.command.Template;
 import futago.command.WaitFor;
 import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.Services;
+import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
@@ -21,6 +23,7 @@ import futago.stage.Witness;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The nodes' side of the witness: `corosync-qdevice`, which supplies the witness's vote.
@@ -133,6 +136,27 @@ final class WitnessVote {
             services.restart(SERVICE),
             started.recordDigest())
         .waitsFor(_ -> List.of(HAS_VOTE, input.platform().shell().waitUntilIdle()));
+  }
+
+  /// Points a node that has no peer at the witness of the spec, and waits for the vote. The rest of
+  /// corosync.conf stays as it is, because it still lists the old node.
+  static StepBuilder joinAlone(PlanInput input, NodeSpec node) {
+    String address = input.spec().witness().map(WitnessSpec::address).orElse("");
+    return StepBuilder.of("replace.witness-vote")
+        .plannedIf(input.spec().witness().isPresent())
+        .on(node)
+        .probing(host -> host.equals(node) ? List.of(KNOWN, VOTES) : List.of())
+        .rule(context -> differs(input, context))
+        .missingIf(context -> !context.yes(VOTES), "qnetd.missing.vote")
+        .runs(
+            Run.script(
+                    Template.render("replace/move-vote.sh", Map.of()),
+                    CorosyncSteps.FILE,
+                    address,
+                    CorosyncSteps.tls(input))
+                .withBrief(Message.of("replacement.brief.move-vote"), "corosync-cfgtool -R"),
+            input.platform().services().restart(SERVICE))
+        .waitsFor(_ -> List.of(HAS_VOTE));
   }
 
   /// Gives the active node its head start in a fence race before the witness goes away.

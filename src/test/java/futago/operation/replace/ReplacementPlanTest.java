@@ -138,9 +138,7 @@ class ReplacementPlanTest {
             "pacemaker.in-effect",
             "verify.switchover",
             "verify.switch-back",
-            "backup.archive",
             "backup.restart",
-            "backup.first",
             "backup.first-drill",
             "backup.drill-on-data-disk");
   }
@@ -156,9 +154,12 @@ class ReplacementPlanTest {
             "replace.add-ons",
             "replace.retire",
             "replace.witness-clients",
+            "messaging.witness-certificate@alice",
+            "replace.witness-vote",
             "replace.revoke",
             "replace.detach",
             "ossettings.firewall",
+            "backup.secrets",
             "drbd.key",
             "replace.interface",
             "messaging.witness-sign",
@@ -252,6 +253,35 @@ class ReplacementPlanTest {
         .singleElement()
         .asString()
         .contains("would lose quorum");
+  }
+
+  @Test
+  void theWitnessCanMoveOnlyIfTheOldNodeIsGone() throws Exception {
+    PlanInput input =
+        input(
+            PlatformName.DEBIAN_COROSYNC,
+            Progress.NOT_BEGUN,
+            json -> json.replace("192.168.137.9", "192.168.137.10"));
+    Survivor withoutVote = Survivor.parse("serving\nmembers 1\nuid 102\ngid 109\ndisk " + DISK);
+
+    assertThat(obstacles(input, withoutVote, DISK)).isEmpty();
+    assertThat(obstacles(input, WITH_PEER, DISK))
+        .containsExactly("cluster.json also changes witness.address.");
+  }
+
+  @Test
+  void theBackupsMustFollowAWitnessThatMoves() throws Exception {
+    PlanInput input =
+        input(
+            PlatformName.DEBIAN_COROSYNC,
+            Progress.NOT_BEGUN,
+            json ->
+                json.replace("192.168.137.9", "192.168.137.10")
+                    .replace(
+                        "backup@nas/srv/pg", "futago-backup@192.168.137.9/srv/futago-backups"));
+
+    assertThat(obstacles(input, ALONE, DISK))
+        .contains("The backups would still go to the old witness 192.168.137.9.");
   }
 
   @ParameterizedTest
