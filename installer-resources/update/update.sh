@@ -155,17 +155,21 @@ block_cluster_start() {
   touch "$2" && systemctl daemon-reload
 }
 
-install_packages() {
+upgrade_packages() {
   local pending
-  trap 'rm -f "$RUN_DIRECTORY/blocked"' EXIT
-  date '+futago update, %F %T %Z'
-  block_cluster_start /run "$RUN_DIRECTORY/blocked" && systemctl stop pacemaker && systemctl stop corosync || return
-  keep_installed "${CLUSTER_PACKAGES[@]}"
   pending=$(list_pending)
   record_versions <<<"$pending"
   touch "$STATE_DIRECTORY/installing" && sync || return
   if includes_reboot_package <<<"$pending"; then touch "$REBOOT_MARK"; fi
   upgrade_all && sync && rm "$STATE_DIRECTORY/installing" && sync
+}
+
+install_packages() {
+  trap 'rm -f "$RUN_DIRECTORY/blocked"' EXIT
+  date '+futago update, %F %T %Z'
+  block_cluster_start /run "$RUN_DIRECTORY/blocked" && systemctl stop pacemaker && systemctl stop corosync || return
+  keep_installed "${CLUSTER_PACKAGES[@]}"
+  upgrade_packages
 }
 
 require_standby() {
@@ -197,6 +201,13 @@ do_install() {
   for kernel; do add_line "$REJECTED_KERNELS_FILE" "$kernel" || exit; done
   REJECTED_KERNELS=$(cat "$REJECTED_KERNELS_FILE" 2>/dev/null)
   run_as_job install_packages
+}
+
+# The witness's services keep running, and their packages restart them.
+do_install_on_witness() {
+  wait_for_installation
+  [ -e "$STATE_DIRECTORY/in-progress" ] || do_begin || exit
+  run_as_job upgrade_packages
 }
 
 do_reboot_is_due() {

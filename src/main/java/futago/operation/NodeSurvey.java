@@ -69,7 +69,8 @@ public final class NodeSurvey {
     }
   }
 
-  private static String outputOf(RemoteNode node, Run script, String failure)
+  /// Runs a survey on one host. The arguments are those of [#run].
+  public static String outputOf(RemoteNode node, Run script, String failure)
       throws RemoteException, InterruptedException {
     CommandResult result = node.run(script);
     if (result.succeeded() && ("\n" + result.output().strip()).endsWith("\nend")) {

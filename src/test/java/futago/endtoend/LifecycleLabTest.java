@@ -2,12 +2,14 @@ package futago.endtoend;
 
 import static futago.endtoend.LabCluster.await;
 import static futago.endtoend.RunningApplication.RECOVERY_TIMEOUT;
+import static futago.endtoend.WitnessRecord.WITNESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import futago.practice.lab.SpareMachines;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -305,10 +307,16 @@ class LifecycleLabTest {
         CLUSTER.nodes(),
         node ->
             machines.runScript(node, "offer-updates.sh", round, "true", "corosync", postgresql));
+    machines.runScript(WITNESS, "offer-updates.sh", round, "true", "corosync-qnetd", "dbus");
+    String witnessBoot = machines.bootId(WITNESS).orElseThrow();
     CLUSTER.succeeds("backup");
 
     CLUSTER.succeeds("update", "--yes");
 
+    assertThat(machines.run(WITNESS, "dpkg-query -W corosync-qnetd")).endsWith("+lab" + round);
+    assertThat(machines.bootId(WITNESS)).isPresent().isNotEqualTo(Optional.of(witnessBoot));
+    // The lab's mail and webhook servers run there.
+    CLUSTER.lab().addServices();
     application.longestPauseSince(start);
     application.assertHealthyAndComplete();
     assertThat(client.servingHost()).isEqualTo(standby);

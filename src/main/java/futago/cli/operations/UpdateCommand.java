@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-/// `futago update`: lists or installs the pending updates of both nodes.
+/// `futago update`: lists or installs the pending updates of the cluster's machines.
 @Command
 public final class UpdateCommand implements Callable<Integer> {
   private final Cli cli;
@@ -65,11 +65,12 @@ public final class UpdateCommand implements Callable<Integer> {
       cli.out(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(pending));
       return ExitStatus.DONE;
     }
-    for (NodeUpdates node : pending.nodes()) {
+    for (NodeUpdates node : pending.machines()) {
       cli.out(cli.texts().format(node.summary()));
       Stream.concat(node.packages().stream().map(PackageUpdate::describe), node.notes().stream())
           .forEach(line -> cli.out("  " + cli.texts().format(line)));
     }
+    pending.witnessFailure().map(cli.texts()::format).ifPresent(cli::out);
     return ExitStatus.DONE;
   }
 }

@@ -74,12 +74,13 @@ public final class BackupFindings {
                 StorageMessages.size(backups.space().copyBytes()),
                 StorageMessages.size(room)))
         .ifPresent(findings::add);
-    unprotectedOrTight(backups.vault()).ifPresent(findings::add);
+    ofWitness(backups.vault()).ifPresent(findings::add);
     return findings;
   }
 
-  /// The figures of a service that has stopped are outdated.
-  private static Optional<Finding> unprotectedOrTight(Backups.Vault vault) {
+  /// Returns what is wrong with the witness's service, or else with its disk. The figures of a
+  /// service that has stopped are outdated.
+  public static Optional<Finding> ofWitness(Backups.Vault vault) {
     return vault
         .stoppedSince()
         .map(since -> Finding.of("backups.vault.stopped", BackupMessages.time(since)))

@@ -14,8 +14,13 @@ import java.util.Optional;
 
 /// The finding about a witness (quorum device) whose vote or record is missing. Neither has an
 /// effect until a node fails, so they must be reported in advance.
-final class WitnessFindings {
+public final class WitnessFindings {
   private WitnessFindings() {}
+
+  /// Returns the finding; empty also if Pacemaker has not answered.
+  public static Optional<Finding> of(ClusterStatus status) {
+    return status.currentView().flatMap(view -> of(status, view));
+  }
 
   static Optional<Finding> of(ClusterStatus status, PacemakerView view) {
     return status

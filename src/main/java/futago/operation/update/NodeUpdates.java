@@ -1,5 +1,6 @@
 package futago.operation.update;
 
+import futago.spec.WitnessSpec;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What is pending on one node.
+/// What is pending on one node, or on the witness.
 ///
 /// @param packages the packages that the rolling update installs, security updates first
 /// @param keptBack the packages that are left alone, because they cannot be updated as they are
@@ -127,6 +128,9 @@ public record NodeUpdates(
 
   private Message describePgBackRest(PackageUpdate update) {
     String version = update.upstreamVersion();
+    if (node.equals(WitnessSpec.NAME)) {
+      return Message.of("updates.note.pgbackrest-witness", version);
+    }
     if (repositoryVersion.isEmpty()) {
       return Message.of("updates.note.pgbackrest-unknown", node, version);
     }

@@ -1,5 +1,6 @@
 package futago.operation.update;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.command.Run;
@@ -8,16 +9,29 @@ import futago.operation.NodeSurvey;
 import futago.remote.RemoteException;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
+import futago.spec.WitnessSpec;
+import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What is pending on both nodes, in the spec's order.
-public record PendingUpdates(List<NodeUpdates> nodes) {
+/// What is pending on the cluster's machines.
+///
+/// @param nodes in the spec's order
+/// @param witness empty unless Futago logs in to the witness, and has read its updates
+/// @param witnessFailure why the witness's updates are unknown
+public record PendingUpdates(
+    List<NodeUpdates> nodes,
+    Optional<NodeUpdates> witness,
+    @JsonIgnore Optional<Message> witnessFailure) {
   private static final String REBUILD = "\\+b\\d+$";
 
   public PendingUpdates {
     nodes = List.copyOf(nodes);
+  }
+
+  public PendingUpdates(List<NodeUpdates> nodes) {
+    this(nodes, Optional.empty(), Optional.empty());
   }
 
   /// Returns why Futago cannot update this cluster at all; empty if it can.
@@ -37,10 +51,31 @@ public record PendingUpdates(List<NodeUpdates> nodes) {
                 : "updates.refused.foreign"));
   }
 
-  /// Refreshes the package lists on both nodes and reads what is pending. Installs nothing.
+  /// Refreshes the package lists on all machines and reads what is pending. Installs nothing. A
+  /// witness that fails does not keep the nodes from being updated.
   ///
   /// @param status a status that is not {@link #unsupported}
   public static PendingUpdates read(ClusterContext cluster, ClusterStatus status)
+      throws RemoteException, InterruptedException {
+    List<NodeUpdates> nodes = readNodes(cluster, status).nodes();
+    if (cluster.spec().witness().flatMap(WitnessSpec::host).isEmpty()) {
+      return new PendingUpdates(nodes);
+    }
+    UpdateScript script = UpdateScript.of(cluster.spec(), status);
+    try {
+      String output =
+          NodeSurvey.outputOf(
+              cluster.nodes().get(WitnessSpec.NAME), script.survey(), "updates.survey-failed");
+      NodeUpdates witness = NodeUpdates.parse(WitnessSpec.NAME, output, script.hasRepositoryHost());
+      return new PendingUpdates(nodes, Optional.of(witness), Optional.empty());
+    } catch (RemoteException e) {
+      Message failure = Message.of("updates.note.witness-failed", e.userMessage());
+      return new PendingUpdates(nodes, Optional.empty(), Optional.of(failure));
+    }
+  }
+
+  /// Like [#read], but leaves out the witness.
+  public static PendingUpdates readNodes(ClusterContext cluster, ClusterStatus status)
       throws RemoteException, InterruptedException {
     UpdateScript script = UpdateScript.of(cluster.spec(), status);
     return survey(cluster, script, script.survey());
@@ -60,6 +95,11 @@ public record PendingUpdates(List<NodeUpdates> nodes) {
                 NodeUpdates.parse(
                     output.getKey().name(), output.getValue(), script.hasRepositoryHost()))
             .toList());
+  }
+
+  /// Returns the nodes, followed by the witness.
+  public List<NodeUpdates> machines() {
+    return Stream.concat(nodes.stream(), witness.stream()).toList();
   }
 
   /// Returns what is pending on a node.

@@ -11,7 +11,7 @@ import futago.text.Message;
 import java.util.List;
 import java.util.Optional;
 
-/// Updates the standby, switches over to it, and updates the other node.
+/// Updates the standby, switches over to it, and updates the other node and then the witness.
 ///
 /// The plan contains only what is left to do. A node that Futago has taken out of the cluster
 /// carries a marker until it is healthy again, so the same command finishes an interrupted update.

@@ -98,6 +98,11 @@ record UpdatePlanner(
   }
 
   private Optional<Proposal.Refused> refusal(NodeSpec first) {
+    if (changesOnlyTheWitness()) {
+      return new UpdateGuards(spec(), status)
+          .againstContinuing()
+          .map(why -> new Proposal.Refused(why, true));
+    }
     if (isTakenOut(first) || !(pending.of(first).needsMaintenance() || switchesOver(first))) {
       return Optional.empty();
     }
@@ -138,7 +143,17 @@ record UpdatePlanner(
       // A failover has made this node active before its update was marked as finished.
       all.add(steps.verify(second));
     }
+    witness().ifPresent(witness -> all.addAll(witness.inOrder()));
     return all;
+  }
+
+  private Optional<WitnessUpdate> witness() {
+    return pending.witness().map(updates -> new WitnessUpdate(steps, updates));
+  }
+
+  private boolean changesOnlyTheWitness() {
+    return witness().filter(WitnessUpdate::isDue).isPresent()
+        && pending.nodes().stream().noneMatch(node -> node.needsMaintenance() || node.inProgress());
   }
 
   /// The package manager of an interrupted node does nothing else until the installation step has
@@ -174,7 +189,7 @@ record UpdatePlanner(
   private Proposal.Ready ready(NodeSpec first, List<Step> all) {
     NodeSpec second = spec().peerOf(first);
     var announcement = new ArrayList<>(warnings);
-    pending.nodes().forEach(node -> announcement.add(node.summary()));
+    pending.machines().forEach(node -> announcement.add(node.summary()));
     notes().forEach(announcement::add);
     announcement.add(
         switchesOver(first)
@@ -194,14 +209,27 @@ record UpdatePlanner(
     return Proposal.ready(new Plan(spec(), second, List.of(new Stage("update", all))), announcement)
         .harmlessIf(!switchesOver(first))
         .concluding(() -> conclusion)
-        .advising(
-            List.of(
-                Message.of("updates.advice.continue"),
-                Message.of("updates.advice.go-back", steps.script().rollbackCommand())));
+        .advising(advice());
+  }
+
+  private List<Message> advice() {
+    var lines = new ArrayList<Message>();
+    if (!changesOnlyTheWitness()) {
+      lines.add(Message.of("updates.advice.continue"));
+      lines.add(Message.of("updates.advice.go-back", steps.script().rollbackCommand()));
+    }
+    if (witness().filter(WitnessUpdate::isDue).isPresent()) {
+      lines.add(Message.of("updates.advice.witness"));
+    }
+    return lines;
   }
 
   private Stream<Message> notes() {
-    return pending.nodes().stream().flatMap(node -> node.notes().stream());
+    return Stream.of(
+            pending.machines().stream().flatMap(machine -> machine.notes().stream()),
+            pending.witnessFailure().stream(),
+            witness().flatMap(WitnessUpdate::notice).stream())
+        .flatMap(each -> each);
   }
 
   private static Message joined(List<Message> lines) {

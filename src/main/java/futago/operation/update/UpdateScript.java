@@ -76,6 +76,14 @@ record UpdateScript(ClusterSpec spec, Platform platform) {
             usesApt() ? "apt-get --with-new-pkgs upgrade" : "dnf upgrade");
   }
 
+  Run installOnWitness() {
+    return call("install-on-witness")
+        .within(Duration.ofHours(3))
+        .withBrief(
+            Message.of("updates.brief.witness"),
+            usesApt() ? "apt-get --with-new-pkgs upgrade" : "dnf upgrade");
+  }
+
   /// Exits with status 1 if no reboot is needed.
   Run rebootIsDue() {
     return call("reboot-is-due")

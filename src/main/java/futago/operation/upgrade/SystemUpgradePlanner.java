@@ -82,7 +82,7 @@ record SystemUpgradePlanner(UpgradeSite site, NodeRelease active, NodeRelease st
       obstacles.add(Finding.of("upgrade.obstacle.unapplied"));
     }
     obstacles.addAll(FenceOptions.obstacles(site.cluster()));
-    PendingUpdates.read(site.cluster(), site.status()).nodes().stream()
+    PendingUpdates.readNodes(site.cluster(), site.status()).nodes().stream()
         .filter(node -> !node.packages().isEmpty())
         .map(node -> Finding.of("release.obstacle.updates", node.node(), node.packages().size()))
         .forEach(obstacles::add);

@@ -8,6 +8,7 @@ import futago.cluster.health.ProtectionFindings;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.health.StorageMessages;
 import futago.cluster.health.VersionNotice;
+import futago.cluster.health.WitnessFindings;
 import futago.cluster.model.Alerts;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Judges each item of the checklist.
 ///
@@ -81,6 +83,26 @@ record Checklist(
         .orElseThrow();
   }
 
+  /// The third machine's vote and record, and the protection and disk of the backups on it.
+  Check witness() {
+    return status
+        .filter(now -> now.currentView().isPresent())
+        .map(Checklist::witnessOf)
+        .orElse(Check.WAITING);
+  }
+
+  private static Check witnessOf(ClusterStatus now) {
+    List<Finding> findings =
+        Stream.concat(
+                WitnessFindings.of(now).stream(),
+                now.backups().flatMap(each -> BackupFindings.ofWitness(each.vault())).stream())
+            .toList();
+    return now.witness()
+        .filter(vote -> !vote.givenTo().isEmpty() || !findings.isEmpty())
+        .map(vote -> Check.of(findings, Message.of("checklist.witness.on", vote.address())))
+        .orElse(new Check(Badge.OFF, Message.of("checklist.witness.off")));
+  }
+
   Check backups() {
     if (spec.backup().isEmpty()) {
       return new Check(Badge.OFF, Message.of("backups.none"));
@@ -128,10 +150,11 @@ record Checklist(
 
   Check updates() {
     if (pending.isPresent()) {
-      return pending.get().nodes().stream()
+      return pending.get().machines().stream()
           .filter(NodeUpdates::needsMaintenance)
           .findFirst()
           .map(node -> new Check(Badge.PENDING, node.summary()))
+          .or(() -> pending.get().witnessFailure().map(why -> new Check(Badge.UNKNOWN, why)))
           .orElse(new Check(Badge.OK, Message.of("checklist.updates.current")));
     }
     return status.flatMap(ClusterStatus::alerts).stream()

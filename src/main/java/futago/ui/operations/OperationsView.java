@@ -74,6 +74,11 @@ public final class OperationsView extends StackPane {
     this.model = model;
     this.language = language;
     addProtection();
+    if (cluster.spec().witness().isPresent()) {
+      add(checklist, "witness", Icon.HOSTS, "checklist.witness")
+          .showing(model.check(Checklist::witness))
+          .with(note(Message.of("checklist.witness.note")));
+    }
     addBackups(backups);
     addAlerts(alerts);
     addCheck("updates", Icon.RETRY, "operation.card.updates", Checklist::updates)

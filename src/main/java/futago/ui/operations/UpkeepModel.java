@@ -90,7 +90,7 @@ public final class UpkeepModel {
   static OperationState describe(PendingUpdates pending) {
     var lines = new ArrayList<Message>();
     var packages = new ArrayList<Message>();
-    for (NodeUpdates node : pending.nodes()) {
+    for (NodeUpdates node : pending.machines()) {
       lines.add(node.summary());
       lines.addAll(node.notes());
       node.packages()
@@ -98,6 +98,7 @@ public final class UpkeepModel {
               packages.add(
                   Message.of("operation.card.updates.package", node.node(), update.describe())));
     }
+    pending.witnessFailure().ifPresent(lines::add);
     return new OperationState.Informing(
         Message.of("operation.card.updates.pending"), lines, packages);
   }

@@ -33,6 +33,11 @@ class UpdatePlannerTest {
   }
 
   private static Proposal propose(ClusterStatus status, String alice, String bob) {
+    return propose(status, alice, bob, Optional.empty());
+  }
+
+  private static Proposal propose(
+      ClusterStatus status, String alice, String bob, Optional<String> witness) {
     var cluster =
         new ClusterContext(
             Example.SPEC,
@@ -46,7 +51,9 @@ class UpdatePlannerTest {
             1);
     var pending =
         new PendingUpdates(
-            List.of(NodeUpdates.parse("alice", alice, true), NodeUpdates.parse("bob", bob, true)));
+            List.of(NodeUpdates.parse("alice", alice, true), NodeUpdates.parse("bob", bob, true)),
+            witness.map(output -> NodeUpdates.parse("witness", output, false)),
+            Optional.empty());
     return new UpdatePlanner(
             new UpdateSteps(
                 cluster, UpdateScript.of(Example.SPEC, status), DiskDifferences.of(status)),
@@ -67,6 +74,25 @@ class UpdatePlannerTest {
   private static String refusal(Proposal proposal) {
     assertThat(proposal).isInstanceOf(Proposal.Refused.class);
     return ((Proposal.Refused) proposal).why().what().key();
+  }
+
+  @Test
+  void theWitnessComesLastAndOnlyWhileTheClusterCanDoWithoutIt() {
+    Optional<String> witness = Optional.of("reboot");
+
+    assertThat(steps(propose(Example.status("healthy"), "reboot", "reboot", witness)))
+        .endsWith("witness-download witness-install witness-reboot witness-verify");
+    assertThat(steps(propose(Example.status("healthy"), "", "", witness))).startsWith("witness-");
+    assertThat(propose(Example.status("standby"), "", "", witness))
+        .isInstanceOf(Proposal.Refused.class);
+  }
+
+  @Test
+  void aWitnessWithAnObstacleIsLeftOut() {
+    Optional<String> witness = Optional.of("reboot\nother-release stable forky");
+
+    assertThat(steps(propose(Example.status("healthy"), "reboot", "reboot", witness)))
+        .doesNotContain("witness");
   }
 
   @Test
