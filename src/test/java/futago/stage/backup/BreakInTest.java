@@ -57,16 +57,10 @@ class BreakInTest {
     assertThat(here.must("futago-backup make ''")).contains("result: made");
   }
 
-  /// Renaming the generations makes the first two backups older than the retention.
   @Test
   void theNodesOwnExpiryIsNoAttemptAndFreesTheSpace() throws Exception {
     String first = here.state().made().getFirst().label();
-    here.must("futago-backup make '' full; " + CHECK);
-    here.must(
-        """
-        cd nas/kept/pgha/generations
-        for each in [1-9]*; do mv $each $((each - 8 * 86400)); done
-        """);
+    ageTwoBackups();
     here.override(
         ASKS + "oldest_backup_to_keep() { catalog_field backup '' 2 | tail -n 2 | head -n 1; }");
 
@@ -74,6 +68,31 @@ class BreakInTest {
 
     assertThat(here.state().vault().attempt()).isEmpty();
     assertThat(here.must("find nas -type d -name " + first)).isEmpty();
+  }
+
+  @Test
+  void backupsContinueAfterTheWitnessHasMadeRoom() throws Exception {
+    String first = here.state().made().getFirst().label();
+    ageTwoBackups();
+    here.must("echo 'free_bytes() { echo 0; }' >>vault/common.sh; " + CHECK);
+    assertThat(here.must("find nas -type d -name " + first)).isEmpty();
+
+    here.must("futago-backup make ''; " + REPORT);
+
+    assertThat(here.state().made()).hasSize(2).noneMatch(each -> each.label().equals(first));
+    assertThat(here.state().vault().attempt()).isEmpty();
+    here.restoreEverything("last " + here.moment());
+    assertThat(here.sql("postgres", "SELECT count(*) FROM orders")).isEqualTo("1000");
+  }
+
+  /// Takes a second backup. Renaming the generations makes both older than the retention.
+  private void ageTwoBackups() throws Exception {
+    here.must("futago-backup make '' full; " + CHECK);
+    here.must(
+        """
+        cd nas/kept/pgha/generations
+        for each in [1-9]*; do mv $each $((each - 8 * 86400)); done
+        """);
   }
 
   @Test
