@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# The TLS certificate, updates and reboots.
+# The TLS certificate, updates, reboots and the end of support.
 
 readonly CERTIFICATE_WARNING_SECONDS=$((30 * DAY))
 # Automatic updates get this long to install a package, and a mirror this long to come back.
@@ -119,8 +119,20 @@ kernel_is_installed() {
   [ -e "/boot/vmlinuz-$1" ]
 }
 
+# Arguments: the problem, the product. "futago status" has its own notice, and ignores a key with two dots.
+check_support() {
+  local day
+  if day=$(ending_support "$2"); then
+    report "$1" "$THIS_WEEK" "alerts.support.ending" "$2" "$NODE" "$day"
+  else
+    report_ok "$1"
+  fi
+}
+
 check_system() {
   check_certificate
+  check_support updates:system-support "$(system_name)"
+  check_support updates:postgresql-support "PostgreSQL $POSTGRESQL_VERSION"
   check_package_lists
   check_updates
   if [ -e "$REBOOT_MARK" ] || kernel_is_outdated; then

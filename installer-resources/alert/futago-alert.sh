@@ -22,6 +22,7 @@ readonly PARTS='{{directory}}'
 . "$PARTS/check-database.sh"
 . "$PARTS/check-disks.sh"
 . "$PARTS/check-backups.sh"
+. "$PARTS/support.sh"
 . "$PARTS/check-system.sh"
 . "$PARTS/check-others.sh"
 . "$PARTS/ledger.sh"

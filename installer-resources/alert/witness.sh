@@ -1,6 +1,7 @@
 #!/bin/bash
 # Written by Futago. To undo: futago remove.
-# The witness's alerts: that both nodes are silent, and a weekly summary. It only listens, and has no login on a node.
+# The witness's alerts: that both nodes are silent, a weekly summary, and the end of its own support. It only listens,
+# and has no login on a node.
 #   watch     the service
 #   state     prints the state of each channel
 #   test      sends a test message on every channel
@@ -91,6 +92,12 @@ summary_lines() {
   say "alerts.witness.next"
 }
 
+post_support_warning() {
+  local system day
+  system=$(system_name) && day=$(ending_support "$system") || return 0
+  post_to_people "$THIS_WEEK" "$(say "alerts.support.ending" "$system" "$NODE" "$day" && say "alerts.witness.upgrade")"$'\n'
+}
+
 run_round() {
   read_clock
   if hears_a_node; then
@@ -103,6 +110,7 @@ run_round() {
   ((summary_at <= now + WEEK)) || summary_at=$now
   if ((now - summary_at >= WEEK)); then
     post_to_people "$NO_ACTION" "$(summary_lines 2>/dev/null)"$'\n'
+    post_support_warning
     summary_at=$now
     store_ledger
   fi

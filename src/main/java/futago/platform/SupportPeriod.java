@@ -1,8 +1,10 @@
 package futago.platform;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// How long a release receives security fixes. The dates come from distro-info-data, Red Hat's life
 /// cycle page and PostgreSQL's versioning policy.
@@ -33,6 +35,21 @@ public record SupportPeriod(String product, LocalDate end, Optional<LocalDate> l
 
   private static final Map<Integer, String> ENTERPRISE_LINUX =
       Map.of(8, "2029-05-31", 9, "2032-05-31", 10, "2035-05-31");
+
+  /// Returns the periods of all releases, sorted by name.
+  public static List<SupportPeriod> all() {
+    var ends = new TreeMap<>(DEBIAN_AND_UBUNTU);
+    POSTGRESQL.forEach((version, end) -> ends.put("PostgreSQL " + version, end));
+    ENTERPRISE_LINUX.forEach((major, end) -> ends.put("Enterprise Linux " + major, end));
+    return ends.entrySet().stream()
+        .flatMap(each -> of(each.getKey(), each.getValue()).stream())
+        .toList();
+  }
+
+  /// The last day with security fixes.
+  public LocalDate lastDay() {
+    return longTermEnd.orElse(end);
+  }
 
   /// Returns the period of a PostgreSQL major version; empty for that of the 2014 talk.
   public static Optional<SupportPeriod> ofPostgresql(String version) {

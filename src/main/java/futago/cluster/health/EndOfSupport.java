@@ -49,7 +49,7 @@ public final class EndOfSupport {
       return Optional.empty();
     }
     String product = period.product();
-    LocalDate last = period.longTermEnd().orElse(period.end());
+    LocalDate last = period.lastDay();
     if (today.isAfter(last)) {
       return Optional.of(Message.of("support.ended", product, last.toString()));
     }

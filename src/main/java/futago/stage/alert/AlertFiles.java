@@ -43,6 +43,7 @@ public record AlertFiles(ClusterSpec spec) {
                   "check-database",
                   "check-disks",
                   "check-backups",
+                  "support",
                   "check-system",
                   "check-others",
                   "ledger",
@@ -105,8 +106,9 @@ public record AlertFiles(ClusterSpec spec) {
     values.put("library", NodeLibrary.text("clock") + "NODE=" + WitnessSpec.NAME);
     values.put("parts", "");
     List<String> main = parts("witness");
-    addWords(Stream.concat(SENDING.stream(), main.stream()).toList(), values);
-    values.put("parts", joined(SENDING, values).strip());
+    List<String> shared = Stream.concat(SENDING.stream(), parts("support").stream()).toList();
+    addWords(Stream.concat(shared.stream(), main.stream()).toList(), values);
+    values.put("parts", joined(shared, values).strip());
     return joined(main, values);
   }
 

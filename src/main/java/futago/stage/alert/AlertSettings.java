@@ -2,6 +2,7 @@ package futago.stage.alert;
 
 import futago.command.Shell;
 import futago.platform.ManualCommands;
+import futago.platform.SupportPeriod;
 import futago.platform.program.AlertProgram;
 import futago.platform.program.BackupCause;
 import futago.platform.program.BackupProgram;
@@ -51,6 +52,11 @@ record AlertSettings(ClusterSpec spec, List<AlertChannel> channels) {
             .flatMap(_ -> BackupCause.unattendedPatterns())
             .map(Shell::quote)
             .toList());
+    values.put(
+        "support",
+        SupportPeriod.all().stream()
+            .map(period -> "['%s']=%s".formatted(period.product(), period.lastDay()))
+            .toList());
     values.put("logins", MailLoginCause.patterns().map(Shell::quote).toList());
     values.put(
         "settings",
@@ -74,6 +80,7 @@ record AlertSettings(ClusterSpec spec, List<AlertChannel> channels) {
         Map.entry("address", spec.virtualIp().address()),
         Map.entry("mount", spec.drbd().mount()),
         Map.entry("resource", spec.drbd().resource()),
+        Map.entry("version", spec.postgresql().version()),
         Map.entry("witness", spec.witness().map(WitnessSpec::address).orElse("")),
         Map.entry("muted", String.join(" ", spec.alerts().muted())),
         Map.entry("start", ManualCommands.of(Optional.empty()).start()));

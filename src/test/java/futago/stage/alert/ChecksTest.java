@@ -12,6 +12,7 @@ import futago.text.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -176,6 +177,18 @@ class ChecksTest {
     alice.write("run/reboot-required", "");
     assertThat(String.join("\n", found("system")))
         .contains("2027-01-09 12:00:00 UTC", "only after a reboot");
+  }
+
+  @Test
+  void theEndOfSupportIsReportedHalfAYearAheadAndLeavesTheStatusAlone() throws Exception {
+    alice.define("apt-get() { :; }\nsystem_name() { echo Debian 13; }");
+    setTime(Instant.parse("2029-12-01T00:00:00Z").getEpochSecond());
+    assertThat(alice.run("note_start; run_check system; cat system.found"))
+        .doesNotContain("Debian 13");
+
+    setTime(Instant.parse("2030-01-15T00:00:00Z").getEpochSecond());
+    assertThat(found("system")).isEmpty();
+    assertThat(alice.run("cat system.found")).contains("Debian 13\talice\t2030-06-30");
   }
 
   @Test

@@ -23,6 +23,7 @@ class WitnessAlertsTest {
       read_clock() { now=$((1800000000 + elapsed)) uptime=$((1000 + elapsed)); }
       connected_nodes() { echo "$connected"; }
       save_state() { :; }
+      system_name() { echo Debian 13; }
       after() { elapsed=$((elapsed + $1)); run_round; }
       request() { echo "1 7 alice,bob 0123456789abcdef 9" >"$RECORD"; touch -d "@$((elapsed + 1))" "$RECORD"; }
       sent() { for file in outbox/*; do tail -n +3 "$file"; rm "$file"; done; echo "-- $elapsed"; }
@@ -95,6 +96,13 @@ class WitnessAlertsTest {
         .startsWith("-- 604790\nWeekly summary")
         .contains("2 of 2", "alice, bob", "2027-01-15")
         .endsWith("-- 604800\n-- 604810");
+  }
+
+  @Test
+  void theEndOfItsSupportComesWithTheSummary() throws Exception {
+    assertThat(run("connected=2; after $((150 * WEEK)); sent")).doesNotContain("security fixes");
+    assertThat(run("connected=2; after $((160 * WEEK)); sent"))
+        .contains("Debian 13 on witness is 2030-06-30", "futago replace-node");
   }
 
   private String run(String commands) throws Exception {
