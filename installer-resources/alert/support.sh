@@ -3,6 +3,7 @@
 # When software stops getting security fixes.
 
 readonly SUPPORT_WARNING_SECONDS=$((183 * DAY))
+# shellcheck disable=SC2190 # The template fills in both the keys and the values.
 declare -grA LAST_SUPPORTED_DAYS=({{#support}}
   {{.}}{{/support}}
 )
