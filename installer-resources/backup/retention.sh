@@ -5,9 +5,12 @@
 readonly DAY_SECONDS=86400 KEEP_EVERYTHING=9999999
 
 # Prints the oldest full backup to keep: it reaches back keep_days. A clock that runs ahead makes every backup look
-# old, so at least one per week is kept as well. So is the last backup without corrupt pages.
+# old, so at least one per week is kept as well, unless they fill the witness, which goes by its own clock. The last
+# backup without corrupt pages is always kept.
 oldest_backup_to_keep() {
-  awk -v horizon=$(($(now) - keep_days * DAY_SECONDS)) -v minimum=$(((keep_days + 6) / 7 + 1)) '
+  local minimum=$(((keep_days + 6) / 7 + 1))
+  ! is_witness_full || minimum=1
+  awk -v horizon=$(($(now) - keep_days * DAY_SECONDS)) -v minimum="$minimum" '
     $1 == "backup" {
       label[++count] = $2
       if ($2 ~ /F$/) full[++fulls] = $2
@@ -23,11 +26,22 @@ oldest_backup_to_keep() {
     }' <<<"$catalog"
 }
 
+# delete_backups_before LABEL: pgBackRest cannot expire on a full disk, because it writes its list first. It drops a
+# missing backup from that list later.
+delete_backups_before() {
+  local kind label
+  while read -r kind label _; do
+    [[ $kind == backup && $label < $1 ]] || continue
+    timeout -k 1 3600 "${backrest[@]}" --recurse repo-rm "backup/$stanza/$label" </dev/null >/dev/null 2>&1 || return
+  done <<<"$catalog"
+}
+
 # Needs the catalog. On failure, pgBackRest's error is in $said.
 expire_backups() {
   local oldest kept options
   oldest=$(oldest_backup_to_keep)
   [ -n "$oldest" ] || return 0
+  ! is_witness_full || delete_backups_before "$oldest"
   # pgBackRest counts the backups of another cluster too.
   kept=$(awk -v oldest="$oldest" '$1 == "wal" && $2 >= oldest' <<<"$catalog")
   options=("--repo1-retention-full=$(grep -c '^wal [^ ]*F ' <<<"$kept")")

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2154 # futago-backup.sh sets the paths.
 # What the witness says about the backups that it protects. Both nodes ask, because an intruder might control one.
 
-readonly VAULT_SILENT_SECONDS=900
+readonly VAULT_SILENT_SECONDS=900 WITNESS_FULL_BYTES=$((256 << 20))
 
 # unchanged_since CHECK: prints since when this node has kept reading that check. The witness has its own clock.
 unchanged_since() {
@@ -24,6 +24,10 @@ do_ask_vault() {
   lines=$(sed -nE 's/^(attempt [0-9]{1,11}|tight [0-9]{1,18} [0-9]{1,18})$/vault-&/p' <<<"$status")
   (($(now) - since <= VAULT_SILENT_SECONDS)) || lines+=${lines:+$'\n'}"vault-stopped $since"
   note "$own/vault" "$lines"
+}
+
+is_witness_full() {
+  [[ $(print_vault) =~ vault-tight\ ([0-9]+) ]] && ((10#${BASH_REMATCH[1]} < WITNESS_FULL_BYTES))
 }
 
 print_vault() {

@@ -6,15 +6,10 @@ readonly HOUR=3600 DAY=86400 WEEK=604800
 readonly KEEP_SECONDS=$((KEEP_DAYS * DAY))
 readonly GENERATIONS=$VAULT/generations LISTS=$VAULT/lists INCOMING=$VAULT/incoming
 readonly CHECKED=$VAULT/checked ATTEMPT=$VAULT/attempt
-readonly MINIMUM_FREE_BYTES=$((256 << 20))
 now=0 earliest=0
 
 read_clock() {
   printf -v now '%(%s)T' -1
-}
-
-free_bytes() {
-  echo $(($(stat -f -c '%a * %S' .)))
 }
 
 # The nodes control the repository's directories. Root would follow their links to anywhere.

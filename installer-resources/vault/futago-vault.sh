@@ -62,7 +62,7 @@ protect() {
     guarded_changes | put_back && save_lists || status=1
   fi
   seal_new_files || status=1
-  release_old_files && make_room && release_old_lists && return "$status"
+  release_old_files && release_old_lists && return "$status"
 }
 
 # An attempt is published even if the pass then fails.

@@ -32,20 +32,6 @@ release() {
   [ ! -d "$1" ] || find "$1" \( -type f -links 1 -o -type d -empty \) -delete
 }
 
-# The nodes cannot expire anything on a full disk, because pgBackRest must write its list first. They also keep a minimum
-# number of backups, however old. pgBackRest drops a missing backup from its list.
-make_room() {
-  local generation backup
-  (($(free_bytes) < MINIMUM_FREE_BYTES)) || return 0
-  for generation in $(followed_before $((now - KEEP_SECONDS)) 1); do
-    for backup in "$GENERATIONS/$generation/backup/$CLUSTER"/*; do
-      echo "The disk is nearly full. Deleting the backup ${backup##*/}, which the last $KEEP_DAYS days do not need." >&2
-      as_account rm -rf -- "backup/$CLUSTER/${backup##*/}" && release "$backup" || return
-    done
-    (($(free_bytes) < MINIMUM_FREE_BYTES)) || return 0
-  done
-}
-
 # A full backup needs the WAL that was written while it ran, which is in the generation before its own.
 release_old_files() {
   local generation

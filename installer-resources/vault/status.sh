@@ -6,6 +6,7 @@
 #   tight FREE NEEDED    the disk's free bytes, if they will not last for four weeks
 
 readonly FREE_SPACE=$VAULT/free-space FORECAST_WEEKS=4
+readonly MINIMUM_FREE_BYTES=$((256 << 20))
 
 # record_free_space BYTES: keeps one line of TIME and BYTES per day.
 record_free_space() {
@@ -36,7 +37,7 @@ last_full_backup_bytes() {
 # The free space falls by a full backup before the nodes expire the oldest one.
 print_room() {
   local free needed
-  free=$(free_bytes)
+  free=$(($(stat -f -c '%a * %S' .)))
   record_free_space "$free"
   needed=$((MINIMUM_FREE_BYTES + $(last_full_backup_bytes) + FORECAST_WEEKS * $(weekly_growth "$free")))
   ((free >= needed)) || echo "tight $free $needed"

@@ -71,15 +71,21 @@ class BreakInTest {
   }
 
   @Test
-  void backupsContinueAfterTheWitnessHasMadeRoom() throws Exception {
+  void backupsResumeOnADiskThatOldOnesHaveFilled() throws Exception {
     String first = here.state().made().getFirst().label();
     ageTwoBackups();
-    here.must("echo 'free_bytes() { echo 0; }' >>vault/common.sh; " + CHECK);
-    assertThat(here.must("find nas -type d -name " + first)).isEmpty();
+    here.must(
+        """
+        mount -o remount,size=60m nas; cat /dev/zero >nas/filler 2>/dev/null || :
+        %s
+        """
+            .formatted(REPORT));
+    here.override(ASKS + "keep_days=0");
 
-    here.must("futago-backup make ''; " + REPORT);
+    here.must("futago-backup make '' 2>/dev/null || :; %s; futago-backup make ''".formatted(CHECK));
+    here.must(REPORT);
 
-    assertThat(here.state().made()).hasSize(2).noneMatch(each -> each.label().equals(first));
+    assertThat(here.state().made()).isNotEmpty().noneMatch(each -> each.label().equals(first));
     assertThat(here.state().vault().attempt()).isEmpty();
     here.restoreEverything("last " + here.moment());
     assertThat(here.sql("postgres", "SELECT count(*) FROM orders")).isEqualTo("1000");

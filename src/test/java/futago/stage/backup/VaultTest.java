@@ -145,18 +145,6 @@ class VaultTest {
     assertThat(status()).contains("tight").doesNotContain("attempt ");
   }
 
-  @Test
-  void aFullDiskLosesOnlyTheBackupsThatTheRetentionNoLongerNeeds() throws Exception {
-    sh("fallocate -l 30m nas/filler; check");
-    assertThat(sh("cd nas/backup/pgha; echo ?F")).isEqualTo("1F 2F 3F 4F 5F");
-
-    sh("node 'cat /dev/zero >full 2>/dev/null || :'; check 2>/dev/null || :; check 2>/dev/null");
-
-    assertThat(sh("cd nas/backup/pgha; echo ?F")).isEqualTo("3F 4F 5F");
-    assertThat(sh("find nas/kept -name '[12]F'")).isEmpty();
-    assertThat(status()).doesNotContain("attempt ");
-  }
-
   /// Backup 3 reaches back 14 days, and the WAL that makes it consistent precedes it.
   @Test
   void onlyWhatTheRetentionNoLongerNeedsIsReleased() throws Exception {
