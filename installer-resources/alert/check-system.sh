@@ -13,12 +13,15 @@ readonly REBOOT_MARK=/run/reboot-required
 readonly APT_OPTIONS=(-qq -o "Dir::State::Lists=$STATE_DIRECTORY/lists" -o Dir::Cache::pkgcache=
   -o Dir::Cache::srcpkgcache=)
 
+# postgres owns the data directory, and could replace a file with a pipe or with a link to a device.
+as_postgres() {
+  setpriv --reuid=postgres --regid=postgres --init-groups timeout -k 1 10 "$@" 2>/dev/null
+}
+
 check_certificate() {
   local file=$MOUNT/data/server.crt expiry severity=$THIS_WEEK
   data_is_mounted || return 0
-  # postgres owns the file, and could replace it with a pipe or with a link to a device.
-  expiry=$(setpriv --reuid=postgres --regid=postgres --init-groups timeout -k 1 10 \
-    openssl x509 -noout -enddate -in "$file" 2>/dev/null) || return 0
+  expiry=$(as_postgres openssl x509 -noout -enddate -in "$file") || return 0
   expiry=$(date -d "${expiry#*=}" +%s) || return 0
   ((expiry - now >= WEEK)) || severity=$TODAY
   if ((expiry - now > CERTIFICATE_WARNING_SECONDS)); then
@@ -129,10 +132,16 @@ check_support() {
   fi
 }
 
+check_postgresql_support() {
+  local version
+  data_is_mounted && version=$(as_postgres head -c 8 "$MOUNT/data/PG_VERSION") || return 0
+  check_support updates:postgresql-support "PostgreSQL ${version//[^0-9.]/}"
+}
+
 check_system() {
   check_certificate
   check_support updates:system-support "$(system_name)"
-  check_support updates:postgresql-support "PostgreSQL $POSTGRESQL_VERSION"
+  check_postgresql_support
   check_package_lists
   check_updates
   if [ -e "$REBOOT_MARK" ] || kernel_is_outdated; then

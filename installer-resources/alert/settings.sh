@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034
 # Written by Futago, from cluster.json. To undo: futago remove.
 readonly CLUSTER={{cluster}} NODES=({{nodes}}) NODE_ADDRESSES=({{addresses}})
-readonly VIRTUAL_IP={{address}} MOUNT={{mount}} DRBD_RESOURCE={{resource}} POSTGRESQL_VERSION={{version}}
+readonly VIRTUAL_IP={{address}} MOUNT={{mount}} DRBD_RESOURCE={{resource}}
 readonly WITNESS={{witness}} NETWORKS=({{networks}}) START_COMMAND={{start}}
 readonly MUTED_TOPICS={{muted}}
 

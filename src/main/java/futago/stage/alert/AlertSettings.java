@@ -80,7 +80,6 @@ record AlertSettings(ClusterSpec spec, List<AlertChannel> channels) {
         Map.entry("address", spec.virtualIp().address()),
         Map.entry("mount", spec.drbd().mount()),
         Map.entry("resource", spec.drbd().resource()),
-        Map.entry("version", spec.postgresql().version()),
         Map.entry("witness", spec.witness().map(WitnessSpec::address).orElse("")),
         Map.entry("muted", String.join(" ", spec.alerts().muted())),
         Map.entry("start", ManualCommands.of(Optional.empty()).start()));
