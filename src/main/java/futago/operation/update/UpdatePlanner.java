@@ -151,8 +151,12 @@ record UpdatePlanner(
     return pending.witness().map(updates -> new WitnessUpdate(steps, updates));
   }
 
+  private boolean updatesWitness() {
+    return witness().filter(WitnessUpdate::isDue).isPresent();
+  }
+
   private boolean changesOnlyTheWitness() {
-    return witness().filter(WitnessUpdate::isDue).isPresent()
+    return updatesWitness()
         && pending.nodes().stream().noneMatch(node -> node.needsMaintenance() || node.inProgress());
   }
 
@@ -207,7 +211,7 @@ record UpdatePlanner(
       conclusion.add(Message.of("updates.done.release-notes"));
     }
     return Proposal.ready(new Plan(spec(), second, List.of(new Stage("update", all))), announcement)
-        .harmlessIf(!switchesOver(first))
+        .harmlessIf(!switchesOver(first) && !updatesWitness())
         .concluding(() -> conclusion)
         .advising(advice());
   }
@@ -218,7 +222,7 @@ record UpdatePlanner(
       lines.add(Message.of("updates.advice.continue"));
       lines.add(Message.of("updates.advice.go-back", steps.script().rollbackCommand()));
     }
-    if (witness().filter(WitnessUpdate::isDue).isPresent()) {
+    if (updatesWitness()) {
       lines.add(Message.of("updates.advice.witness"));
     }
     return lines;
