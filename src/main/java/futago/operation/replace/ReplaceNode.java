@@ -163,6 +163,7 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
         .filter(_ -> !survivor.witnessVotes() || new WitnessMove(input).formerAddress().isPresent())
         .map(witness -> Message.of("replacement.announce.witness", witness.address()))
         .ifPresent(announcement::add);
+    new WitnessMove(input).reminder().ifPresent(announcement::add);
     announcement.addAll(warnings);
     return Proposal.ready(plan, announcement)
         .confirmedByTyping(

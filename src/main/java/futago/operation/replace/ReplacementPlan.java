@@ -8,6 +8,7 @@ import futago.engine.Step;
 import futago.operation.ClusterContext;
 import futago.operation.action.ReadinessCheck;
 import futago.operation.build.Plans;
+import futago.spec.WitnessRepository;
 import futago.stage.PlanInput;
 import futago.stage.Replacement;
 import futago.stage.StepBuilder;
@@ -32,9 +33,10 @@ final class ReplacementPlan {
   private static final List<String> CHECKS_BEFORE_LEAVING =
       List.of("ossettings.switch", "drbd.disk");
 
-  /// These revoke the old node's backup key, so that node must have left. The new node can take
-  /// over as soon as it joins, and must be able to archive WAL by then.
-  private static final List<String> ARCHIVING =
+  private static final List<String> BACKUP_SOFTWARE =
+      List.of("backup.pgbackrest", "backup.program", "backup.blocks");
+
+  private static final List<String> REPOSITORY_ACCESS =
       List.of(
           "backup.witness",
           "backup.vault-program",
@@ -43,11 +45,10 @@ final class ReplacementPlan {
           "backup.witness-key",
           "backup.host-key",
           "backup.place",
-          "backup.program",
-          "backup.blocks",
-          "backup.secrets",
-          "backup.lost",
-          "backup.archive");
+          "backup.secrets");
+
+  /// The new node can take over as soon as it joins, and must be able to archive WAL by then.
+  private static final List<String> ARCHIVING = List.of("backup.lost", "backup.archive");
 
   private static final List<String> WITNESS_PORT =
       List.of("ossettings.witness-port", "ossettings.witness");
@@ -70,6 +71,7 @@ final class ReplacementPlan {
   private final ClusterContext cluster;
   private final PlanInput input;
   private final Replacement replacement;
+  private final BackupInput backups;
   private final Survivor survivor;
   private final List<Step> installation;
   private final NewNodeSteps newNode;
@@ -78,6 +80,7 @@ final class ReplacementPlan {
     this.cluster = cluster;
     this.input = input;
     this.replacement = input.hosts().replacement().orElseThrow();
+    this.backups = backups;
     this.survivor = survivor;
     this.installation = Plans.installation(input, backups).steps();
     this.newNode = new NewNodeSteps(input, replacement);
@@ -97,7 +100,7 @@ final class ReplacementPlan {
                 new Stage("drbd", replicate()),
                 new Stage("messaging", join()),
                 new Stage("pacemaker", loadResources()),
-                new Stage("backup", backupSteps(List.of("backup.first", "backup.timer"))),
+                new Stage("backup", resumeBackups()),
                 new Stage("alert", alerts()),
                 new Stage("verify", verify()))
             .filter(stage -> !stage.steps().isEmpty())
@@ -111,7 +114,8 @@ final class ReplacementPlan {
         StepBuilder.inOrder(newNode.begin(), newNode.postgresUser(survivor.uid(), survivor.gid())),
         stageWithout("install", joined(List.of("install.changes"), ENROLLMENT)),
         only(CHECKS_BEFORE_LEAVING),
-        backupSteps(List.of("backup.pgbackrest")),
+        backupSteps(
+            revokesBackupKey() ? BACKUP_SOFTWARE : joined(BACKUP_SOFTWARE, REPOSITORY_ACCESS)),
         StepBuilder.inOrder(checkReadiness()));
   }
 
@@ -151,7 +155,7 @@ final class ReplacementPlan {
         stageWithout("ossettings", joined(CHECKS_BEFORE_LEAVING, WITNESS_PORT)),
         only(List.of("postgresql.clients")),
         only(ENROLLMENT),
-        backupSteps(ARCHIVING));
+        backupSteps(revokesBackupKey() ? joined(REPOSITORY_ACCESS, ARCHIVING) : ARCHIVING));
   }
 
   /// The new shared secret locks the old node out. The survivor must use it before the new node
@@ -226,8 +230,23 @@ final class ReplacementPlan {
         only(List.of(WITNESS_TEST)));
   }
 
+  /// If so, the old node must have left before the new one gets its access.
+  private boolean revokesBackupKey() {
+    return WitnessRepository.isUsedBy(input.spec());
+  }
+
+  private List<Step> resumeBackups() {
+    boolean hasMoved = new WitnessMove(input).formerAddress().isPresent();
+    return joined(
+        backupSteps(List.of("backup.first", "backup.timer")),
+        hasMoved ? new BackupSteps(input, backups).afterCopy() : List.of());
+  }
+
+  /// Returns these steps in the installation's order, which depends on the kind of repository.
   private List<Step> backupSteps(List<String> ids) {
-    return input.backedUp() ? only(ids) : List.of();
+    return installation.stream()
+        .filter(step -> input.backedUp() && ids.contains(step.id().value()))
+        .toList();
   }
 
   /// Returns these installation steps in the given order. The installation omits those that the

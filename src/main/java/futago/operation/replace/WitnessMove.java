@@ -6,6 +6,7 @@ import futago.spec.BackupSpec;
 import futago.spec.WitnessRepository;
 import futago.spec.WitnessSpec;
 import futago.stage.PlanInput;
+import futago.text.Message;
 import java.util.Optional;
 
 /// The changes to `cluster.json` that give a cluster's witness another address.
@@ -22,6 +23,11 @@ record WitnessMove(PlanInput input) {
     return formerAddress().isPresent()
         && (field.equals(ADDRESS)
             || (field.equals("backup.to") && WitnessRepository.isUsedBy(input.spec())));
+  }
+
+  /// Futago has no login on the old witness anymore, which would report the nodes as silent.
+  Optional<Message> reminder() {
+    return formerAddress().map(old -> Message.of("replacement.witness.power-off", old));
   }
 
   /// Returns a finding if the backups would still go to the old witness.

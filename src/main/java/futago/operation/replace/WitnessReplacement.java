@@ -19,15 +19,22 @@ import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import futago.stage.Witness;
 import futago.stage.backup.BackupInput;
+import futago.stage.backup.BackupSteps;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Replaces the witness of a cluster whose nodes both stay. The installation's steps do that
 /// without a restart, as long as nothing else changes.
 record WitnessReplacement(ClusterContext cluster, PlanInput input) {
+  /// These would restart or replace the database, for reasons that have nothing to do with the
+  /// witness.
+  private static final Pattern OMITTED =
+      Pattern.compile("postgresql\\..*|pacemaker\\.(restart|in-effect)|backup\\.(restart|recover)");
+
   /// This empty file on the nodes lets a later run finish the replacement.
   private String marker() {
     return Witness.stateDirectory(input.spec()) + "/replacing";
@@ -74,8 +81,13 @@ record WitnessReplacement(ClusterContext cluster, PlanInput input) {
 
   Proposal.Ready propose(BackupInput backups) {
     String address = input.spec().witness().orElseThrow().address();
+    List<Message> announcement =
+        Stream.concat(
+                Stream.of(Message.of("replacement.witness.announce", address)),
+                new WitnessMove(input).reminder().stream())
+            .toList();
     Proposal.Ready ready =
-        Proposal.ready(plan(backups), List.of(Message.of("replacement.witness.announce", address)))
+        Proposal.ready(plan(backups), announcement)
             .concluding(() -> List.of(Message.of("replacement.witness.done", address)))
             .advising(List.of(Message.of("replacement.unfinished")));
     return backups.lossWarning().map(ready::warning).orElse(ready);
@@ -88,11 +100,23 @@ record WitnessReplacement(ClusterContext cluster, PlanInput input) {
             .runs(Run.script("mkdir -p \"${1%/*}\" && : >\"$1\" && sync", marker()));
     Step finish =
         StepBuilder.of("replace.witness-finish").always().runs(Run.asRoot("rm", "-f", marker()));
-    var stages = new ArrayList<>(Plans.installation(input, backups).stages());
+    var stages = new ArrayList<Stage>();
+    stages.add(new Stage("replace", List.of(begin)));
+    for (Stage stage : Plans.installation(input, backups).stages()) {
+      List<Step> steps =
+          stage.steps().stream()
+              .filter(step -> !OMITTED.matcher(step.id().value()).matches())
+              .toList();
+      if (!steps.isEmpty()) {
+        stages.add(new Stage(stage.name(), steps));
+      }
+    }
     Stage last = stages.removeLast();
-    stages.addFirst(new Stage("replace", List.of(begin)));
-    stages.add(
-        new Stage(last.name(), Stream.concat(last.steps().stream(), Stream.of(finish)).toList()));
+    List<Step> closing =
+        Stream.of(last.steps(), new BackupSteps(input, backups).afterCopy(), List.of(finish))
+            .flatMap(List::stream)
+            .toList();
+    stages.add(new Stage(last.name(), closing));
     return new Plan(input.spec(), input.act(), stages);
   }
 }

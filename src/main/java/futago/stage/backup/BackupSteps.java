@@ -144,6 +144,17 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
             "backups.missing.not-yet");
   }
 
+  /// Returns the step for a repository that the owner has copied from the old witness. The copy
+  /// lacks the WAL that was archived afterward, and a backup both finds and closes that gap.
+  public List<Step> afterCopy() {
+    return StepBuilder.inOrder(
+        withDatabase("backup.after-copy", BackupProgram.call("backup"))
+            .plannedIf(
+                WitnessRepository.isUsedBy(input.spec())
+                    && backupInput.repositoryCheck() instanceof RepositoryCheck.HasBackups)
+            .always());
+  }
+
   /// Gives the first test restore on a new standby its recovery target. Only the node that took the
   /// last backup knows that backup's marker, and only until Pacemaker stops there.
   public static StepBuilder marker(PlanInput input) {
