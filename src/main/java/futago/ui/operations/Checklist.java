@@ -53,11 +53,21 @@ record Checklist(
                   .isPresent();
           return fences || votes
               ? Check.of(
-                  ProtectionFindings.of(now),
+                  protectionFindings(now),
                   Message.of("checklist.protection.on", inEffect(fences, votes)))
               : new Check(Badge.OFF, Message.of("checklist.protection.off"));
         })
         .orElse(Check.WAITING);
+  }
+
+  /// The witness's own row gives the details of its finding.
+  private static List<Finding> protectionFindings(ClusterStatus now) {
+    return ProtectionFindings.of(now).stream()
+        .map(found ->
+            WitnessFindings.of(now).equals(Optional.of(found))
+                ? new Finding(Message.of("checklist.protection.reduced"), found.remedy())
+                : found)
+        .toList();
   }
 
   private boolean canFenceBothNodes(PacemakerView view) {

@@ -34,6 +34,15 @@ class ChecklistTest {
     assertThat(checklist.updates().badge()).isEqualTo(Check.Badge.UNCHECKED);
   }
 
+  @ParameterizedTest
+  @CsvSource({"both, OK", "witness-gone, ATTENTION", "two-nodes, OFF"})
+  void theThirdMachineIsOkOnlyWhileItVotes(String votes, Check.Badge badge) throws Exception {
+    Checklist checklist =
+        of(OperationsPages.specWithWitness(), OperationsPages.statusWithWitness(votes));
+
+    assertThat(checklist.witness().badge()).isEqualTo(badge);
+  }
+
   @Test
   void nothingIsOkWhileNoNodeAnswers() throws Exception {
     var checklist =

@@ -1,7 +1,16 @@
 package futago.ui.operations;
 
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.reading.ClusterNodes;
+import futago.cluster.reading.ClusterReader;
+import futago.cluster.reading.Example;
+import futago.cluster.reading.Situation;
 import futago.spec.ClusterSpec;
+import futago.spec.InvalidSpecException;
+import futago.stage.alert.AlertExample;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,6 +27,26 @@ final class OperationsPages {
         _ -> {},
         () -> {},
         Optional.empty());
+  }
+
+  static ClusterSpec specWithWitness() throws InvalidSpecException {
+    return AlertExample.spec("\"witness\": {\"address\": \"192.168.137.9\"}");
+  }
+
+  /// Returns the status of a healthy cluster of [#specWithWitness].
+  ///
+  /// @param votes the name of the captured output of `corosync-quorumtool`
+  static ClusterStatus statusWithWitness(String votes)
+      throws InvalidSpecException, InterruptedException {
+    ClusterSpec spec = specWithWitness();
+    Situation situation =
+        Situation.of(
+            List.of(
+                "pacemaker-2.1.5 healthy",
+                "both: quorum = @corosync-3.1.7/quorumtool-%s.txt".formatted(votes)));
+    try (var nodes = new ClusterNodes(spec, node -> () -> situation.node(node.name()))) {
+      return new ClusterReader(spec, nodes, InstantSource.fixed(Example.NOW)).read();
+    }
   }
 
   /// Returns a checklist whose given rows are open.

@@ -1,5 +1,6 @@
 package futago.ui.operations;
 
+import futago.cluster.model.ClusterStatus;
 import futago.cluster.reading.Example;
 import futago.command.Run;
 import futago.engine.Plan;
@@ -66,6 +67,28 @@ class UpkeepScreenshots {
               var language = new Language(Locale.ENGLISH);
               OperationsView view = OperationsViewTest.on("2027-06-01", language);
               view.addBundle(() -> {});
+              return new Picturing.Shown(view, language, () -> {});
+            }));
+  }
+
+  @Test
+  void thirdMachine() throws Exception {
+    ClusterSpec spec = OperationsPages.specWithWitness();
+    ClusterStatus status = OperationsPages.statusWithWitness("witness-gone");
+    Picturing.of(
+        Map.of(
+            "upkeep-witness",
+            () -> {
+              var language = new Language(Locale.ENGLISH);
+              ChecklistModel model = OperationsPages.opened(spec, "witness");
+              model.update(status);
+              var view =
+                  new OperationsView(
+                      OperationsPages.context(spec),
+                      model,
+                      Optional.empty(),
+                      Optional.empty(),
+                      language);
               return new Picturing.Shown(view, language, () -> {});
             }));
   }
