@@ -24,7 +24,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @ExtendWith(StopAtFirstFailure.class)
 class ReplaceWitnessLabTest {
   private static final String NEW_WITNESS = "dave";
-  private static final String BACKUP_KEY = "ssh-keygen -yf /etc/futago-backup/identity";
+  private static final String BACKUP_KEY =
+      "runuser -u postgres -- ssh-keygen -yf /etc/futago-backup/identity";
 
   @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
 

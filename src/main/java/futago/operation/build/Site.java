@@ -131,7 +131,7 @@ public record Site(
     }
     var changes = new ArrayList<>(input.changes().all());
     changes.addAll(new Parameters(input).changesOn(nodes.get(input.act().name())));
-    return changes;
+    return List.copyOf(changes);
   }
 
   /// Returns what the cluster survives once the spec is applied to these hosts.
