@@ -40,9 +40,6 @@ class ReplaceWitnessLabTest {
     String active = client.servingHost();
     String standby = CLUSTER.peerOf(active);
     String oldKey = machines.run(active, BACKUP_KEY).split(" ", -1)[1];
-    SpareMachines.Addresses node = machines.addSpare("carol");
-    CLUSTER.prepare("carol", CLUSTER.diskMiB(active));
-    String witness = machines.addSpare(NEW_WITNESS).cluster();
 
     destroyWitnessAnd(standby, active);
     CLUSTER.succeeds("serve-old-data", "--on", active, "--yes");
@@ -52,6 +49,9 @@ class ReplaceWitnessLabTest {
     // The lab's mail and webhook servers run at the old address.
     BlankWitness.boot(CLUSTER.lab());
     CLUSTER.lab().addServices();
+    SpareMachines.Addresses node = machines.addSpare("carol");
+    CLUSTER.prepare("carol", CLUSTER.diskMiB(active));
+    String witness = machines.addSpare(NEW_WITNESS).cluster();
     CLUSTER.putInPlaceOf(standby, "carol", node);
     moveWitnessTo(witness);
     Instant start = Instant.now();
