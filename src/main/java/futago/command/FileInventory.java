@@ -52,7 +52,7 @@ public record FileInventory(List<WriteFile> files) {
           .ifPresent(
               state -> answers.put(FileScripts.stateOf(file).name(), new Facts.Answer(0, state)));
     }
-    return answers;
+    return Map.copyOf(answers);
   }
 
   /// @param findings `absent`, or the digest followed by the owner and mode

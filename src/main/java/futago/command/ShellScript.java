@@ -191,7 +191,7 @@ public record ShellScript(Function<Message, String> localizer) {
     }
     lines.add(run.argv().get(2).replaceFirst("\n+$", ""));
     lines.add(")");
-    return lines;
+    return List.copyOf(lines);
   }
 
   /// Renders a command with a here-document. The text must end with a line break.

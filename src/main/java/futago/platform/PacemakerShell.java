@@ -94,7 +94,7 @@ record PacemakerShell(ConfigurationTool tool) implements ClusterShell {
                 Message.of("platform.shell.group-stopped"),
                 Run.script(IS_STOPPED, ResourceNames.GROUP),
                 List.of(refresh))));
-    return actions;
+    return List.copyOf(actions);
   }
 
   @Override

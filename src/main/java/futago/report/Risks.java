@@ -87,7 +87,7 @@ final class Risks {
     if (spec.el6().selinuxOff()) {
       risks.add(Risk.warning("report.risk.selinux", "report.risk.selinux.cure"));
     }
-    return risks;
+    return List.copyOf(risks);
   }
 
   private static boolean isWide(String network) {

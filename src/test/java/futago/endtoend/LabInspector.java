@@ -66,7 +66,7 @@ record LabInspector(LabCluster cluster) {
         .equals("yes");
   }
 
-  /// Runs SQL once in the database `app`, and returns the output. It fails if `psql` does.
+  /// Runs SQL once in the database `app`, and returns the output. It fails if psql does.
   String sql(String sql) throws Exception {
     return sqlIn("app", sql);
   }

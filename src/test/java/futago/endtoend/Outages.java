@@ -93,13 +93,14 @@ final class Outages implements AutoCloseable {
     }
     contender.awaitCondition("served again", () -> client.outageSince(moment).isPresent());
     Optional<Duration> outage = client.outageSince(moment);
-    if (failure == Failure.POWER_OFF) {
-      hosts.powerOn(active);
-      contender.boot(active);
-    } else if (failure == Failure.HANG) {
-      hosts.host(active).sh("pkill -CONT -x postgres || true");
-    } else if (failure == Failure.CLIENT_PORT) {
-      hosts.repairClientPort();
+    switch (failure) {
+      case POWER_OFF -> {
+        hosts.powerOn(active);
+        contender.boot(active);
+      }
+      case HANG -> hosts.host(active).sh("pkill -CONT -x postgres || true");
+      case CLIENT_PORT -> hosts.repairClientPort();
+      default -> {}
     }
     contender.awaitHealthy();
     return outage.orElseThrow();

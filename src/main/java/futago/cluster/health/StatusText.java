@@ -111,7 +111,7 @@ public record StatusText(Function<Message, String> translate, ZoneId zone) {
       lines.add("  * " + TerminalText.clean(translate.apply(finding.what())));
       lines.add("    " + TerminalText.clean(translate.apply(finding.remedy())));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private void dataDisk(ClusterStatus status, List<String> lines) {

@@ -75,7 +75,7 @@ record TimelineOutcome(String node, String line) {
     Optional.ofNullable(started.group(3))
         .map(time -> TimestampParser.localAndUtc(Instant.parse(time), zone))
         .ifPresent(time -> lines.add(Message.of("timeline.done.until", time)));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static Message otherHistory() {

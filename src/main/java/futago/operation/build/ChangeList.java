@@ -23,6 +23,6 @@ public final class ChangeList {
         && Collections.frequency(impacts, Change.Impact.RESTART) > 1) {
       lines.add(Message.of("change.one-restart"));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 }

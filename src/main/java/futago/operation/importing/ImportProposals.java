@@ -169,7 +169,7 @@ record ImportProposals(ImportRequest request, String id, Destination destination
     if (!steps().takesBackup()) {
       lines.add(Message.of("import.warning.no-backup"));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private Proposal.Ready ready(List<Step> all, Message announcement) {

@@ -47,7 +47,7 @@ record TargetReadiness(UpgradeSite site, String version) implements Guard {
               line -> Requirement.parse(line).flatMap(each -> each.unmetOn(node.name())).stream())
           .forEach(findings::add);
     }
-    return findings;
+    return List.copyOf(findings);
   }
 
   /// The version is a directory of its own on Debian, and ends `/usr/pgsql-NN` on Enterprise Linux.

@@ -42,7 +42,7 @@ public record DatabaseGuestBook(ApplicationClient client) implements GuestBook {
           entries.add(new Entry(rows.getLong(1), text(rows, 2), text(rows, 3)));
         }
       }
-      return entries;
+      return List.copyOf(entries);
     } catch (SQLException e) {
       if (UNDEFINED_TABLE.equals(e.getSQLState())) {
         return List.of();

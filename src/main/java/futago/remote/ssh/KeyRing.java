@@ -95,7 +95,7 @@ final class KeyRing {
       shown.forEach(key -> offers.add(new AgentOffer(agent.orElseThrow(), key, signer)));
       offers.add(new AgentOffer(agent.orElseThrow(), signer.plain(), signer));
     }
-    return offers;
+    return List.copyOf(offers);
   }
 
   /// Reads the certificates from `-cert.pub` files next to the keys, from `CertificateFile`, and

@@ -62,7 +62,7 @@ record SshAgent(Path socket) {
         identities.add(SshPublicKey.of(new Buffer.PlainBuffer(blob).readString(), blob));
         answer.readString(); // comment
       }
-      return identities;
+      return List.copyOf(identities);
     } catch (IOException noAgent) {
       return List.of();
     }

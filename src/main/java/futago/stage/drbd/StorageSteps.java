@@ -89,6 +89,6 @@ record StorageSteps(PlanInput input) {
             "[ ! -d \"$1\" ] || { rm -f \"$1\"/.futago.?????? && rmdir \"$1\"; }",
             StorageProgram.PARTS_DIRECTORY));
     actions.add(Services.RELOAD_UNITS);
-    return actions;
+    return List.copyOf(actions);
   }
 }

@@ -142,7 +142,7 @@ public final class Parameters {
         .changeOfDefault(facts)
         .filter(change -> !wanted().containsKey(change.field()))
         .ifPresent(all::add);
-    return all;
+    return List.copyOf(all);
   }
 
   /// Whether this is the change for which the backup stage restarts PostgreSQL.

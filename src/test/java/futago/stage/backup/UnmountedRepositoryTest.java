@@ -37,7 +37,7 @@ class UnmountedRepositoryTest {
       new ScriptedNode("alice").on("openssl", (_, _) -> new CommandResult(0, "empty", ""));
   private final ScriptedNode witness = new ScriptedNode(WitnessSpec.NAME);
 
-  /// `@` is a directory in which `link` points to `my disk/backups`.
+  /// `@` is a directory in which `@/link` points to `my disk/backups`.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

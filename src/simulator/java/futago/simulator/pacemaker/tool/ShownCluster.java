@@ -33,7 +33,7 @@ record ShownCluster(Pacemaker seenFrom, Situation situation) {
     return situation.nodes();
   }
 
-  /// Formats a time like `ctime`.
+  /// Formats a time like ctime(3).
   static String time(Instant time) {
     return TIME.format(time);
   }
