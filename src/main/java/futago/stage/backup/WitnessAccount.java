@@ -61,8 +61,9 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
 
   /// Returns a shell test for whether the account admits a key of this cluster.
   static String hasKeyOf(ClusterSpec spec) {
-    return "[ -e %1$s ] && grep -q '%2$s' %1$s"
-        .formatted("~" + WitnessRepository.USER + "/.ssh/authorized_keys", ownLines(spec));
+    String keys = "~" + WitnessRepository.USER + "/.ssh/authorized_keys";
+    return "id %1$s >/dev/null 2>&1 && [ -e %2$s ] && grep -q '%3$s' %2$s"
+        .formatted(WitnessRepository.USER, keys, ownLines(spec));
   }
 
   private static Map<String, Object> accountValues(ClusterSpec spec) {
