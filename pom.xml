@@ -23,7 +23,7 @@
     <futago.main>futago.app.Futago</futago.main>
     <jackson.version>3.3.1</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <javafx.version>27.0.1</javafx.version>
+    <javafx.version>26.0.2</javafx.version>
     <ikonli.version>12.4.0</ikonli.version>
     <commonmark.version>0.33.0</commonmark.version>
     <errorprone.version>2.54.0</errorprone.version>

@@ -17,13 +17,17 @@ version=${version#futago-}
 
 # The same jars for every system, but those of JavaFX; and how it is started there.
 archive() {
-  local platform=$1 name=futago-$version-$1
+  local platform=$1 name=futago-$version-$1 jar
   cp -a target/futago "$out/$name"
   cp -r LICENSE README.md docs "$out/$name"
   if [ "$platform" != linux ]; then
-    rm "$out/$name"/lib/javafx-*
-    mvn -q dependency:copy-dependencies -Djavafx.platform="$platform" \
-      -DincludeGroupIds=org.openjfx -DincludeScope=runtime -DoutputDirectory="$out/$name/lib"
+    # JavaFX's own POMs always choose the platform on which Maven runs.
+    for jar in "$out/$name"/lib/javafx-*-linux.jar; do
+      rm "$jar"
+      jar=$(basename "$jar" -linux.jar)
+      mvn -q dependency:copy -Dartifact="org.openjfx:${jar%-*}:${jar##*-}:jar:$platform" \
+        -DoutputDirectory="$out/$name/lib"
+    done
   fi
   case $platform in
     win)
