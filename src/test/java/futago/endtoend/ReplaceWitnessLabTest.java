@@ -131,6 +131,8 @@ class ReplaceWitnessLabTest {
     List<String> made = backups.knownTo(active);
     assertThat(machines.run(witness, "ls -R /srv/futago-backups/kept")).contains(made);
     assertThat(made).isNotEmpty();
-    assertThat(CLUSTER.succeeds("apply", "--yes")).contains("Nothing to do");
+    // The replacement leaves the test restore on the new node to the timer.
+    assertThat(CLUSTER.succeeds("apply", "--yes").lines().filter(line -> line.startsWith("[....]")))
+        .allMatch(step -> step.endsWith("[backup.first-drill]"));
   }
 }
