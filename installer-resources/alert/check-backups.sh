@@ -103,10 +103,24 @@ check_vault() {
   fi
 }
 
+check_offsite() {
+  local error=-
+  [[ ! $1 =~ ${LINE_START}offsite-error\ $REST_OF_LINE ]] || error=${BASH_REMATCH[1]}
+  if [[ $1 == *"${LINE_START}offsite-overdue "* && $error == '[no-disk] '* ]]; then
+    report backup:offsite "$TODAY" "backups.offsite.no-disk" "${error#* }"
+  elif [[ $1 =~ ${LINE_START}offsite-overdue\ $TIME_PATTERN ]]; then
+    report backup:offsite "$TODAY" "backups.offsite.overdue" "$(format_time $((10#${BASH_REMATCH[1]})))" "$error"
+  elif [[ $1 == *"${LINE_START}offsite-unrotated "* ]]; then
+    report backup:offsite "$THIS_WEEK" "backups.offsite.unrotated"
+  else
+    report_ok backup:offsite
+  fi
+}
+
 # The active node has the state of the archive, and the standby that of the test restore.
 check_backups() {
   local state archived=0
-  [ -x "$BACKUP_PROGRAM" ] && state=$("$BACKUP_PROGRAM" state room vault) || return 0
+  [ -x "$BACKUP_PROGRAM" ] && state=$("$BACKUP_PROGRAM" state room vault offsite) || return 0
   [[ ! $state =~ ${LINE_START}archived\ $TIME_PATTERN ]] || archived=$((10#${BASH_REMATCH[1]}))
   check_vault "$state"
   if [[ $state == *"${LINE_START}waiting "* ]]; then
@@ -117,6 +131,7 @@ check_backups() {
   elif [ ! -e "$DRILL_DELEGATED" ]; then
     check_test_restore "$state"
   fi
+  check_offsite "$state"
 }
 
 # An idle database would not notice that its repository is gone.

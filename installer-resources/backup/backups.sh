@@ -16,13 +16,13 @@ known_gaps() {
     $1 == "gap" && first && $3 > first { printf "%s%s %s %s", count++ ? "+" : "", $2, $3, $4 }' "$notes/list" "$notes"/gap-*
 }
 
-# state [room [vault]]: all that is known, without contacting the repository. Earlier releases cannot read the lines
+# state [room [vault [offsite]]]: all that is known, without contacting the repository. Earlier releases cannot read the lines
 # that the arguments add.
 do_state() {
   local file files=("$proof") waiting
   printf 'now %(%s)T\n' -1
   if is_here; then
-    waiting=("$data"/pg_wal/archive_status/*.ready)
+    waiting=("$spool"/*.gz "$data"/pg_wal/archive_status/*.ready)
     echo "waiting ${#waiting[@]} ${waiting:+$(stat -c %Y "$waiting" 2>/dev/null)}"
     if is_read_only; then echo read-only; else files+=("$notes"/{list,archived,gap-*,holes,unlogged,trouble-*}); fi
     [ ! -s "$notes/made" ] || echo "made $(<"$notes/made")"
@@ -34,6 +34,7 @@ do_state() {
   for file in "${files[@]}"; do [ ! -s "$file" ] || echo "$(<"$file")"; done
   [ "${1:-}" != room ] || print_room
   [ "${2:-}" != vault ] || print_vault
+  [ "${3:-}" != offsite ] || print_offsite
   echo end
 }
 
@@ -110,6 +111,7 @@ take_backup() {
   expire_backups || fail "$(gist "$said")"
   do_list && check_archive || exit
   note_unlogged_tables
+  do_store_spec || exit
   untroubled backup
 }
 

@@ -56,6 +56,7 @@ start_drill_if_due() {
 root_tick() {
   local tried=/run/futago-backup.tried
   "$self" ask_vault
+  "$self" ask_offsite
   start_drill_if_due
   if ! is_here; then
     rm -f "$tried"

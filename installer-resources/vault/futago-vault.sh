@@ -5,6 +5,8 @@
 #   futago-vault.sh watch         the service
 #   futago-vault.sh check         one pass of the service, which creates the vault if necessary
 #   futago-vault.sh rewind TIME   makes the repository what it was at that time, and sets all else aside
+#   futago-vault.sh contents      lists the vault's files after a pass, with their sizes and times
+#   futago-vault.sh adopt DIR     fills an empty repository from the downloaded files of another vault
 #   futago-vault.sh retire        gives the vault up after a last pass. The backups stay.
 # shellcheck source-path=SCRIPTDIR
 set -u -o pipefail
@@ -94,13 +96,26 @@ retire() {
   protect && rm -rf "$GENERATIONS" && mv "$VAULT" "$VAULT.removed.$now"
 }
 
+contents() {
+  check >&2 && cd "$VAULT" && find generations lists -type f ! -path lists/new -printf '%p\t%s\t%Ts\n'
+}
+
+# The lists come last, because the repository counts as empty without them.
+adopt() {
+  secure_directories && cp --link --recursive --force "$1/generations" "$VAULT" && compare_files && seal_new_files &&
+    changes gone | put_back && cp --link --recursive --force "$1/lists" "$VAULT" && secure_directories &&
+    put_back_lists && sync -f . && overwrite "$ATTEMPT" 0 && check
+}
+
 case ${1:-} in
   watch) watch ;;
   check) exclusively check ;;
+  contents) exclusively contents ;;
+  adopt) exclusively adopt "${2:?name the directory}" ;;
   rewind) exclusively rewind "${2:?name the time, such as \"2027-01-31 14:00\"}" ;;
   retire) [ ! -d "$VAULT" ] || exclusively retire ;;
   *)
-    echo "Usage: $0 watch | check | rewind TIME | retire" >&2
+    echo "Usage: $0 watch | check | rewind TIME | contents | adopt DIRECTORY | retire" >&2
     exit 2
     ;;
 esac

@@ -1,9 +1,11 @@
 # shellcheck shell=bash disable=SC2154
 # Written by Futago. To undo: futago remove.
-# pgBackRest's two lists, which it rewrites, and without which it cannot decrypt any backup. Each version is copied to
-# NAME.TIME in the vault. This machine has no key, so it recognizes only a list that is not encrypted at all.
+# The files that the nodes rewrite: pgBackRest's two lists, without which it cannot decrypt any backup, and cluster.json.
+# Each version is copied to NAME.TIME in the vault. This machine has no key, so it recognizes only a file that is not
+# encrypted at all.
 
-readonly LIST_PATHS=("archive/$CLUSTER/archive.info" "backup/$CLUSTER/backup.info")
+readonly INFO_PATHS=("archive/$CLUSTER/archive.info" "backup/$CLUSTER/backup.info")
+readonly LIST_PATHS=("backup/$CLUSTER/cluster.json" "${INFO_PATHS[@]}")
 # The list for a year of daily backups has 300 KiB.
 readonly MAX_LIST_BYTES=$((8 << 20)) CIPHER_BLOCK_BYTES=16
 

@@ -49,7 +49,7 @@ require_lists_at() {
     echo "$(date -d "@$1") is in the future. Add your time zone, such as +0900. Nothing was changed." >&2
     return 1
   fi
-  for path in "${LIST_PATHS[@]}"; do
+  for path in "${INFO_PATHS[@]}"; do
     if [ -z "$(version_at "$path" "$1")" ]; then
       echo "$LISTS has no version of ${path##*/} from that time. Name a later one. Nothing was changed." >&2
       return 1

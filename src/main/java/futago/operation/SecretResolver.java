@@ -2,6 +2,8 @@ package futago.operation;
 
 import futago.command.Secret;
 import futago.text.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +61,15 @@ public final class SecretResolver {
   public SecretResolver(Map<String, String> environment, Prompt user) {
     this.environment = Map.copyOf(environment);
     this.user = user;
+  }
+
+  /// Returns a resolver that treats these secrets like environment variables of those names. It has
+  /// none of this resolver's answers, and adds none to them.
+  public SecretResolver knowing(Map<String, Secret> secrets) {
+    var all = new HashMap<>(environment);
+    secrets.forEach(
+        (name, secret) -> all.put(name, new String(secret.reveal(), StandardCharsets.UTF_8)));
+    return new SecretResolver(all, user);
   }
 
   /// Creates a resolver that never prompts.

@@ -45,7 +45,7 @@ public record BackupRepository(Kind kind, String user, String host, int port, St
 
   /// Matches the domains of AWS, Wasabi, Backblaze and Scaleway, whose host names have a known
   /// structure.
-  public static final String S3_DOMAINS =
+  private static final String S3_DOMAINS =
       "(?:amazonaws\\.com(?:\\.cn)?|wasabisys\\.com|backblazeb2\\.com|scw\\.cloud)";
 
   /// An S3 address with the bucket in its host name. For other services, a bucket cannot be
@@ -56,6 +56,13 @@ public record BackupRepository(Kind kind, String user, String host, int port, St
               + "(?<endpoint>s3(?:-fips)?(?:\\.dualstack)?(?:[.-][a-z]{2}(?:-[a-z]+)+(?:-\\d+)?)?\\."
               + S3_DOMAINS
               + "(?::[0-9]+)?)(?<directory>/.*)?");
+
+  /// Host names that contain the region.
+  private static final Pattern REGION_IN_HOST =
+      Pattern.compile(
+          "s3(?:-fips)?[.-](?:dualstack\\.)?([a-z]{2}(?:-[a-z]+)+(?:-\\d+)?)\\."
+              + S3_DOMAINS
+              + "$");
 
   /// Parses a repository location; empty if the text is not valid.
   public static Optional<BackupRepository> parse(String text) {
@@ -88,6 +95,12 @@ public record BackupRepository(Kind kind, String user, String host, int port, St
             + address.group("bucket").toLowerCase(Locale.ROOT)
             + Objects.requireNonNullElse(address.group("directory"), "")
         : text;
+  }
+
+  /// Returns the S3 region if none is set. AWS rejects any other than the one in the host name.
+  public String defaultRegion() {
+    Matcher named = REGION_IN_HOST.matcher(host.toLowerCase(Locale.ROOT));
+    return named.find() ? named.group(1) : "us-east-1";
   }
 
   /// Returns the host, in brackets if it is an IPv6 address, so that a port can follow.

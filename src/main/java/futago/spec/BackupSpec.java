@@ -10,8 +10,14 @@ import java.util.Optional;
 /// @param identity for SFTP or a repository host: the private key that the nodes log in with, as a
 ///   file on the control machine
 /// @param region the S3 region, if the service requires one
+/// @param offsite where the witness keeps a second copy
 public record BackupSpec(
-    String to, int keepDays, String at, Optional<String> identity, Optional<String> region) {
+    String to,
+    int keepDays,
+    String at,
+    Optional<String> identity,
+    Optional<String> region,
+    Optional<OffsiteLocation> offsite) {
   static final int DEFAULT_DAYS = 30;
   static final String DEFAULT_TIME = "02:00";
 

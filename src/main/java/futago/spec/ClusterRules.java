@@ -14,6 +14,7 @@ record ClusterRules(ClusterSpec spec, Problems problems) {
       NodePairRules.check(spec.nodes(), problems);
     }
     WitnessRules.check(spec, problems);
+    BackupMapper.check(spec, problems);
     SubnetRules.check(spec, problems);
     FailoverMapper.check(spec, problems);
     SettingsMapper.check(spec, problems);

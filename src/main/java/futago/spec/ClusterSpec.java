@@ -122,6 +122,11 @@ public record ClusterSpec(
     return Stream.concat(nodes.stream(), witness.flatMap(WitnessSpec::host).stream()).toList();
   }
 
+  /// Returns the destination of the off-site copy, if there is one.
+  public Optional<OffsiteLocation> offsite() {
+    return backup.flatMap(BackupSpec::offsite);
+  }
+
   /// Returns the node that is planned as the active node.
   public NodeSpec act() {
     return nodes.get(0);
@@ -157,7 +162,7 @@ public record ClusterSpec(
 
   /// Returns the virtual IP's network, which is the default of `postgresql.clients`.
   public String virtualIpNetwork() {
-    return Subnet.of(Ip.parse(virtualIp.address()).orElseThrow(), virtualIp.prefix()).toString();
+    return virtualIp.network();
   }
 
   /// Returns the sources that connect to PostgreSQL: the client networks and the nodes.

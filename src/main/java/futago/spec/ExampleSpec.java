@@ -104,6 +104,7 @@ public final class ExampleSpec {
                     BackupSpec.DEFAULT_DAYS,
                     BackupSpec.DEFAULT_TIME,
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty())),
             pair.alerts(),
             pair.failover())

@@ -34,6 +34,10 @@ public final class FieldAssembly {
       section(root, "drbd").set("disk", nodes.getFirst().get("disk"));
       nodes.forEach(node -> node.remove("disk"));
     }
+    // Only a witness that Futago logs in to makes an off-site copy.
+    if (root.path("backup").has("offsite")) {
+      section(section(root, "witness"), "ssh");
+    }
     // An empty object has no fields, but "options" is required.
     nodes.stream()
         .filter(node -> node.has("fencing"))

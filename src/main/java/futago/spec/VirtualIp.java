@@ -1,5 +1,6 @@
 package futago.spec;
 
+import futago.text.AsciiNormalizer;
 import java.util.Optional;
 
 /// The address that clients connect to. It moves with the database.
@@ -7,6 +8,18 @@ import java.util.Optional;
 /// @param address an IPv4 or IPv6 address
 /// @param prefix the prefix length of its network
 public record VirtualIp(String address, int prefix) {
+  /// Returns a typed address in its canonical form; empty if it is no address.
+  public static Optional<String> parseAddress(String typed) {
+    return Optional.of(AsciiNormalizer.text(typed).strip())
+        .filter(text -> NetworkRules.ADDRESS.validate(text).isEmpty())
+        .map(Ip::canonical);
+  }
+
+  /// Returns its network in CIDR notation.
+  String network() {
+    return Subnet.of(Ip.parse(address).orElseThrow(), prefix).toString();
+  }
+
   /// Whether the virtual IP is in the subnet of an interface.
   ///
   /// @param interfaceAddress the interface's address

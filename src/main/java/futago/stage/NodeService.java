@@ -9,6 +9,7 @@ import futago.command.WriteFile;
 import futago.platform.Services;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// One of Futago's own systemd services on the nodes. The talk's CentOS 6 does not get them.
 ///
@@ -20,7 +21,9 @@ public record NodeService(PlanInput input, String name, String directory, List<S
   }
 
   /// Starts the service, or restarts it if its files have changed.
-  public StepBuilder start(StepBuilder step, String probeName) {
+  ///
+  /// @param others the probes of the rules that the step already has
+  public StepBuilder start(StepBuilder step, String probeName, Probe... others) {
     Probe runs = Probe.yesOrNo(probeName, Services.RUNS + "runs " + name);
     var actions = new ArrayList<Action>();
     if (hasDropIns()) {
@@ -30,7 +33,7 @@ public record NodeService(PlanInput input, String name, String directory, List<S
     actions.add(input.platform().services().restart(name));
     actions.add(started().recordDigest());
     return step.plannedIf(isPlanned())
-        .probing(runs, started().probe())
+        .probing(_ -> Stream.concat(Stream.of(runs, started().probe()), Stream.of(others)).toList())
         .doneWhen(context -> context.yes(runs) && started().isCurrent(context.facts()))
         .orMissing("stage.missing.guard", name)
         .runs(actions);
@@ -46,9 +49,14 @@ public record NodeService(PlanInput input, String name, String directory, List<S
             .formatted(name));
   }
 
+  /// Deletes the record of the files with which the service was started.
+  public Action forgetStart() {
+    return started().clear();
+  }
+
   public List<Action> removeFiles() {
     var actions = new ArrayList<Action>();
-    actions.add(started().clear());
+    actions.add(forgetStart());
     paths.reversed().forEach(path -> actions.add(FileScripts.restore(path)));
     actions.add(Services.RELOAD_UNITS);
     return actions;

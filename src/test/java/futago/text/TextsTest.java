@@ -39,6 +39,8 @@ class TextsTest {
           "backups.cause.",
           "backups.gap.",
           "backups.said.",
+          "offsite.ask.",
+          "offsite.error.",
           "backups.version.",
           "import.failed.",
           "import.result.",
@@ -72,7 +74,7 @@ class TextsTest {
 
   /// The remedy for a finding or a node error uses the same key with the suffix `.cure`.
   private static final String REMEDY =
-      "((?:alerts|backups|cluster|growth|health|import|operation|power|release|remote|replacement|storage|updates|upgrade)\\..*)\\.cure";
+      "((?:alerts|backups|cluster|growth|health|import|offsite|operation|power|release|remote|replacement|storage|updates|upgrade)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
       Pattern.compile(

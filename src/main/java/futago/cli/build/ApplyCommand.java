@@ -70,6 +70,9 @@ public final class ApplyCommand implements Callable<Integer> {
         }
       }
       int status = apply(runner, site);
+      if (status == ExitStatus.DONE && !options.dryRun() && from.or(() -> until).isEmpty()) {
+        new SheetOffer(cli, options, runner).after(site);
+      }
       if (status == ExitStatus.FAILED) {
         runner.print(Message.of("cli.apply.bundle", options.file().typed()));
       }

@@ -13,6 +13,7 @@ import futago.operation.SecretResolver;
 import futago.operation.build.AlertSecrets;
 import futago.operation.build.BuildSecrets;
 import futago.operation.build.FencingSecrets;
+import futago.operation.build.OffsitePassword;
 import futago.operation.build.PostgresPassword;
 import futago.operation.build.Site;
 import futago.remote.RemoteException;
@@ -76,14 +77,19 @@ final class InstallSecrets {
   }
 
   /// Adds the passwords and the encryption key that only a real run needs.
-  BuildSecrets complete(BuildSecrets existing) throws PlanningException, InterruptedException {
+  BuildSecrets complete(BuildSecrets existing)
+      throws NoSuchStepException, PlanningException, RemoteException, InterruptedException {
+    Secret postgres = postgres();
+    Map<String, Secret> fenceDevices = FencingSecrets.resolve(site, selection, resolver);
+    BackupInput backups =
+        selects("backup")
+            ? existing.backups().withOffsitePassword(OffsitePassword.resolve(site, resolver))
+            : existing.backups();
     return new BuildSecrets(
-        postgres(),
-        FencingSecrets.resolve(site, selection, resolver),
+        postgres,
+        fenceDevices,
         existing.alerts(),
-        backupPrompts
-            .access(site)
-            .withKey(existing.backups(), BackupKey.generate(), backupPrompts));
+        backupPrompts.access(site).withKey(backups, BackupKey.generate(), backupPrompts));
   }
 
   private static void requireNone(List<CliError> errors) throws CliFailure {

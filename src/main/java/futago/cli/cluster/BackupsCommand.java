@@ -7,6 +7,7 @@ import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.cli.plan.SheetFile;
 import futago.cluster.health.BackupFindings;
 import futago.cluster.health.BackupMessages;
 import futago.cluster.health.ClusterHealth;
@@ -16,9 +17,12 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
+import futago.operation.ClusterContext;
 import futago.spec.ClusterSpec;
 import futago.text.TerminalText;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,6 +42,9 @@ public final class BackupsCommand implements Callable<Integer> {
   @Option(names = "--json", descriptionKey = "backups-json")
   private boolean json;
 
+  @Option(names = "--sheet", paramLabel = "FILE", descriptionKey = "backups-sheet")
+  private Optional<Path> sheet = Optional.empty();
+
   public BackupsCommand(Cli cli) {
     this.cli = cli;
   }
@@ -49,6 +56,11 @@ public final class BackupsCommand implements Callable<Integer> {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.backup.none");
     }
     try (ClusterNodes nodes = new LoginPrompts(cli, hostKeys.accept()).connectOnDemand(spec)) {
+      if (sheet.isPresent()) {
+        var cluster = new ClusterContext(spec, nodes, cli.context().clock(), 1);
+        new SheetFile(cli, cluster).write(sheet.get());
+        return ExitStatus.DONE;
+      }
       ClusterStatus status = new ClusterReader(spec, nodes).read();
       Backups backups = status.backups().orElseThrow();
       print(backups);

@@ -1,5 +1,6 @@
 package futago.cli.operations;
 
+import futago.cli.ask.NewMachineOptions;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
@@ -44,6 +45,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private final Cli cli;
 
   @Mixin private final OperationOptions options = new OperationOptions();
+  @Mixin private final NewMachineOptions spares = new NewMachineOptions();
 
   @Option(names = "--to", paramLabel = "TIME", descriptionKey = "restore-to")
   private Optional<String> to = Optional.empty();
@@ -90,12 +92,17 @@ public final class RestoreCommand implements Callable<Integer> {
     ClusterSpec spec = options.file().read(cli);
     Optional<ZonedDateTime> targetTime =
         to.flatMap(typed -> TimestampParser.read(typed, ZonedDateTime.now(cli.context().clock())));
-    checkOptions(spec, targetTime);
+    checkOptions(targetTime);
     if (discard && !options.dryRun() && !options.consent().yes()) {
       Consent.requireTerminal(cli);
     }
     Consent consent =
         options.consent().withoutQuestion().with(Subject.CORRUPT_COPY, corruptionToken);
+    // A file with a witness or fence devices is production's, or would reach production's.
+    if (rehearse && (spares.areGiven() || spec.hasFenceDevices() || spec.witness().isPresent())) {
+      return new RehearsalRun(cli, options, spares)
+          .run(spec, new RestorePoint(label, targetTime), consent);
+    }
     try (OperationRunner runner = BackupCommand.connect(cli, spec, options)) {
       int status = runner.run(operation(spec, new RestorePoint(label, targetTime)), consent);
       boolean isUndecided = everything && !replaceOriginal && !options.dryRun();
@@ -178,8 +185,7 @@ public final class RestoreCommand implements Callable<Integer> {
     return Stream.concat(tables.stream(), schemas.stream().map(schema -> schema + ".*")).toList();
   }
 
-  private void checkOptions(ClusterSpec spec, Optional<ZonedDateTime> targetTime)
-      throws CliFailure {
+  private void checkOptions(Optional<ZonedDateTime> targetTime) throws CliFailure {
     var problems = new ArrayList<Message>();
     boolean adoptsOnly = replaceOriginal && !everything;
     boolean needsNoTime = discard || erase || adoptsOnly;
@@ -193,9 +199,8 @@ public final class RestoreCommand implements Callable<Integer> {
     if (rehearse && (!everything || replaceOriginal)) {
       problems.add(Message.of("cli.restore.rehearse-what"));
     }
-    // A copy of the production file would still name production's fence devices and witness.
-    if (rehearse && (spec.hasFenceDevices() || spec.witness().isPresent())) {
-      problems.add(Message.of("cli.restore.rehearse-protected"));
+    if (spares.areGiven() && !rehearse) {
+      problems.add(Message.of("cli.recover.needs-rehearse"));
     }
     if (corruptionToken.isPresent() && !everything) {
       problems.add(Message.of("backups.corrupt-copy.needs-everything"));

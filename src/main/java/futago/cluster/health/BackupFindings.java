@@ -75,6 +75,7 @@ public final class BackupFindings {
                 StorageMessages.size(room)))
         .ifPresent(findings::add);
     ofWitness(backups.vault()).ifPresent(findings::add);
+    OffsiteFindings.of(backups).ifPresent(findings::add);
     return findings;
   }
 

@@ -37,7 +37,7 @@ public final class BackupMessages {
     if (!backups.isReadable()) {
       return Message.of("backups.unreadable");
     }
-    Message age = age(backups, backups.made().getLast());
+    Message age = age(backups, backups.made().getLast().ended());
     return backups
         .proven()
         // The drill restored a backup that the repository no longer has.
@@ -64,6 +64,7 @@ public final class BackupMessages {
               lines.add(
                   Message.of("backups.gap", time(gap.from()), time(next.ended()), cause(gap))));
     }
+    OffsiteFindings.age(backups).ifPresent(lines::add);
     backups.corrupt().forEach(label -> lines.add(Message.of("backups.said.from-corrupt", label)));
     if (!backups.unlogged().isEmpty()) {
       lines.add(Message.of("backups.unlogged", String.join(", ", backups.unlogged())));
@@ -80,7 +81,7 @@ public final class BackupMessages {
     return Message.of(
         backup.full() ? "backups.row.full" : "backups.row.changes",
         time(backup.ended()),
-        age(backups, backup),
+        age(backups, backup.ended()),
         backup.bytes() / 1e6,
         backup.stored() / 1e6,
         backup.label());
@@ -95,8 +96,8 @@ public final class BackupMessages {
     return Message.of("backups.gap." + gap.cause());
   }
 
-  private static Message age(Backups backups, Backups.Backup backup) {
-    Duration age = Duration.between(backup.ended(), backups.now().orElseThrow());
+  static Message age(Backups backups, Instant time) {
+    Duration age = Duration.between(time, backups.now().orElseThrow());
     if (age.toHours() >= 48) {
       return Message.of("backups.age.days", age.toDays());
     }

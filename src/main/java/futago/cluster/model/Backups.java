@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 /// @param corrupt the labels of backups in which pgBackRest found pages with a wrong checksum
 /// @param unlogged up to twenty unlogged tables, whose rows are in no backup
 /// @param corruptCopy the copy that a restore has kept instead of putting it into service
+/// @param offsite empty unless the spec has an off-site copy
 public record Backups(
     String to,
     List<String> lacking,
@@ -50,7 +51,22 @@ public record Backups(
     List<String> unlogged,
     Optional<CorruptCopy> corruptCopy,
     Space space,
-    Vault vault) {
+    Vault vault,
+    Optional<Offsite> offsite) {
+
+  /// What the witness says about the off-site copy.
+  ///
+  /// @param isSetUp whether the witness has reported on it
+  /// @param copied the time up to which the last complete copy has the repository's files
+  /// @param error why the last attempt failed
+  /// @param overdueSince set if no copy has been completed for too long
+  /// @param isUnrotated whether one disk has been connected for too long
+  public record Offsite(
+      @JsonProperty("setUp") boolean isSetUp,
+      Optional<Instant> copied,
+      Optional<String> error,
+      Optional<Instant> overdueSince,
+      @JsonProperty("unrotated") boolean isUnrotated) {}
 
   /// What the witness says about the backups that it protects. All is empty for other repositories.
   ///

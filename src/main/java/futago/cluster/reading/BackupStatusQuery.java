@@ -28,19 +28,19 @@ public final class BackupStatusQuery {
   private static final Probe PROBE =
       Probe.unchecked(
           "backups",
-          "if [ -e %1$s ]; then %1$s state room vault; else echo %2$s; fi"
+          "if [ -e %1$s ]; then %1$s state room vault offsite; else echo %2$s; fi"
               .formatted(BackupProgram.PATH, ABSENT));
 
   /// Matches every line that `futago-backup state` can print; `#` stands for a timestamp.
   private static final Pattern LINE =
       Pattern.compile(
           ("(?s)now #|waiting \\d+( #)?|archived # \\S+|gap # #"
-                  + " (dropped|missed|parted|restored|upgraded)|backup [0-9A-Z_-]+ # # \\d{1,18}"
-                  + " \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+"
-                  + " .+|(replaced|copy|newest|made|foreign|corrupt) \\S+|unlogged"
-                  + " .+|(room|copy-size|tight) \\d{1,18}|ample|read-only|end|corrupt-copy"
-                  + " corrupt-[0-9a-f]{8} [0-9A-Za-z_-]+ \\S+ .+|vault-(attempt|stopped) #"
-                  + "|vault-tight \\d{1,18} \\d{1,18}|")
+               + " (dropped|missed|parted|restored|upgraded)|backup [0-9A-Z_-]+ # # \\d{1,18}"
+               + " \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+"
+               + " .+|(replaced|copy|newest|made|foreign|corrupt) \\S+|unlogged"
+               + " .+|(room|copy-size|tight) \\d{1,18}|ample|read-only|end|corrupt-copy"
+               + " corrupt-[0-9a-f]{8} [0-9A-Za-z_-]+ \\S+ .+|vault-(attempt|stopped) #|vault-tight"
+               + " \\d{1,18} \\d{1,18}|offsite-(copied|overdue|unrotated) #|offsite-error .+|")
               .replace("#", "\\d{1,11}"));
 
   private static final DateTimeFormatter TARGET =
@@ -82,7 +82,8 @@ public final class BackupStatusQuery {
   /// the missing line might report a WAL gap.
   ///
   /// @param output the output by node
-  public static Backups read(String to, Map<String, String> output) {
+  /// @param hasOffsite whether the spec has an off-site copy
+  public static Backups read(String to, boolean hasOffsite, Map<String, String> output) {
     List<String> nodes = output.keySet().stream().sorted().toList();
     List<Line> all = nodes.stream().flatMap(node -> lines(node, output.get(node))).toList();
     Optional<String> active = kind(all, "waiting").map(Line::node).findFirst();
@@ -129,7 +130,24 @@ public final class BackupStatusQuery {
         kind(activeLines, "unlogged").map(Line::rest).toList(),
         kind(activeLines, "corrupt-copy").findFirst().flatMap(BackupStatusQuery::corruptCopy),
         space(all),
-        vault(all));
+        vault(all),
+        Optional.of(offsite(all)).filter(_ -> hasOffsite));
+  }
+
+  /// The node that knows of the latest copy has asked the witness last.
+  private static Backups.Offsite offsite(List<Line> all) {
+    Optional<Line> latest =
+        kind(all, "offsite-copied").max(Comparator.comparing(line -> line.time(1)));
+    List<Line> lines =
+        all.stream()
+            .filter(line -> latest.map(Line::node).equals(Optional.of(line.node())))
+            .toList();
+    return new Backups.Offsite(
+        latest.isPresent(),
+        latest.map(line -> line.time(1)).filter(Instant.EPOCH::isBefore),
+        kind(lines, "offsite-error").map(Line::rest).findFirst(),
+        latest(lines, "offsite-overdue"),
+        latest(lines, "offsite-unrotated").isPresent());
   }
 
   private static Optional<Instant> latest(List<Line> lines, String kind) {

@@ -66,7 +66,10 @@ final class StatusAssembly {
         WitnessVoteQuery.vote(spec, answers),
         spec.backup()
             .map(backup ->
-                BackupStatusQuery.read(backup.to(), byNode(answers, NodeAnswer::backups))),
+                BackupStatusQuery.read(
+                    backup.to(),
+                    backup.offsite().isPresent(),
+                    byNode(answers, NodeAnswer::backups))),
         spec.alerts().channels().isEmpty()
             ? Optional.empty()
             : Optional.of(AlertStatusQuery.read(spec, byNode(answers, NodeAnswer::alerts))),

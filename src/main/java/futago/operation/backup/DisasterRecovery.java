@@ -3,16 +3,22 @@ package futago.operation.backup;
 import futago.command.Secret;
 import futago.engine.Plan;
 import futago.engine.RunOptions;
+import futago.engine.Stage;
 import futago.operation.Operation;
 import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.SecretResolver;
 import futago.operation.build.BackupAccess;
 import futago.operation.build.FencingSecrets;
+import futago.operation.build.OffsitePassword;
+import futago.operation.build.PostgresPassword;
 import futago.operation.build.Site;
+import futago.operation.build.WrittenKey;
 import futago.platform.program.CorruptCopy;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
+import futago.spec.OffsiteLocation;
+import futago.stage.PlanInput;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupStages;
 import futago.stage.backup.BackupSteps;
@@ -27,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// Plans a build whose database comes from the backup repository, with its own passwords. Nothing
 /// is written to the repository.
@@ -35,11 +42,18 @@ final class DisasterRecovery {
   private final Path home;
   private final boolean isRehearsal;
 
+  /// Secrets that the front end already has, by the name of their environment variable.
+  private final Map<String, Secret> known;
+
   /// What the user has typed, so that planning again does not prompt again.
   private final Map<Message, Secret> answers = new ConcurrentHashMap<>();
 
+  /// Lasts only for this recovery, so that the next one asks again for what was mistyped.
+  private Optional<SecretResolver> resolver = Optional.empty();
+
   /// @param home the directory that `~` expands to
-  DisasterRecovery(RestorePoint target, Path home, boolean isRehearsal) {
+  DisasterRecovery(RestorePoint target, Path home, boolean isRehearsal, Map<String, Secret> known) {
+    this.known = Map.copyOf(known);
     this.isRehearsal = isRehearsal;
     this.target = target;
     this.home = home;
@@ -48,11 +62,20 @@ final class DisasterRecovery {
   /// Proposes the recovery on hosts that have no restored database yet.
   ///
   /// @param then what follows if the database was restored
-  Proposal propose(BackupState state, Proposal.FollowUp then)
+  /// @param afterFetch what follows if the backups must first come from the off-site copy; empty if
+  ///   they have just come from there
+  Proposal propose(BackupState state, Proposal.FollowUp then, Optional<Operation> afterFetch)
       throws PlanningException, RemoteException, InterruptedException {
-    Message announcement = Message.of("backups.recovery", state.spec().name());
-    Proposal proposal =
-        build(state, List.of(state.describe(target), announcement), state.corruptCopyOf(target));
+    List<Message> announcement =
+        List.of(state.describe(target), Message.of("backups.recovery", state.spec().name()));
+    Site site = Site.of(state.cluster());
+    BackupInput found = read(site, state);
+    if (found.repositoryCheck() instanceof RepositoryCheck.Empty
+        && state.spec().offsite().isPresent()
+        && afterFetch.isPresent()) {
+      return fetch(site, state, found, announcement).followedBy(() -> afterFetch);
+    }
+    Proposal proposal = build(site, state, found, announcement, state.corruptCopyOf(target));
     if (!(proposal instanceof Proposal.Ready ready)) {
       return proposal;
     }
@@ -75,7 +98,8 @@ final class DisasterRecovery {
       @Override
       public Proposal propose(BackupState state)
           throws PlanningException, RemoteException, InterruptedException {
-        Proposal proposal = build(state, List.of(), Optional.empty());
+        Site site = Site.of(state.cluster());
+        Proposal proposal = build(site, state, read(site, state), List.of(), Optional.empty());
         return proposal instanceof Proposal.Ready ready
             ? ready.withoutConsent().followedBy(then)
             : proposal;
@@ -83,15 +107,54 @@ final class DisasterRecovery {
     };
   }
 
+  private synchronized SecretResolver secretsOf(BackupState state) {
+    if (resolver.isEmpty()) {
+      resolver = Optional.of(state.cluster().secrets().knowing(known));
+    }
+    return resolver.get();
+  }
+
+  private BackupInput read(Site site, BackupState state)
+      throws RemoteException, InterruptedException {
+    SecretResolver secrets = secretsOf(state);
+    return new BackupAccess(site, secrets.environment(), home).read(rememberingPrompt(secrets));
+  }
+
+  /// Proposes to fill the new witness from the off-site copy.
+  private Proposal.Ready fetch(
+      Site site, BackupState state, BackupInput found, List<Message> announcement)
+      throws PlanningException, InterruptedException {
+    ClusterSpec spec = state.spec();
+    SecretResolver secrets = secretsOf(state);
+    OffsiteLocation place = spec.offsite().orElseThrow();
+    Secret key = found.secrets().key();
+    if (key.isEmpty()) {
+      key = WrittenKey.require(secrets, place.text());
+      answers.put(Message.of("backups.key.ask", spec.backup().orElseThrow().to()), key);
+    }
+    BackupInput input =
+        found
+            .withKey(key)
+            .withTarget(target)
+            .withOffsitePassword(OffsitePassword.require(place, secrets));
+    PlanInput hosts = site.input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN));
+    var stage = new Stage("backup", new BackupSteps(hosts, input).fromOffsiteCopy());
+    return Proposal.ready(
+        new Plan(spec, hosts.act(), List.of(stage)),
+        Stream.concat(Stream.of(Message.of("offsite.fetch", place.text())), announcement.stream())
+            .toList());
+  }
+
   /// @param accepted the corrupt copy to put into service, which needs its own confirmation
   private Proposal build(
-      BackupState state, List<Message> announcement, Optional<CorruptCopy> accepted)
-      throws PlanningException, RemoteException, InterruptedException {
+      Site site,
+      BackupState state,
+      BackupInput found,
+      List<Message> announcement,
+      Optional<CorruptCopy> accepted)
+      throws PlanningException, InterruptedException {
     ClusterSpec spec = state.spec();
     SecretResolver secrets = state.cluster().secrets();
-    Site site = Site.of(state.cluster());
-    BackupInput found =
-        new BackupAccess(site, secrets.environment(), home).read(rememberingPrompt(secrets));
     if (found.repositoryCheck() instanceof RepositoryCheck.Empty) {
       return Proposal.refused(
           "backups.nothing-to-restore", spec.backup().orElseThrow().to(), spec.name());

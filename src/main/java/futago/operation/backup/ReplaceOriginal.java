@@ -24,8 +24,8 @@ public record ReplaceOriginal(boolean confirmed) implements BackupOperation {
     Stage stage = BackupStages.replaceOriginal();
     Proposal.Ready ready =
         (confirmed ? state.ready(stage) : state.ready(stage, announcement(state.spec())))
-            .followedBy(
-                () -> state.hasBothNodes() ? Optional.of(new RestoreDrill()) : Optional.empty());
+            .followedBy(() ->
+                state.hasBothNodes() ? Optional.of(new RestoreDrill(false)) : Optional.empty());
     return confirmed
         ? ready.withoutConsent()
         : state.forThisDatabase(ready).confirmedByTyping(TypedConfirmation.ofCluster(state.spec()));

@@ -1,7 +1,9 @@
 package futago.operation.backup;
 
 import futago.cluster.health.BackupMessages;
+import futago.command.Secret;
 import futago.operation.AddressCheck;
+import futago.operation.Operation;
 import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.TypedConfirmation;
@@ -13,6 +15,7 @@ import futago.stage.backup.BackupSteps;
 import futago.stage.backup.RestorePoint;
 import futago.text.Message;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,7 +29,8 @@ public final class RestoreEverything implements BackupOperation {
   private final Purpose purpose;
   private final DisasterRecovery recovery;
 
-  /// Whether the user has typed the cluster's name for an attempt that ended with a corrupt copy.
+  /// Whether the user has typed the cluster's name for an earlier part: the download of the
+  /// off-site copy, or an attempt that ended with a corrupt copy.
   private final boolean confirmed;
 
   /// What becomes of a cluster that is restored on new hosts.
@@ -40,7 +44,17 @@ public final class RestoreEverything implements BackupOperation {
   /// @param target needs a time if the cluster has backups of its own
   /// @param home the directory that `~` expands to
   public RestoreEverything(RestorePoint target, Purpose purpose, Path home) {
-    this(target, purpose, new DisasterRecovery(target, home, purpose == Purpose.REHEARSAL), false);
+    this(target, purpose, home, Map.of());
+  }
+
+  /// @param known secrets that are not to be asked for, by the name of their environment variable
+  public RestoreEverything(
+      RestorePoint target, Purpose purpose, Path home, Map<String, Secret> known) {
+    this(
+        target,
+        purpose,
+        new DisasterRecovery(target, home, purpose == Purpose.REHEARSAL, known),
+        false);
   }
 
   private RestoreEverything(
@@ -66,7 +80,7 @@ public final class RestoreEverything implements BackupOperation {
     Proposal proposal =
         state.backups().readOnly()
             ? address.refusingStrictly(restoreAgain(state))
-            : recovery.propose(state, afterRecovery(state));
+            : recovery.propose(state, afterRecovery(state), afterFetch());
     if (!(proposal instanceof Proposal.Ready ready)) {
       return proposal;
     }
@@ -76,6 +90,12 @@ public final class RestoreEverything implements BackupOperation {
             : ready,
         state,
         target);
+  }
+
+  private Optional<Operation> afterFetch() {
+    return confirmed
+        ? Optional.empty()
+        : Optional.of(new RestoreEverything(target, purpose, recovery, true));
   }
 
   private Proposal restoreInPlace(BackupState state) throws RemoteException, InterruptedException {
@@ -120,10 +140,12 @@ public final class RestoreEverything implements BackupOperation {
   /// after the user has typed its token.
   private Proposal.Ready withConfirmations(
       Proposal.Ready proposal, BackupState state, RestorePoint point) {
-    Proposal.Ready ready = state.forThisDatabase(proposal);
-    if (!confirmed) {
-      ready = ready.confirmedByTyping(TypedConfirmation.ofCluster(state.spec()));
-    }
+    Proposal.Ready ready =
+        confirmed
+            ? state.forThisDatabase(proposal).withoutConsent()
+            : state
+                .forThisDatabase(proposal)
+                .confirmedByTyping(TypedConfirmation.ofCluster(state.spec()));
     Optional<CorruptCopy> copy = state.corruptCopyOf(point);
     if (copy.isEmpty()) {
       return ready.followedOnFailureBy(() ->

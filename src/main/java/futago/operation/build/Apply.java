@@ -66,7 +66,7 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
       Proposal.Ready ready =
           secrets
               .backups()
-              .lossWarning()
+              .lossWarning(spec)
               .filter(_ -> setsUpBackups)
               .map(plain::warning)
               .orElse(plain);

@@ -128,7 +128,8 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
         held,
         check,
         RestorePoint.LAST,
-        new WitnessAccount(spec, secrets).isPending(site.nodes()));
+        new WitnessAccount(spec, secrets).isPending(site.nodes()),
+        Secret.of(""));
   }
 
   /// Whether the repository is on S3 and neither the environment nor a node has its secret key.
@@ -160,12 +161,7 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
     }
 
     return user.confirmSaved(key)
-        ? new BackupInput(
-            new BackupSecrets(key, resolved.secrets().login()),
-            resolved.storedSecrets(),
-            resolved.repositoryCheck(),
-            resolved.recoverTo(),
-            resolved.awaitsAccount())
+        ? resolved.withKey(key)
         : new BackupInput(
             BackupSecrets.NONE, Map.of(), new RepositoryCheck.KeyNotSaved(), resolved.recoverTo());
   }
@@ -187,7 +183,8 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
     }
     return switch (backup.repository().kind()) {
       case SHARE -> Optional.of(BackupSecrets.NONE.login());
-      case SFTP, HOST -> backup.identity().flatMap(this::read).or(() -> theirs);
+      case SFTP, HOST ->
+          backup.identity().flatMap(this::read).or(() -> theirs).or(() -> given(PASSWORD));
       case S3 -> {
         Optional<Secret> known = given(PASSWORD).or(() -> theirs);
         yield (known.isPresent()

@@ -12,6 +12,7 @@ import futago.stage.alert.Exporters;
 import futago.stage.alert.WitnessAlerts;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupSteps;
+import futago.stage.backup.OffsiteSteps;
 import futago.stage.backup.Vault;
 import futago.stage.drbd.DrbdSteps;
 import futago.stage.drbd.RemoveResource;
@@ -70,7 +71,11 @@ public final class Plans {
             input.spec().backup().isPresent() ? backup.verification() : List.of(),
             new WitnessAlerts(input).verification());
     Stage last = stages.removeLast();
-    stages.add(new Stage(last.name(), joined(last.steps(), closing)));
+    stages.add(
+        new Stage(
+            last.name(),
+            joined(
+                joined(last.steps(), closing), new OffsiteSteps(input, backups).installation())));
     return new Plan(input.spec(), input.act(), stages);
   }
 
@@ -135,6 +140,7 @@ public final class Plans {
             pacemaker.deleteSecrets(),
             new RecordSteps(input).removal(),
             new Keeper(input).removal(),
+            new OffsiteSteps(input, BackupInput.unchecked(input.spec())).removal(),
             new Vault(input).removal(),
             MembershipRemoval.leaveWitness(input),
             MembershipRemoval.removeFromWitness(input),

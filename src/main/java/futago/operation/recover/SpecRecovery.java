@@ -156,7 +156,7 @@ public record SpecRecovery(Function<NodeSpec, NodeAccess> access) {
     };
   }
 
-  private static PlanningException unusable(Stream<Message> problems) {
+  static PlanningException unusable(Stream<Message> problems) {
     return new PlanningException(PlanningException.Kind.UNSUPPORTED_HOST, problems.toList());
   }
 }

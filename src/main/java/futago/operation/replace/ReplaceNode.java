@@ -17,6 +17,7 @@ import futago.operation.build.ExpiringAddresses;
 import futago.operation.build.FencingSecrets;
 import futago.operation.build.HostSurvey;
 import futago.operation.build.IncompatibleSpecException;
+import futago.operation.build.OffsitePassword;
 import futago.operation.build.PostgresPassword;
 import futago.operation.build.Site;
 import futago.platform.DiskProgram;
@@ -79,7 +80,7 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
   }
 
   private Proposal proposeForWitness(ClusterContext cluster, Site site)
-      throws RemoteException, InterruptedException {
+      throws PlanningException, RemoteException, InterruptedException {
     PlanInput.Secrets keys = PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN);
     var witness = new WitnessReplacement(cluster, withAlerts(cluster, site).input(keys));
     if (!witness.isDue()) {
@@ -97,14 +98,16 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
   }
 
   private BackupInput backups(ClusterContext cluster, Site site)
-      throws RemoteException, InterruptedException {
+      throws PlanningException, RemoteException, InterruptedException {
     return site.survey().backedUp()
-        ? new BackupAccess(site, cluster.secrets().environment(), home).resolve(NO_PROMPT)
+        ? new BackupAccess(site, cluster.secrets().environment(), home)
+            .resolve(NO_PROMPT)
+            .withOffsitePassword(OffsitePassword.resolve(site, cluster.secrets()))
         : BackupInput.unchecked(cluster.spec());
   }
 
   private Proposal propose(ClusterContext cluster, Site site, Replacement replacement)
-      throws RemoteException, InterruptedException {
+      throws PlanningException, RemoteException, InterruptedException {
     PlanInput.Secrets keys = PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN);
     Probe state = Survivor.probe(site.input(keys), replacement.survivor());
     Survivor survivor =
@@ -129,7 +132,7 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
     BackupInput backups = backups(cluster, site);
     Plan plan = new ReplacementPlan(cluster, input, backups, survivor).build();
     var warnings = new ArrayList<>(ExpiringAddresses.warnings(site));
-    backups.lossWarning().ifPresent(warnings::add);
+    backups.lossWarning(cluster.spec()).ifPresent(warnings::add);
     return ready(plan, input, survivor, warnings);
   }
 

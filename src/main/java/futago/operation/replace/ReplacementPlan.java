@@ -14,6 +14,7 @@ import futago.stage.Replacement;
 import futago.stage.StepBuilder;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.BackupSteps;
+import futago.stage.backup.OffsiteSteps;
 import futago.stage.messaging.CorosyncSteps;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +41,8 @@ final class ReplacementPlan {
       List.of(
           "backup.witness",
           "backup.vault-program",
+          "backup.rclone",
+          "backup.fetch",
           "backup.vault",
           "backup.vault-service",
           "backup.witness-key",
@@ -48,7 +51,8 @@ final class ReplacementPlan {
           "backup.secrets");
 
   /// The new node can take over as soon as it joins, and must be able to archive WAL by then.
-  private static final List<String> ARCHIVING = List.of("backup.lost", "backup.archive");
+  private static final List<String> ARCHIVING =
+      List.of("backup.lost", "backup.archive", "backup.spec");
 
   private static final List<String> WITNESS_PORT =
       List.of("ossettings.witness-port", "ossettings.witness");
@@ -227,7 +231,8 @@ final class ReplacementPlan {
         newNode.finish(),
         // The result of the last drill might have been on the old node. The timer runs a new one.
         StepBuilder.inOrder(BackupSteps.marker(input)),
-        only(List.of(WITNESS_TEST)));
+        only(List.of(WITNESS_TEST)),
+        new OffsiteSteps(input, backups).installation());
   }
 
   /// If so, the old node must have left before the new one gets its access.

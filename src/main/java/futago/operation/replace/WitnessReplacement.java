@@ -90,7 +90,7 @@ record WitnessReplacement(ClusterContext cluster, PlanInput input) {
         Proposal.ready(plan(backups), announcement)
             .concluding(() -> List.of(Message.of("replacement.witness.done", address)))
             .advising(List.of(Message.of("replacement.unfinished")));
-    return backups.lossWarning().map(ready::warning).orElse(ready);
+    return backups.lossWarning(input.spec()).map(ready::warning).orElse(ready);
   }
 
   private Plan plan(BackupInput backups) {

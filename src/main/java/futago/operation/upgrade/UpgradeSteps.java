@@ -126,7 +126,7 @@ record UpgradeSteps(UpgradeSite site, PlanInput input) {
           UpgradeOutput.step("upgrading.analyze").runs(UpgradeProgram.callAsPostgres("analyze")));
     }
     steps.addAll(nodePrograms());
-    steps.addAll(fromInstallation(input, Set.of("verify.record")));
+    steps.addAll(fromInstallation(input, Set.of("verify.record", "backup.spec")));
     steps.addAll(
         backups(BackupStages.followUpgrade(), BackupStages.backUp(true), BackupStages.drill()));
     steps.add(

@@ -20,10 +20,7 @@ import futago.text.Message;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The files that backups need on a node. pgBackRest's default configuration file is not among
@@ -45,6 +42,9 @@ record BackupFiles(ClusterSpec spec) {
   /// during an update.
   private static final List<String> PART_FILES =
       Stream.of(
+              "spool",
+              "offsite",
+              "stored-spec",
               "vault",
               "history",
               "replay",
@@ -91,13 +91,6 @@ record BackupFiles(ClusterSpec spec) {
               "setup")
           .map(part -> PARTS + "/" + part + ".sh")
           .toList();
-
-  /// Host names that contain the region.
-  private static final Pattern REGION_IN_HOST =
-      Pattern.compile(
-          "s3(?:-fips)?[.-](?:dualstack\\.)?([a-z]{2}(?:-[a-z]+)+(?:-\\d+)?)\\."
-              + BackupRepository.S3_DOMAINS
-              + "$");
 
   /// All files, each generated from the template of the same name. The main program is written
   /// after its parts.
@@ -288,10 +281,8 @@ record BackupFiles(ClusterSpec spec) {
     };
   }
 
-  /// Returns the S3 region. AWS rejects any region other than the one in the host name.
   private String region() {
-    Matcher named = REGION_IN_HOST.matcher(backup().repository().host().toLowerCase(Locale.ROOT));
-    return backup().region().orElse(named.find() ? named.group(1) : "us-east-1");
+    return backup().region().orElseGet(backup().repository()::defaultRegion);
   }
 
   private BackupSpec backup() {

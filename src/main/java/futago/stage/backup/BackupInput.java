@@ -1,5 +1,6 @@
 package futago.stage.backup;
 
+import futago.command.Secret;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.util.Map;
@@ -14,18 +15,21 @@ import java.util.Optional;
 ///   nodes
 /// @param awaitsAccount whether the nodes' login could not be tested, because the plan has yet to
 ///   create it on the witness, or to give the nodes its host keys
+/// @param offsitePassword the new password of the off-site destination; empty if it needs none, or
+///   if the witness keeps the one that it has
 public record BackupInput(
     BackupSecrets secrets,
     Map<String, BackupSecrets> storedSecrets,
     RepositoryCheck repositoryCheck,
     RestorePoint recoverTo,
-    boolean awaitsAccount) {
+    boolean awaitsAccount,
+    Secret offsitePassword) {
   public BackupInput(
       BackupSecrets secrets,
       Map<String, BackupSecrets> storedSecrets,
       RepositoryCheck repositoryCheck,
       RestorePoint recoverTo) {
-    this(secrets, storedSecrets, repositoryCheck, recoverTo, false);
+    this(secrets, storedSecrets, repositoryCheck, recoverTo, false, Secret.of(""));
   }
 
   /// Returns input for a plan that is only displayed. The plan refuses to run, because the user has
@@ -42,15 +46,35 @@ public record BackupInput(
 
   /// Returns a copy with a different recovery target.
   public BackupInput withTarget(RestorePoint point) {
-    return new BackupInput(secrets, storedSecrets, repositoryCheck, point, awaitsAccount);
+    return new BackupInput(
+        secrets, storedSecrets, repositoryCheck, point, awaitsAccount, offsitePassword);
   }
 
-  /// Warns if the nodes have the key of earlier backups, but the witness has come back empty.
-  public Optional<Message> lossWarning() {
-    return Optional.of(Message.of("backups.lost"))
-        .filter(_ -> awaitsAccount && repositoryCheck instanceof RepositoryCheck.Empty)
-        .filter(_ -> !isEmptyUnexplained())
-        .filter(_ -> storedSecrets.values().stream().anyMatch(stored -> !stored.key().isEmpty()));
+  /// Returns a copy with an encryption key.
+  public BackupInput withKey(Secret key) {
+    var all = new BackupSecrets(key, secrets.login());
+    return new BackupInput(
+        all, storedSecrets, repositoryCheck, recoverTo, awaitsAccount, offsitePassword);
+  }
+
+  /// Returns a copy with a password for the off-site destination.
+  public BackupInput withOffsitePassword(Secret password) {
+    return new BackupInput(
+        secrets, storedSecrets, repositoryCheck, recoverTo, awaitsAccount, password);
+  }
+
+  /// Warns if the witness has lost the backups.
+  public Optional<Message> lossWarning(ClusterSpec spec) {
+    return Optional.of(Message.of(spec.offsite().isPresent() ? "offsite.lost" : "backups.lost"))
+        .filter(_ -> isLost());
+  }
+
+  /// Whether the nodes have the key of earlier backups, but the witness has come back empty.
+  boolean isLost() {
+    return awaitsAccount
+        && repositoryCheck instanceof RepositoryCheck.Empty
+        && !isEmptyUnexplained()
+        && storedSecrets.values().stream().anyMatch(stored -> !stored.key().isEmpty());
   }
 
   /// See [RepositoryCheck.Empty#unexplained].

@@ -1,5 +1,6 @@
 package futago.stage.backup;
 
+import futago.command.FileScripts;
 import futago.command.Secret;
 import futago.text.AsciiNormalizer;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,13 @@ public final class BackupKey {
     return key.matches("[0-9A-Z]{24,128}") ? Optional.of(Secret.of(key)) : Optional.empty();
   }
 
-  /// Formats the key in groups of four characters, for the only time that it is displayed.
+  /// Returns a name for the key that does not reveal it.
+  static String id(Secret key) {
+    return FileScripts.digest("futago key " + new String(key.reveal(), StandardCharsets.UTF_8))
+        .substring(0, 8);
+  }
+
+  /// Formats the key in groups of four characters.
   public static String formatForDisplay(Secret key) {
     return new String(key.reveal(), StandardCharsets.UTF_8).replaceAll("(.{4})(?=.)", "$1-");
   }

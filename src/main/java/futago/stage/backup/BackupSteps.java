@@ -37,8 +37,7 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
     var tools = new BackupSetupSteps(input, backupInput);
     var account = new WitnessAccount(input.spec(), backupInput.secrets());
     boolean isOnWitness = WitnessRepository.isUsedBy(input.spec());
-    var steps = new ArrayList<>(StepBuilder.inOrder(account.step(input.platform())));
-    steps.addAll(new Vault(input).installation());
+    var steps = new ArrayList<>(onWitness(backupInput.isLost() ? fetch(false) : List.of()));
     steps.addAll(
         StepBuilder.inOrder(
             account.hostKeys().export("backup.witness-key").plannedIf(isOnWitness),
@@ -53,9 +52,33 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
             clearLost(),
             archive(),
             restart(),
+            StoredSpec.step(input.spec()),
             first(),
             tools.timer()));
     return steps;
+  }
+
+  private List<Step> onWitness(List<Step> filling) {
+    var account = new WitnessAccount(input.spec(), backupInput.secrets());
+    return Stream.concat(
+            StepBuilder.inOrder(account.step(input.platform())).stream(),
+            new Vault(input).installation(filling).stream())
+        .toList();
+  }
+
+  /// Returns the steps that give a new witness the backups of the off-site copy.
+  public List<Step> fromOffsiteCopy() {
+    return onWitness(fetch(true));
+  }
+
+  private List<Step> fetch(boolean isRequired) {
+    return input
+        .spec()
+        .offsite()
+        .map(place ->
+            new OffsiteRecovery(place, backupInput.offsitePassword(), backupInput.secrets().key())
+                .fetch(input.spec(), input.platform(), backupInput.recoverTo(), isRequired))
+        .orElse(List.of());
   }
 
   /// Restores the database if the repository belongs to a different database than the nodes'.
@@ -266,6 +289,7 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
                 + " block-incremental \"$2\"",
             BackupProgram.SETTINGS,
             BackupProgram.STATE_DIRECTORY));
+    actions.add(FileScripts.restore(StoredSpec.ON_NODE));
     BackupFiles.ALL.forEach(file -> actions.add(FileScripts.restore(file)));
     return actions;
   }

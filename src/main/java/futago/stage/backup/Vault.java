@@ -50,6 +50,14 @@ public record Vault(PlanInput input) {
     return VAULTS + "/" + spec.name() + "/status";
   }
 
+  static String directoryOf(ClusterSpec spec) {
+    return vault(WitnessRepository.DIRECTORY, spec.name());
+  }
+
+  static String programOf(ClusterSpec spec) {
+    return PROGRAMS + "/" + spec.name() + "/" + MAIN;
+  }
+
   /// Returns the values of the program's templates.
   static Map<String, Object> settings(
       String cluster, int keepDays, String account, String repository, String work) {
@@ -76,7 +84,7 @@ public record Vault(PlanInput input) {
   }
 
   private String program() {
-    return directory() + "/" + MAIN;
+    return programOf(input.spec());
   }
 
   private String serviceName() {
@@ -112,14 +120,18 @@ public record Vault(PlanInput input) {
   }
 
   /// These precede the nodes' program, so that the witness knows of a shorter retention first.
-  List<Step> installation() {
+  ///
+  /// @param filling the steps that give a new vault its files
+  List<Step> installation(List<Step> filling) {
     if (!WitnessRepository.isUsedBy(input.spec())) {
       return List.of();
     }
-    return StepBuilder.inOrder(
-        programFiles(),
-        firstPass(),
-        service().start(StepBuilder.of("backup.vault-service").on(Target.WITNESS), "vault-runs"));
+    StepBuilder start =
+        service().start(StepBuilder.of("backup.vault-service").on(Target.WITNESS), "vault-runs");
+    return Stream.of(
+            StepBuilder.inOrder(programFiles()), filling, StepBuilder.inOrder(firstPass(), start))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private StepBuilder programFiles() {
@@ -131,9 +143,7 @@ public record Vault(PlanInput input) {
 
   private StepBuilder firstPass() {
     Probe isChecked =
-        Probe.yesOrNo(
-            "vault-checked",
-            "[ -e %s/checked ]".formatted(vault(WitnessRepository.DIRECTORY, cluster())));
+        Probe.yesOrNo("vault-checked", "[ -e %s/checked ]".formatted(directoryOf(input.spec())));
     return StepBuilder.of("backup.vault")
         .on(Target.WITNESS)
         .probing(isChecked)

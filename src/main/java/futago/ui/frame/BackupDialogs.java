@@ -1,7 +1,10 @@
 package futago.ui.frame;
 
 import futago.command.Secret;
+import futago.operation.PlanningException;
+import futago.operation.SecretResolver;
 import futago.operation.build.BackupAccess;
+import futago.operation.build.OffsitePassword;
 import futago.operation.build.Site;
 import futago.remote.RemoteException;
 import futago.spec.BackupSpec;
@@ -77,21 +80,33 @@ final class BackupDialogs implements BackupAccess.UserPrompt {
   }
 
   /// Resolves the secrets and tests the repository. Shows a new key if the repository is empty.
-  BackupInput resolve(Site site) throws RemoteException, InterruptedException {
+  BackupInput resolve(Site site, SecretResolver secrets)
+      throws RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
     BackupAccess access = access(site);
     return access.withKey(
-        checked(site, access.resolveQuickly(this)),
+        checked(site, access.resolveQuickly(this))
+            .withOffsitePassword(offsitePassword(site, secrets)),
         written.computeIfAbsent(
             List.of(spec.name(), spec.act().address()), _ -> BackupKey.generate()),
         this);
   }
 
+  /// The cluster can be opened without it. The step that needs it then says so.
+  private static Secret offsitePassword(Site site, SecretResolver secrets)
+      throws RemoteException, InterruptedException {
+    try {
+      return OffsitePassword.resolve(site, secrets);
+    } catch (PlanningException _) {
+      return Secret.of("");
+    }
+  }
+
   /// Shows a warning of the build plan: backups are postponed, or they require a restart.
-  void warn(BackupInput input, Message warning) {
+  void warn(ClusterSpec spec, BackupInput input, Message warning) {
     boolean postponed = input.repositoryCheck() instanceof RepositoryCheck.Failed;
     String title = postponed ? "ui.backup.postponed.title" : "ui.backup.restart.title";
-    boolean lost = input.lossWarning().equals(Optional.of(warning));
+    boolean lost = input.lossWarning(spec).equals(Optional.of(warning));
     dialogs.warn(lost ? "backups.lost.title" : title, warning);
   }
 

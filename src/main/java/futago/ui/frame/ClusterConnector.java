@@ -102,9 +102,14 @@ record ClusterConnector(
     PlanSecrets.Given given = secrets.of(site, file, optional);
     var all =
         new BuildSecrets(
-            given.postgres(), given.fencingSecrets(), alertSecrets.fresh(), backups.resolve(site));
+            given.postgres(),
+            given.fencingSecrets(),
+            alertSecrets.fresh(),
+            backups.resolve(site, secrets.resolver()));
     Proposal.Ready proposal = new Apply(RunOptions.defaults(), all).propose(site);
-    proposal.warnings().forEach(warning -> backups.warn(all.backups(), warning));
+    proposal
+        .warnings()
+        .forEach(warning -> backups.warn(site.survey().spec(), all.backups(), warning));
     return PlannedCluster.of(proposal, site, file, Optional.empty())
         .with(all.backups().repositoryCheck());
   }

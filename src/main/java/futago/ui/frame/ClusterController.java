@@ -225,6 +225,10 @@ final class ClusterController {
     return drillView.get();
   }
 
+  BackupModel backups() {
+    return backups;
+  }
+
   /// Returns the backup view; empty if no backups are configured.
   Optional<BackupView> backupView() {
     if (backupView.isEmpty() && spec.backup().isPresent()) {

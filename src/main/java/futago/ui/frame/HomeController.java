@@ -231,6 +231,8 @@ final class HomeController {
       links.add(link(language.bind("workshop.lab.delete"), lab::delete, "#lab-delete"));
     }
     links.add(link(language.bind("recover.link"), recovery::start, "#recover-spec"));
+    var disaster = new DisasterController(frame, connectTask);
+    links.add(link(language.bind("recover.new.link"), disaster::recover, "#recover-sheet"));
     return links;
   }
 

@@ -13,6 +13,8 @@ import futago.ui.workshop.InboxView;
 import futago.ui.workshop.ProtectionButtons;
 import java.util.Optional;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.layout.FlowPane;
 
 /// Assembles the Operations page of an open cluster, and the next steps after its build.
 record OperationsPage(
@@ -51,6 +53,9 @@ record OperationsPage(
       view.addImport(controller.importView());
       view.addBundle(cluster::saveBundle);
       view.addUpkeep(controller.upkeepViews());
+      sheetButton(language, "#backup-sheet")
+          .ifPresent(
+              sheet -> view.addTo("backups", new FlowPane(8, 6, sheet, rehearsalButton(language))));
     }
     return view;
   }
@@ -61,8 +66,30 @@ record OperationsPage(
             context,
             Optional.<Runnable>of(this::openImport).filter(_ -> !cluster.isSimulated()),
             language);
+    sheetButton(language, "#use-sheet").ifPresent(sheet -> steps.getChildren().add(1, sheet));
     keyOffer(language).ifPresent(steps.getChildren()::add);
     return steps;
+  }
+
+  private Optional<Node> sheetButton(Language language, String id) {
+    var saver = new SheetSaver(shared, context.spec(), nodes);
+    return context
+        .spec()
+        .backup()
+        .filter(_ -> !cluster.isSimulated())
+        .map(_ ->
+            Widgets.button(
+                Icon.LOCK.of(16), language.bind("sheet.print"), saver::save, id, "small"));
+  }
+
+  private Node rehearsalButton(Language language) {
+    Runnable rehearse =
+        () -> new DisasterController(shared.frame(), shared.connectTask()).rehearse(context.spec());
+    Button button =
+        Widgets.button(
+            language.bind("recover.rehearsal.title"), rehearse, "#backup-rehearse", "small");
+    Widgets.setShown(button, !cluster.isLab());
+    return button;
   }
 
   private void openImport() {

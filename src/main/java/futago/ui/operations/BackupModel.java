@@ -68,7 +68,7 @@ public final class BackupModel {
   }
 
   /// Proposes a restore, or the cleanup after one.
-  void restore(Operation task) {
+  public void restore(Operation task) {
     operation.propose(Message.of("stage.restore.title"), task);
   }
 

@@ -4,12 +4,14 @@ import futago.cluster.health.AlertMessages;
 import futago.cluster.health.BackupFindings;
 import futago.cluster.health.BackupMessages;
 import futago.cluster.health.EndOfSupport;
+import futago.cluster.health.OffsiteFindings;
 import futago.cluster.health.ProtectionFindings;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.health.StorageMessages;
 import futago.cluster.health.VersionNotice;
 import futago.cluster.health.WitnessFindings;
 import futago.cluster.model.Alerts;
+import futago.cluster.model.Backups;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.PacemakerView;
@@ -124,12 +126,33 @@ record Checklist(
                   if (backups.lacking().size() == spec.nodes().size()) {
                     return new Check(Badge.OFF, Message.of("checklist.backups.off"));
                   }
-                  List<Finding> findings = BackupFindings.of(backups, now.taken());
+                  var findings = new ArrayList<>(BackupFindings.of(backups, now.taken()));
+                  // The off-site copy has its own row.
+                  OffsiteFindings.of(backups).ifPresent(findings::remove);
                   return findings.isEmpty() && backups.activeNode().isEmpty()
                       ? Check.WAITING
                       : Check.of(findings, BackupMessages.last(Optional.of(backups)));
                 }))
         .orElse(Check.WAITING);
+  }
+
+  Check offsite() {
+    if (spec.offsite().isEmpty()) {
+      return new Check(Badge.OFF, Message.of("offsite.none"));
+    }
+    return status
+        .flatMap(ClusterStatus::backups)
+        .flatMap(Checklist::offsiteOf)
+        .orElse(Check.WAITING);
+  }
+
+  private static Optional<Check> offsiteOf(Backups backups) {
+    boolean hasCopy = backups.offsite().flatMap(Backups.Offsite::copied).isPresent();
+    return OffsiteFindings.of(backups)
+        .map(found -> new Check(Badge.ATTENTION, found.what()))
+        .or(() ->
+            OffsiteFindings.age(backups)
+                .map(age -> new Check(hasCopy ? Badge.OK : Badge.PENDING, age)));
   }
 
   Check alerts() {

@@ -6,6 +6,7 @@ import futago.spec.Advice;
 import futago.spec.BackupSpec;
 import futago.spec.ClusterSpec;
 import futago.spec.SpecWriter;
+import futago.spec.WitnessRepository;
 import futago.text.Message;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
@@ -80,6 +81,9 @@ public final class OperationsView extends StackPane {
           .with(note(Message.of("checklist.witness.note")));
     }
     addBackups(backups);
+    if (WitnessRepository.isUsedBy(cluster.spec())) {
+      addOffsite();
+    }
     addAlerts(alerts);
     addCheck("updates", Icon.RETRY, "operation.card.updates", Checklist::updates)
         .with(note(Message.of("operation.card.updates.state")));
@@ -236,6 +240,16 @@ public final class OperationsView extends StackPane {
     if (cluster.repositoryProblem().isPresent()) {
       model.open("backups");
     }
+  }
+
+  private void addOffsite() {
+    ChecklistRow row = addCheck("offsite", Icon.COPY, "offsite.title", Checklist::offsite);
+    cluster
+        .spec()
+        .offsite()
+        .ifPresentOrElse(
+            place -> row.with(note(Message.of("offsite.note", place.text()))),
+            () -> row.with(note(Message.of("offsite.offer"))).offering(setUp("offsite.none")));
   }
 
   private void addAlerts(Optional<? extends Node> view) {

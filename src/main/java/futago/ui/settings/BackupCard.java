@@ -5,7 +5,6 @@ import futago.spec.ClusterSpec;
 import futago.text.FileErrors;
 import futago.text.Message;
 import futago.ui.theme.Language;
-import futago.ui.theme.Segments;
 import futago.ui.theme.Widgets;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,9 +17,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import org.controlsfx.control.SegmentedButton;
 
 /// The question of where the backups go, with the fields of each kind of repository.
 final class BackupCard {
@@ -29,6 +26,7 @@ final class BackupCard {
   private final Form form;
   private final Language language;
   private final BackupAssistant assistant;
+  private final RepositoryView view;
   private final RepositoryInput input;
   private final TestRow test;
 
@@ -36,7 +34,8 @@ final class BackupCard {
     this.form = form;
     this.language = form.language();
     this.assistant = assistant;
-    this.input = new RepositoryInput(form.model().text(FormField.BACKUP));
+    this.view = new RepositoryView(form, FormField.BACKUP, "backup", KINDS);
+    this.input = view.input();
     this.test = new TestRow(form, "#backup-test", "ui.backup.test", this::test);
   }
 
@@ -92,57 +91,20 @@ final class BackupCard {
   }
 
   private VBox fields() {
-    SegmentedButton kinds =
-        Segments.of(
-            KINDS, kind -> language.bind(key(kind, "name")), input.kind(), input.kind()::set);
-    KINDS.forEach(
-        kind -> kinds.getButtons().get(KINDS.indexOf(kind)).setId("backup-kind-" + kind.id()));
-    ObservableValue<Boolean> remote = input.kind().map(kind -> kind != Kind.SHARE);
-    var parts =
-        new HBox(
-            12,
-            Widgets.showWhen(part("server", input.server()), remote),
-            Widgets.showWhen(part("user", input.user()), remote),
-            part("path", input.path()));
-    // The location is invalid until its last part is typed, which must not unfold it.
-    parts
-        .focusWithinProperty()
-        .addListener((_, _, typing) -> form.model().deferProblems(FormField.BACKUP, typing));
     return new VBox(
         10,
-        kinds,
-        Widgets.wrappingLabel(textOfKind("about"), "remedy"),
+        view.kinds(),
+        Widgets.wrappingLabel(view.about(), "remedy"),
         sftpWarning(),
-        parts,
+        view.parts(),
         Widgets.showWhen(
             new ShareMountView(form, input.path(), assistant), input.kind().isEqualTo(Kind.SHARE)),
         Widgets.showWhen(identity(), isNeeded(FormField.BACKUP_IDENTITY, Kind::usesSsh)),
         Widgets.showWhen(
             form.field(FormField.BACKUP_REGION),
             isNeeded(FormField.BACKUP_REGION, kind -> kind == Kind.S3)),
-        new CollapsibleSection(
-            form,
-            "#more-backup-url",
-            "ui.backup.url",
-            FormField.BACKUP.path()::equals,
-            form.field(FormField.BACKUP)),
+        view.url(),
         test);
-  }
-
-  private static String key(Kind kind, String part) {
-    return "ui.repository." + kind.id() + "." + part;
-  }
-
-  private ObservableValue<String> textOfKind(String part) {
-    return language.bindKey(() -> key(input.kind().get(), part), input.kind());
-  }
-
-  private VBox part(String name, StringProperty text) {
-    // A share has only a path, and a repository host has the same parts as a NAS.
-    ObservableValue<String> label =
-        language.bindKey(
-            () -> key(input.kind().get() == Kind.S3 ? Kind.S3 : Kind.SFTP, name), input.kind());
-    return Form.part("#backup-" + name, label, text);
   }
 
   /// A field that has a value stays visible, so that it can be cleared.

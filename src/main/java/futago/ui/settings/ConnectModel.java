@@ -80,7 +80,12 @@ public final class ConnectModel {
     FormField.FENCING_FIELDS.forEach(this::add);
     fenceDevices =
         List.of(new FenceDeviceInput(0, typed::get), new FenceDeviceInput(1, typed::get));
-    Stream.of(diskKind, safeguards.protection, safeguards.backups, safeguards.alerts)
+    Stream.of(
+            diskKind,
+            safeguards.protection,
+            safeguards.backups,
+            safeguards.offsite,
+            safeguards.alerts)
         .forEach(choice -> choice.addListener((_, _, _) -> check()));
     for (int host = 0; host <= WITNESS; host++) {
       Value<NodeCheck> inspection = checks.get(host);

@@ -85,6 +85,7 @@ public final class ConnectView extends VBox {
             new Page(
                 WizardPage.BACKUPS,
                 BackupCard.of(form, assistants.backups()),
+                OffsiteCard.of(form),
                 AlertCard.of(form, assistants.alerts())),
             new Page(WizardPage.REVIEW, new ReviewPage(form, wizard)));
     ScrollPane pane =

@@ -64,8 +64,8 @@ final class Draft {
     return new Draft(json.deepCopy());
   }
 
-  /// Returns a copy that is safe to write to disk. Rejected fence device options and a rejected
-  /// backup repository are removed, because they might contain passwords.
+  /// Returns a copy that is safe to write to disk. Rejected fence device options and rejected
+  /// backup locations are removed, because they might contain passwords.
   ObjectNode withoutSecrets() {
     ObjectNode copy = root.deepCopy();
     List<String> wrong = read().problems().stream().map(Problem::path).toList();
@@ -85,6 +85,9 @@ final class Draft {
     }
     if (wrong.contains(FormField.BACKUP.path())) {
       copy.withObjectProperty("backup").remove("to");
+    }
+    if (wrong.contains(FormField.OFFSITE.path())) {
+      copy.withObjectProperty("backup").remove("offsite");
     }
     new AlertDraft(copy).removeSecrets();
     return copy;

@@ -73,6 +73,7 @@ public final class FieldLocator {
               "backups.unwanted",
               "backups.version.sftp" ->
               FormField.BACKUP;
+          case "offsite.none", "offsite.unwanted" -> FormField.OFFSITE;
           case "ui.care.no-alerts", "alerts.unwanted", "alerts.no-smtp" -> AlertFields.MAIL;
           default -> null;
         });

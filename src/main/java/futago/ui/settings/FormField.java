@@ -65,6 +65,9 @@ record FormField(String path, Kind kind, String preset, String name, String prom
       text("backup.at", "ui.backup.at").withPrompt("ui.backup.at.prompt");
   static final FormField BACKUP_IDENTITY = text("backup.identity", "ui.backup.identity");
   static final FormField BACKUP_REGION = text("backup.region", "ui.backup.region");
+  static final FormField OFFSITE =
+      text("backup.offsite", "offsite.wizard.location")
+          .withPrompt("offsite.wizard.location.prompt");
 
   /// All fields except those of fence devices and alerts, in input order.
   static final List<FormField> ALL =
@@ -77,7 +80,7 @@ record FormField(String path, Kind kind, String preset, String name, String prom
               Stream.of(WITNESS),
               login(ConnectModel.WITNESS).all(),
               Stream.of(WITNESS_LOGIN, PAUSE),
-              Stream.of(BACKUP, BACKUP_DAYS, BACKUP_AT, BACKUP_IDENTITY, BACKUP_REGION))
+              Stream.of(BACKUP, BACKUP_DAYS, BACKUP_AT, BACKUP_IDENTITY, BACKUP_REGION, OFFSITE))
           .flatMap(fields -> fields)
           .toList();
 

@@ -14,13 +14,14 @@ import javafx.beans.value.ObservableValue;
 /// or pasting the location fills in the parts.
 final class RepositoryInput {
   private final StringProperty location;
-  private final Value<BackupRepository.Kind> kind = new Value<>(BackupRepository.Kind.SFTP);
+  private final Value<BackupRepository.Kind> kind;
   private final StringProperty server = new SimpleStringProperty("");
   private final StringProperty user = new SimpleStringProperty("");
   private final StringProperty path = new SimpleStringProperty("");
   private boolean updating;
 
-  RepositoryInput(StringProperty location) {
+  RepositoryInput(StringProperty location, BackupRepository.Kind preselected) {
+    this.kind = new Value<>(preselected);
     this.location = location;
     location.subscribe(_ -> exclusively(this::split));
     Stream.<ObservableValue<?>>of(kind, server, user, path)

@@ -9,6 +9,7 @@ import futago.spec.ClusterSpec;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
+import futago.spec.WitnessRepository;
 import futago.stage.InitialSync;
 import futago.text.Message;
 import java.time.Duration;
@@ -97,6 +98,12 @@ record Review(ClusterSpec spec, ConnectModel model) {
         spec.backup()
             .map(backup -> new Line(true, Message.of("wizard.review.backups", backup.keepDays())))
             .orElse(new Line(false, Message.of("wizard.question.backups.none.text"))));
+    if (WitnessRepository.isUsedBy(spec)) {
+      lines.add(
+          spec.offsite()
+              .map(place -> new Line(true, Message.of("offsite.wizard.review", place.text())))
+              .orElse(new Line(false, Message.of("offsite.none"))));
+    }
     model
         .savedRepository()
         .filter(old -> spec.backup().isPresent() && !spec.backup().get().to().equals(old))

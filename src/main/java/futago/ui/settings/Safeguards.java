@@ -2,6 +2,7 @@ package futago.ui.settings;
 
 import futago.platform.Platform;
 import futago.spec.BackupRepository;
+import futago.spec.OffsiteLocation;
 import futago.spec.WitnessRepository;
 import futago.text.AsciiNormalizer;
 import futago.text.Message;
@@ -31,6 +32,13 @@ final class Safeguards {
     NONE
   }
 
+  /// Where the witness keeps a second copy of the backups.
+  enum Offsite {
+    SERVER,
+    DISK,
+    NONE
+  }
+
   enum Alerts {
     SEND,
     NONE
@@ -47,6 +55,12 @@ final class Safeguards {
 
   final Value<Protection> protection = new Value<>(Protection.WITNESS);
   final Value<Backups> backups = new Value<>(Backups.WITNESS);
+
+  /// It starts without a copy, because that needs an account or a disk that the build cannot
+  /// create.
+  final Value<Offsite> offsite = new Value<>(Offsite.NONE);
+
+  final Value<String> diskLabel = new Value<>("FUTAGO");
   final Value<Alerts> alerts = new Value<>(Alerts.SEND);
 
   private final ConnectModel model;
@@ -81,6 +95,22 @@ final class Safeguards {
       backups.set(decided ? Backups.NONE : recommendedBackups());
     }
     alerts.set(decided && !hasChannel() ? Alerts.NONE : Alerts.SEND);
+    loadOffsite();
+  }
+
+  private void loadOffsite() {
+    Optional<OffsiteLocation> disk =
+        model
+            .value(FormField.OFFSITE)
+            .flatMap(OffsiteLocation::parse)
+            .filter(place -> place.kind() == OffsiteLocation.Kind.DISK);
+    if (disk.isPresent()) {
+      diskLabel.set(disk.get().label());
+      model.text(FormField.OFFSITE).set("");
+      offsite.set(Offsite.DISK);
+    } else {
+      offsite.set(has(FormField.OFFSITE) ? Offsite.SERVER : Offsite.NONE);
+    }
   }
 
   /// Selects an answer under which a field is used, because the user has been sent to it.
@@ -89,6 +119,8 @@ final class Safeguards {
       protection.set(Protection.WITNESS);
     } else if (field.equals(FormField.BACKUP) && backups.get() == Backups.NONE) {
       backups.set(recommendedBackups());
+    } else if (field.equals(FormField.OFFSITE) && offsite.get() == Offsite.NONE) {
+      offsite.set(Offsite.SERVER);
     } else if (AlertFields.ALL.contains(field)) {
       alerts.set(Alerts.SEND);
     }
@@ -116,6 +148,11 @@ final class Safeguards {
     if (backups.get() == Backups.WITNESS && setsUpWitness()) {
       witnessLocation().ifPresent(to -> values.put(FormField.BACKUP, to));
     }
+    if (backups.get() != Backups.WITNESS || offsite.get() == Offsite.NONE) {
+      values.remove(FormField.OFFSITE);
+    } else if (offsite.get() == Offsite.DISK) {
+      values.put(FormField.OFFSITE, "disk:" + diskLabel.get());
+    }
     if (alerts.get() == Alerts.NONE) {
       CHANNELS.forEach(values::remove);
     }
@@ -136,6 +173,11 @@ final class Safeguards {
     }
     if (backups.get() == Backups.ELSEWHERE && !has(FormField.BACKUP)) {
       add.accept(FormField.BACKUP, Message.of("wizard.missing.backups"));
+    }
+    if (backups.get() == Backups.WITNESS
+        && offsite.get() == Offsite.SERVER
+        && !has(FormField.OFFSITE)) {
+      add.accept(FormField.OFFSITE, Message.of("offsite.wizard.missing"));
     }
     if (alerts.get() == Alerts.SEND && !hasChannel()) {
       add.accept(AlertFields.MAIL, Message.of("wizard.missing.alerts"));

@@ -80,7 +80,9 @@ class BackupFindingsTest {
     String earlierDrill = "now 1798164619\nproven 1797000000 20261211-020012F\nend";
     Backups backups =
         BackupStatusQuery.read(
-            "/mnt/nas", Map.of("alice", BackupExample.ofActiveNode(""), "bob", earlierDrill));
+            "/mnt/nas",
+            false,
+            Map.of("alice", BackupExample.ofActiveNode(""), "bob", earlierDrill));
 
     assertThat(BackupMessages.last(Optional.of(backups)).key()).isEqualTo("backups.last-unproven");
     assertThat(BackupMessages.last(Optional.of(state(""))).key()).isEqualTo("backups.last");

@@ -47,6 +47,7 @@ public final class BackupExample {
 
   /// Returns the backup state, with these lines appended to the active node's output.
   public static Backups state(String more) {
-    return BackupStatusQuery.read("/mnt/nas", Map.of("alice", ofActiveNode(more), "bob", STANDBY));
+    return BackupStatusQuery.read(
+        "/mnt/nas", false, Map.of("alice", ofActiveNode(more), "bob", STANDBY));
   }
 }

@@ -107,6 +107,19 @@ class ChecksTest {
 
   @ParameterizedTest
   @CsvSource({
+    "'offsite-copied 1;offsite-error [no-disk] A', backup:offsite\t0",
+    "'offsite-error [no-disk] A;offsite-overdue 1', backups.offsite.no-disk\tA",
+    "'offsite-error [login];offsite-overdue 1', backups.offsite.overdue",
+    "offsite-unrotated 1, backups.offsite.unrotated"
+  })
+  void theOffsiteCopyIsReportedOnlyOnceItIsOverdue(String lines, String report) throws Exception {
+    backups("now 1\n" + lines.replace(';', '\n') + "\nend");
+
+    assertThat(alice.run("check_backups")).contains(report);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "35, '', backup:repository\t0",
     "37, '', backups.overdue",
     "1, 1798160000, backups.lagging"

@@ -187,7 +187,8 @@ final class LocalDatabase {
   }
 
   Backups state() throws Exception {
-    return BackupStatusQuery.read("nas", Map.of("here", must("futago-backup state room vault")));
+    return BackupStatusQuery.read(
+        "nas", false, Map.of("here", must("futago-backup state room vault")));
   }
 
   void end() throws Exception {

@@ -110,13 +110,13 @@ class UnmountedRepositoryTest {
   void onlyANewlyInstalledWitnessGetsByWithAWarning() throws Exception {
     node.answers("backups-go-there", 0, "");
     BackupInput reinstalled = check(onWitness());
-    assertThat(reinstalled.lossWarning()).isPresent();
+    assertThat(reinstalled.lossWarning(onWitness())).isPresent();
     assertThat(state(onWitness(), reinstalled, "backup.lost", "backup 1F"))
         .isInstanceOf(StepState.Missing.class);
 
     witness.on("getent", 1, "");
     BackupInput known = check(onWitness());
-    assertThat(known.lossWarning()).isEmpty();
+    assertThat(known.lossWarning(onWitness())).isEmpty();
     assertThat(state(onWitness(), known, "backup.lost", "backup 1F").toString())
         .contains("backups.emptied", "subject=pgha:backups");
   }
@@ -132,7 +132,8 @@ class UnmountedRepositoryTest {
         Map.of("alice", SECRETS),
         RepositoryCheck.of(spec, hosts, SECRETS, RepositoryCheck.Depth.FULL),
         RestorePoint.LAST,
-        new WitnessAccount(spec, SECRETS).isPending(hosts));
+        new WitnessAccount(spec, SECRETS).isPending(hosts),
+        Secret.of(""));
   }
 
   /// @param line a line of `futago-backup state`

@@ -2,10 +2,7 @@ package futago.stage.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -18,27 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// full backups, each with one WAL segment after it, and keeps 14 days.
 @Tag("tools")
 class VaultTest {
-  /// `node` runs a script in the repository as the nodes' account. `week N DAYS` adds a full backup
-  /// of that age, and `digest` describes the repository's contents.
-  private static final String FUNCTIONS =
-      """
-      check() { %s check; }
-      node() { setpriv --reuid daemon --regid daemon --clear-groups env -C nas sh -ec "$1"; }
-      digest() { (cd nas && find archive backup -type f -exec cksum {} + | sort -k 3); }
-      week() {
-        node "mkdir -p backup/pgha/$1F/bundle archive/pgha/17-1/0001
-          echo rows $1 >'backup/pgha/$1F/bundle/a file'; echo manifest >backup/pgha/$1F/backup.manifest
-          echo wal >archive/pgha/17-1/0001/000$1-abc.zst
-          touch -d '-$2 days -1 hour' backup/pgha/$1F/backup.manifest
-          touch -d '-$2 days' archive/pgha/17-1/0001/000$1-abc.zst"
-      }
-      lists() {
-        node "for file in archive/pgha/archive.info backup/pgha/backup.info; do
-          printf 'Salted__%%-24s' $1 | tee \\$file >\\$file.copy; done"
-      }
-      """
-          .formatted(LocalVault.PROGRAM);
-
   @TempDir private Path home;
 
   @BeforeEach
@@ -251,15 +227,6 @@ class VaultTest {
   }
 
   private String sh(String script) throws Exception {
-    Path errors = home.resolve("errors");
-    Process process =
-        new ProcessBuilder("bash", "-ec", FUNCTIONS + script)
-            .directory(home.toFile())
-            .redirectError(errors.toFile())
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-    assertThat(process.exitValue()).as("%s: %s", script, Files.readString(errors)).isZero();
-    return output.strip();
+    return LocalVault.run(home, LocalVault.FUNCTIONS, script);
   }
 }

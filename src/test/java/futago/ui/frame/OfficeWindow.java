@@ -146,6 +146,52 @@ public final class OfficeWindow implements AutoCloseable {
     return said.toString();
   }
 
+  /// Restores a lost cluster from the Home page.
+  ///
+  /// @param sheet the key, the location and its password
+  /// @param logins the two nodes and the third machine
+  public void restoreFromSheet(List<String> sheet, List<String> logins, String virtualIp)
+      throws Exception {
+    window.fire("#recover-sheet");
+    type("#new-location", sheet.get(1));
+    type("#new-third", logins.get(2));
+    type("#new-first", logins.get(0));
+    type("#new-second", logins.get(1));
+    type("#new-address", virtualIp);
+    journey.picture("sheet-form");
+    window.fire("#dialog-yes");
+    answerSecret(sheet.getFirst());
+    answerSecret(sheet.getLast());
+    journey.await(() -> window.has("#dialog-yes") && !window.says("#dialog", "SHA256:"));
+    journey.picture("sheet-found");
+    assertThat(screen()).contains("will keep the database on");
+    window.fire("#dialog-yes");
+    awaitSlowly(SOON, () -> window.has("#backup-yes") || window.has("#backup-close"));
+    journey.picture("sheet-asked");
+    type("#backup-typed", "pgha");
+    window.fire("#backup-yes");
+    awaitSlowly(BUILD, () -> window.has("#backup-close"));
+    journey.picture("sheet-restored");
+    assertThat(window.exists("#backup-panel.good")).as(this::screen).isTrue();
+    window.fire("#backup-close");
+  }
+
+  private void answerSecret(String secret) throws Exception {
+    awaitSlowly(SOON, () -> window.has("#secrets-ok"));
+    window.on(() ->
+        ((PasswordField) window.frame().node().lookup("#dialog .password-field")).setText(secret));
+    window.fire("#secrets-ok");
+  }
+
+  /// Applies the settings again, with the password of the off-site destination.
+  public void applyAgainWithPassword(String password) throws Exception {
+    openRow("settings", "#care-apply");
+    window.fire("#care-apply");
+    answerSecret(password);
+    awaitSlowly(SOON, () -> window.has("#run-all") && window.isReady());
+    runToTheEnd();
+  }
+
   /// Opens the cluster from Home unless it is open, and waits until it needs no attention.
   public void awaitAllIsWell() throws Exception {
     // Home reads its cards in the background.

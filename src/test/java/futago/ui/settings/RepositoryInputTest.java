@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RepositoryInputTest {
   private final StringProperty location = new SimpleStringProperty("");
-  private final RepositoryInput input = new RepositoryInput(location);
+  private final RepositoryInput input = new RepositoryInput(location, BackupRepository.Kind.SFTP);
 
   @ParameterizedTest
   @CsvSource({

@@ -1,0 +1,48 @@
+# shellcheck shell=bash disable=SC2154
+# Written by Futago. To undo: futago remove.
+# Downloads the last backup of the off-site copy as a repository of its own, which a node then restores.
+
+readonly DRILL=$VAULT.drill
+
+# Reads an index. The last full backup also needs WAL of the generation before its own.
+select_last_backup() {
+  awk -F '[/\t]' '
+    { line[NR] = $0; generation[NR] = $2 + 0; kind[NR] = $1 == "lists" ? "list" : $3 }
+    $1 == "generations" { generations[$2 + 0] }
+    END {
+      for (each in generations) if (each + 0 > last) last = each + 0
+      for (each in generations) if (each + 0 < last && each + 0 > previous) previous = each + 0
+      for (n = 1; n <= NR; n++) {
+        if (kind[n] == "list" || generation[n] == last || line[n] ~ /\.history\t/ ||
+          (kind[n] == "archive" && generation[n] == previous + 0)) print line[n]
+      }
+    }'
+}
+
+assemble_repository() {
+  local generation kind versions
+  for generation in "$DRILL"/download/generations/*; do
+    cp --link --recursive --force "$generation/." "$DRILL/repository" || return
+  done
+  for kind in archive backup; do
+    versions=("$DRILL/download/lists/$kind.info".*)
+    cp --link "${versions[-1]}" "$DRILL/repository/$kind/$CLUSTER/$kind.info" || return
+  done
+  chmod -R a+rX "$DRILL"
+}
+
+download_for_drill() {
+  local index missing
+  index=$(read_index "$series/$(index_name)") && remove_drill && mkdir -p "$DRILL/repository" || exit
+  missing=$(select_last_backup <<<"$index" | download "$series" "$DRILL/download") || { remove_drill; exit 1; }
+  ((missing == 0)) || { remove_drill; fail_with incomplete "$missing"; }
+  assemble_repository
+}
+
+remove_drill() {
+  rm -rf --one-file-system "$DRILL"
+}
+
+remove_abandoned_drill() {
+  [ -z "$(find "$DRILL" -maxdepth 0 -mmin +1440 2>/dev/null)" ] || remove_drill
+}

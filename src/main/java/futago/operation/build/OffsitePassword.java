@@ -1,0 +1,59 @@
+package futago.operation.build;
+
+import futago.command.Secret;
+import futago.operation.PlanningException;
+import futago.operation.SecretResolver;
+import futago.remote.RemoteException;
+import futago.spec.ClusterSpec;
+import futago.spec.OffsiteLocation;
+import futago.spec.WitnessSpec;
+import futago.stage.backup.OffsiteProgram;
+import futago.text.Message;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/// Obtains the secret access key or the SFTP password of an off-site destination.
+public final class OffsitePassword {
+  public static final String VARIABLE = "FUTAGO_OFFSITE_PASSWORD";
+
+  private static final Secret NONE = Secret.of("");
+  private static final int MAX_LENGTH = 1000;
+
+  private OffsitePassword() {}
+
+  /// Returns the password that the witness is to get; empty if it needs none, or can keep its own.
+  public static Secret resolve(Site site, SecretResolver secrets)
+      throws PlanningException, RemoteException, InterruptedException {
+    ClusterSpec spec = site.survey().spec();
+    if (spec.offsite().filter(OffsiteLocation::needsPassword).isEmpty()) {
+      return NONE;
+    }
+    boolean isGiven = SecretResolver.given(secrets.environment(), VARIABLE).isPresent();
+    return !isGiven && new OffsiteProgram(spec).hasPassword(site.nodes().get(WitnessSpec.NAME))
+        ? NONE
+        : require(spec.offsite().orElseThrow(), secrets);
+  }
+
+  /// Returns the password from the environment or the user; empty if the location needs none.
+  public static Secret require(OffsiteLocation place, SecretResolver secrets)
+      throws PlanningException, InterruptedException {
+    if (!place.needsPassword()) {
+      return NONE;
+    }
+    Message question = Message.of("offsite.ask." + place.kind().id(), place.user());
+    return stripped(
+        secrets.require(
+            new SecretResolver.Need(VARIABLE, question, OffsitePassword::validate),
+            Message.of("offsite.no-password", place.text(), VARIABLE)));
+  }
+
+  private static Optional<Message> validate(Secret typed) {
+    Secret password = stripped(typed);
+    return Optional.of(Message.of("offsite.bad-password", MAX_LENGTH))
+        .filter(_ -> password.isEmpty() || !password.isOneLine() || password.length() > MAX_LENGTH);
+  }
+
+  private static Secret stripped(Secret typed) {
+    return Secret.of(new String(typed.reveal(), StandardCharsets.UTF_8).strip());
+  }
+}
