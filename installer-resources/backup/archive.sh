@@ -8,34 +8,24 @@ gap() {
   [ "$1" = missed ] && [ -e "$notes/gap-$from" ] || note "$notes/gap-$from" gap "$from" "$(now)" "$1"
 }
 
-# Whether what waits has taken a third of the room that there was. pgBackRest's own limit is a fixed size,
+# Whether what waits uncompressed has taken a third of the room that there was. pgBackRest's own limit is a fixed size,
 # tells nobody, and is not looked at while a repository hangs.
-is_crowded() {
-  local waiting=("$data"/pg_wal/archive_status/????????????????????????.ready) free
-  ((${#waiting[@]} > 3)) && free=$(stat -f -c '%a*%S' "$data") && ((${#waiting[@]} * size * 2 > free))
-}
+is_crowded() { has_backlog && takes_a_third $(($(ready_count) * size)); }
 
 is_stopping() { [[ $(<"$data/postmaster.pid") == *stopping* ]]; }
 is_of_earlier_timeline() { ((16#${1:0:8} < $(control "$data" "Latest checkpoint's TimeLineID"))); }
 number() { echo $((16#${1:8:8} * (2 ** 32 / size) + 16#${1:16:8})); }
 
-# PostgreSQL's archive_command. A server that stops waits for it, and a switchover for the server: so it gives up
-# then, with a status at which PostgreSQL does not try again. The piece is sent after the next start.
-# pgBackRest wants to find its own name in the command.
-do_to_pgbackrest() {
-  local name=${1##*/} size written piece= last said= line pusher
-  ! is_stopping || exit 143
-  ! is_read_only || return 0
-  read -r size written < <(stat -c '%s %Y' "$data/$1") || exit
+# push PATH: leaves pgBackRest's error in $said. A server that stops waits for the archive command, and a switchover for
+# the server: so it gives up then, with a status at which PostgreSQL does not try again.
+push() {
+  local name=${1##*/} written piece= last line pusher
+  written=$(stat -c %Y "$1") || exit
   [ ${#name} != 24 ] || piece=yes
-  [ -n "$piece" ] || size=$((2 ** 24))
-  if [[ $name != *.history ]] && is_crowded; then
-    gap dropped
-    return 0
-  fi
+  ! is_stopping || exit 143
   # On a share that is silent nothing milder ends pgBackRest.
-  exec 4< <(exec timeout -s KILL 120 sh -c '"$@" 2>&1 && echo sent' - "${backrest[@]}" archive-push "$data/$1")
-  pusher=$!
+  exec 4< <(exec timeout -s KILL 120 sh -c '"$@" 2>&1 && echo sent' - "${backrest[@]}" archive-push "$1")
+  pusher=$! said=
   while read -r -t 0.5 -d '' -u 4 line; (($? > 128)); do
     said+=$line
     ! is_stopping || { kill -KILL -- "-$pusher"; exit 143; }
@@ -47,16 +37,35 @@ do_to_pgbackrest() {
     [ -z "$piece" ] || gap missed
     return
   fi
-  if [[ $said != *sent ]]; then
-    trouble archive "$(gist "$said")"
-    fail "$(gist "$said")"
-  fi
+  [[ $said == *sent ]] || return
   untroubled archive
   [ -n "$piece" ] || return 0
   if [ -s "$notes/archived" ] && read -r _ _ last <"$notes/archived"; then
     (($(number "$name") <= $(number "$last") + 1)) || gap missed
   fi
   note "$notes/archived" archived "$written" "$name" || :
+}
+
+# PostgreSQL's archive_command. pgBackRest wants to find its own name in the command.
+do_to_pgbackrest() {
+  local name=${1##*/} size said=
+  ! is_stopping || exit 143
+  ! is_read_only || return 0
+  size=$(stat -c %s "$data/$1") || exit
+  [ ${#name} = 24 ] || size=$(control "$data" 'Bytes per WAL segment') || exit
+  if ! is_crowded && ! { has_backlog && has_just_failed; }; then
+    unspool push && push "$data/$1" && return
+    trouble archive "$(gist "$said")"
+    has_backlog || fail "$(gist "$said")"
+  fi
+  if spool_file "$data/$1"; then
+    trim_spool
+  elif [[ $name != *.history ]] && is_crowded; then
+    gap dropped
+  else
+    fail "$name cannot be written to $spool"
+  fi
+  return 0
 }
 
 # Ends the piece that is being written, after a commit: recovery knows the time by commits alone.

@@ -91,25 +91,51 @@ class BackupProgramTest {
     assertThat(here.must("ls var/lib/futago-backup")).doesNotContain("drill");
   }
 
-  @Test
-  void aFullRepositoryCostsTheArchiveAlone() throws Exception {
+  /// Writes more WAL than the disk holds, but no faster than a busy machine can deal with it.
+  private void overflowAFullRepository(String statement) throws Exception {
     here.must(
         "mount -o remount,size=300m disk; mount -o remount,size=20m nas; ! cat /dev/zero"
             + " >nas/filler");
     assertThat(here.cause("flush")).isEqualTo("full");
-    // Write more WAL than the disk holds, but no faster than a busy machine can discard it.
     here.must(
         """
         for piece in $(seq 20); do
-          psql -c 'INSERT INTO orders DEFAULT VALUES' -c 'SELECT pg_switch_wal()' -c CHECKPOINT
+          psql -c "%s" -c 'SELECT pg_switch_wal()' -c CHECKPOINT -c 'SELECT pg_reload_conf()'
           timeout 200 sh -c 'while [ $(ls $PGDATA/pg_wal/archive_status | grep -c ready) -gt 9 ]; do sleep 0.1; done'
         done\
-        """);
+        """
+            .formatted(statement));
+  }
+
+  @Test
+  void theWalOfAQuietDatabaseWaitsCompressedAndLeavesNoGap() throws Exception {
+    overflowAFullRepository("INSERT INTO orders DEFAULT VALUES");
+    String during = here.moment();
+    sql("DELETE FROM orders");
+    assertThat(here.must("ls $PGDATA/pg_wal/futago-spool").lines()).hasSizeGreaterThan(9);
+    assertThat(here.state().failureOf("archive")).isPresent();
+
+    here.must("rm nas/filler; futago-backup flush; ! test -e $PGDATA/pg_wal/futago-spool");
+
+    assertThat(here.state().gaps()).isEmpty();
+    assertThat(here.state().failureOf("archive")).isEmpty();
+    here.must("mount -o remount,size=700m disk");
+    here.restoreEverything("last " + during);
+    assertThat(sql("SELECT count(*) FROM orders")).isEqualTo("1020");
+  }
+
+  @Test
+  void aFullRepositoryCostsTheArchiveAlone() throws Exception {
+    overflowAFullRepository(
+        "SELECT pg_logical_emit_message(true, '', pg_read_binary_file('/dev/urandom', 0,"
+            + " 8000000))");
     Instant lost = Instant.now().minusSeconds(1);
     String inTheGap = here.moment();
     here.must(
-        "rm nas/filler; futago-backup due Connected; futago-backup make ''; ! futago-backup due"
-            + " Connected");
+        """
+        rm nas/filler; mount -o remount,size=300m nas
+        futago-backup due Connected; futago-backup make ''; ! futago-backup due Connected\
+        """);
     assertThat(here.state().gaps()).extracting(Backups.Gap::cause).containsOnly("dropped");
     assertThat(here.state().baseBackupFor(lost)).isEmpty();
     here.must("futago-backup drill $(futago-backup row)");
