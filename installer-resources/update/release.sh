@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2034,SC2154 # The three files share their variables.
-# The node's part of "futago upgrade --os". Futago sends it with apt.sh and update.sh.
+# A machine's part of "futago upgrade --os". Futago sends it with apt.sh and update.sh.
 
 OLD_RELEASE={{oldRelease}}
 NEW_RELEASE={{newRelease}}
@@ -162,12 +162,13 @@ do_release_state() {
   echo end
 }
 
-# release-survey: tries the upgrade on the candidate sources. ReleaseSurvey.java reads this output.
+# release-survey [witness]: tries the upgrade on the candidate sources. ReleaseSurvey.java reads this output.
 do_release_survey() {
   local errors
   wait_for_installation
   echo "architecture $(dpkg --print-architecture)"
-  apt-mark showhold | sed 's/^/held /' && print_dropped_configuration || exit
+  apt-mark showhold | sed 's/^/held /' || exit
+  [ "${1:-}" = witness ] || print_dropped_configuration || exit
   ! is_half_installed || echo interrupted
   [ ! -e "${PG_BIN%/bin}/lib/plpython3.so" ] || echo plpython
   write_candidate_sources && use_candidate || exit
@@ -221,12 +222,16 @@ switch_sources() {
 }
 
 # The cluster software stays blocked across reboots, until the upgraded node has been tested.
+install_release_on_node() {
+  systemctl stop pacemaker && systemctl stop corosync || return
+  mkdir -p "$RELEASE_STATE" && touch "$RELEASE_STATE"/{started,unverified} || return
+  block_cluster_start /etc "$RELEASE_STATE/blocked" && install_release
+}
+
 install_release() {
   date "+futago upgrade --os, %F %T %Z"
   APT_OPTIONS=(-o APT::Default-Release=)
-  systemctl stop pacemaker && systemctl stop corosync || return
-  mkdir -p "$RELEASE_STATE" && touch "$RELEASE_STATE"/{started,unverified} || return
-  block_cluster_start /etc "$RELEASE_STATE/blocked" && sync || return
+  mkdir -p "$RELEASE_STATE" && touch "$RELEASE_STATE/started" && sync || return
   if [ ! -e "$RELEASE_STATE/prepared" ]; then
     keep_installed "${CLUSTER_PACKAGES[@]}"
     pin_interface_names && keep_sysctl_settings && switch_sources && sync && touch "$RELEASE_STATE/prepared" && sync || return
@@ -244,6 +249,12 @@ install_release() {
 
 do_release_install() {
   require_standby
+  wait_for_installation
+  [ -e "$RELEASE_STATE/installed" ] || run_as_job install_release_on_node
+}
+
+# The witness's services keep running, and their packages restart them.
+do_release_install_on_witness() {
   wait_for_installation
   [ -e "$RELEASE_STATE/installed" ] || run_as_job install_release
 }

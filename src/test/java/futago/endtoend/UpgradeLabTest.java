@@ -128,6 +128,7 @@ class UpgradeLabTest {
     application.longestPauseSince(start);
     assertThat(client.serverStartTime()).isEqualTo(serverStart);
     assertThat(CLUSTER.release(standby)).isEqualTo("13");
+    assertThat(CLUSTER.release("witness")).isEqualTo("13");
     application.assertHealthyAndComplete();
     assertThat(CLUSTER.upgradeSucceeds(SYSTEM)).contains("Nothing to do");
     CLUSTER.succeeds("apply", "--yes");
@@ -140,10 +141,7 @@ class UpgradeLabTest {
   void repositoryHost() throws Exception {
     machines.run(
         "witness",
-        """
-        sed -i s/bookworm/trixie/ /etc/apt/sources.list.d/* && apt-get -q update &&
-        DEBIAN_FRONTEND=noninteractive apt-get -q -y --no-install-recommends install pgbackrest openssh-server
-        """);
+        "DEBIAN_FRONTEND=noninteractive apt-get -q -y --no-install-recommends install pgbackrest");
 
     assertThat(CLUSTER.succeeds("update", "--yes")).contains("[update.pgbackrest]");
 

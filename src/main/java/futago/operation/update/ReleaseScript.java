@@ -12,14 +12,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Builds the calls of the script that takes a node from Debian 12 to 13.
-record ReleaseScript(UpdateScript update) {
+/// Builds the calls of the script that takes a machine from Debian 12 to 13.
+///
+/// @param isForWitness whether the machine has no cluster software and no fence agents
+record ReleaseScript(UpdateScript update, boolean isForWitness) {
   static final Platform OLD = debian(NodeRelease.OLD_VERSION);
   static final Platform NEW = debian(NodeRelease.NEW_VERSION);
 
   /// Debian 13 moves the older time zone names, such as `Japan`, and the kernel's default settings
   /// into packages that an upgrade does not install.
   private static final List<String> SPLIT_OFF = List.of("tzdata-legacy", "linux-sysctl-defaults");
+
+  ReleaseScript(UpdateScript update) {
+    this(update, false);
+  }
 
   private static Platform debian(String version) {
     return Platforms.of(new OsRelease("debian", version, ""), "").orElseThrow();
@@ -30,7 +36,7 @@ record ReleaseScript(UpdateScript update) {
   }
 
   Run survey() {
-    return call("survey");
+    return isForWitness ? call("survey", "witness") : call("survey");
   }
 
   Run download() {
@@ -46,11 +52,25 @@ record ReleaseScript(UpdateScript update) {
         .withBrief(
             Message.of("release.brief.install"),
             "systemctl stop pacemaker corosync",
-            "sed -i s/%s/%s/ /etc/apt/sources.list".formatted(OLD.codename(), NEW.codename()),
-            "apt-get full-upgrade " + String.join(" ", extraPackages()));
+            renameSuites(),
+            fullUpgrade());
   }
 
-  /// Exits with status 1 if the node has rebooted since the installation.
+  Run installOnWitness() {
+    return call("install-on-witness")
+        .within(Duration.ofHours(6))
+        .withBrief(Message.of("release.brief.install"), renameSuites(), fullUpgrade());
+  }
+
+  private static String renameSuites() {
+    return "sed -i s/%s/%s/ /etc/apt/sources.list".formatted(OLD.codename(), NEW.codename());
+  }
+
+  private String fullUpgrade() {
+    return "apt-get full-upgrade " + String.join(" ", extraPackages());
+  }
+
+  /// Exits with status 1 if the machine has rebooted since the installation.
   Run rebootIsDue() {
     return call("reboot-is-due")
         .withBrief(
@@ -83,6 +103,7 @@ record ReleaseScript(UpdateScript update) {
 
   private List<String> packagedAgents() {
     return update.spec().nodes().stream()
+        .filter(_ -> !isForWitness)
         .flatMap(node -> node.fencing().stream())
         .map(device -> device.agent())
         .filter(agent -> !NEW.fencePackages().of(agent).isEmpty())
@@ -90,7 +111,7 @@ record ReleaseScript(UpdateScript update) {
         .toList();
   }
 
-  private Run call(String verb) {
+  private Run call(String verb, String... arguments) {
     String functions =
         Template.render(
             "update/release.sh",
@@ -105,6 +126,8 @@ record ReleaseScript(UpdateScript update) {
                 Shell.quote(extraPackages()),
                 "fenceAgents",
                 Shell.quote(packagedAgents())));
-    return update.callWith(functions, "release-" + verb);
+    return update.callWith(
+        functions,
+        Stream.concat(Stream.of("release-" + verb), Stream.of(arguments)).toArray(String[]::new));
   }
 }

@@ -21,11 +21,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Takes both nodes from Debian 12 to 13, and keeps the PostgreSQL version.
+/// Takes both nodes and the witness from Debian 12 to 13, and keeps the PostgreSQL version.
 ///
 /// The first run upgrades the standby and moves the database to it. The other node is then still a
-/// way back. The second run upgrades that node. What is left follows from markers on the nodes, so
-/// the same command finishes an interrupted run.
+/// way back. The second run upgrades that node, and then the witness. What is left follows from
+/// markers on the nodes, so the same command finishes an interrupted run.
 public record SystemUpgrade(Mode mode) implements Operation {
 
   /// What to do.

@@ -11,8 +11,10 @@ import futago.operation.update.NodeRelease.Phase;
 import futago.operation.update.PendingUpdates;
 import futago.operation.update.ReleaseSteps;
 import futago.operation.update.ReleaseSurvey;
+import futago.operation.update.WitnessRelease;
 import futago.remote.RemoteException;
 import futago.spec.NodeSpec;
+import futago.spec.WitnessSpec;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +26,7 @@ record SystemUpgradePlanner(UpgradeSite site, NodeRelease active, NodeRelease st
   Proposal upgrade() throws PlanningException, RemoteException, InterruptedException {
     boolean isOurs = active.unverified() || standby.unverified();
     if (active.is(Phase.NEW) && standby.is(Phase.NEW) && !isOurs) {
-      return new Proposal.NothingToDo(Message.of("release.nothing"));
+      return witness();
     }
     if (active.phase() != standby.phase() && !isOurs) {
       return Proposal.refused("release.refused.by-hand");
@@ -129,7 +131,27 @@ record SystemUpgradePlanner(UpgradeSite site, NodeRelease active, NodeRelease st
             List.of(
                 Message.of("release.done", active.name(), site.state().version()),
                 Message.of("release.done.next")))
-        .advising(List.of(Message.of("release.advice")));
+        .advising(List.of(Message.of("release.advice")))
+        .followedBy(() ->
+            site.spec()
+                .witness()
+                .flatMap(WitnessSpec::host)
+                .map(_ -> new SystemUpgrade(SystemUpgrade.Mode.UPGRADE)));
+  }
+
+  private Proposal witness() throws RemoteException, InterruptedException {
+    Optional<WitnessRelease> pending = WitnessRelease.pending(site.cluster(), site.status());
+    if (pending.isEmpty()) {
+      return new Proposal.NothingToDo(Message.of("release.nothing"));
+    }
+    String address = site.spec().witness().orElseThrow().address();
+    ReleaseSurvey survey = pending.get().survey();
+    var announcement = new ArrayList<>(survey.notes());
+    announcement.add(Message.of("release.announce.witness", address));
+    return unlessRefused(
+        survey.obstacles(),
+        confirmed(pending.get().steps(), announcement)
+            .concluding(() -> List.of(Message.of("release.done.witness", address))));
   }
 
   Proposal rollback() throws RemoteException, InterruptedException {
