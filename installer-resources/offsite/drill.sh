@@ -4,21 +4,6 @@
 
 readonly DRILL=$VAULT.drill
 
-# Reads an index. The last full backup also needs WAL of the generation before its own.
-select_last_backup() {
-  awk -F '[/\t]' '
-    { line[NR] = $0; generation[NR] = $2 + 0; kind[NR] = $1 == "lists" ? "list" : $3 }
-    $1 == "generations" { generations[$2 + 0] }
-    END {
-      for (each in generations) if (each + 0 > last) last = each + 0
-      for (each in generations) if (each + 0 < last && each + 0 > previous) previous = each + 0
-      for (n = 1; n <= NR; n++) {
-        if (kind[n] == "list" || generation[n] == last || line[n] ~ /\.history\t/ ||
-          (kind[n] == "archive" && generation[n] == previous + 0)) print line[n]
-      }
-    }'
-}
-
 assemble_repository() {
   local generation kind versions
   for generation in "$DRILL"/download/generations/*; do

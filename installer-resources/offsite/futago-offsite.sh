@@ -3,7 +3,7 @@
 # Copies a cluster's protected backups out of the building. Only root on the witness has the login for that.
 #   futago-offsite.sh watch               the service
 #   futago-offsite.sh copy                copies now
-#   futago-offsite.sh login KEY STAMP     tests the password on standard input, and then stores it
+#   futago-offsite.sh login KEY           tests the password on standard input, and then stores it
 #   futago-offsite.sh drill               copies, and downloads the last backup for a test restore
 #   futago-offsite.sh end-drill           deletes that download
 # shellcheck source-path=SCRIPTDIR
@@ -21,16 +21,16 @@ readonly PARTS=${BASH_SOURCE[0]%/*} DAY=86400 INTERVAL_SECONDS=900
 . "$PARTS/drill.sh"
 KNOWN_HOSTS=$STATE/known_hosts
 
+is_logged_in() {
+  [ "$(cat "$STATE/destination" 2>/dev/null)" = "$DESTINATION" ]
+}
+
 # A wrong password never replaces one that works.
 do_login() {
   local password trial
   IFS= read -r password
   mkdir -p "$STATE" || exit
-  if [ "$(cat "$STATE/destination" 2>/dev/null)" = "$2" ]; then
-    [ -n "$password" ] || password=$(<"$STATE/password")
-  else
-    KNOWN_HOSTS=$WORK/known_hosts
-  fi
+  is_logged_in || KNOWN_HOSTS=$WORK/known_hosts
   rm -f "$WORK/known_hosts"
   connect <<<"$password"
   trial=$base/futago-$CLUSTER/trial
@@ -42,8 +42,8 @@ do_login() {
   [ ! -e "$WORK/known_hosts" ] || cp "$WORK/known_hosts" "$STATE" || exit
   printf '%s\n' "$password" >"$STATE/password.new" && echo "$1" >"$STATE/key-id" && sync &&
     mv "$STATE/password.new" "$STATE/password" || exit
-  if [ "$(cat "$STATE/destination" 2>/dev/null)" != "$2" ]; then
-    rm -f "$STATE"/{copied,disk,compared-*} && echo "$2" >"$STATE/destination" || exit
+  if ! is_logged_in; then
+    rm -f "$STATE"/{copied,disk,compared-*} && echo "$DESTINATION" >"$STATE/destination" || exit
   fi
   sync && publish_status
 }
@@ -60,7 +60,9 @@ recording_outcome() {
   return 1
 }
 
+# The stored password must not go to another destination than its own.
 copy_now() {
+  is_logged_in || fail_with other "the new destination has not passed its test"
   copy_vault && record_copy
 }
 
@@ -89,7 +91,7 @@ case ${1:-} in
   copy | login | drill | end-drill) mkdir -p "$WORK" && exec flock "$WORK/lock" unshare --mount "$0" locked "$@" ;;
   locked) now=$(date +%s) && "do_$2" "${@:3}" ;;
   *)
-    echo "Usage: $0 watch | copy | login KEY STAMP | drill | end-drill" >&2
+    echo "Usage: $0 watch | copy | login KEY | drill | end-drill" >&2
     exit 2
     ;;
 esac

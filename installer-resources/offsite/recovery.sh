@@ -3,7 +3,7 @@
 # the destination. Futago sends it with location.sh and remote.sh. Standard input has the password.
 #   configurations KEY                             prints the encrypted cluster.json of each cluster, in Base64
 #   fetch KEY CLUSTER VAULT PROGRAM TIME           fills an empty vault, and with it the repository
-#   refetch KEY CLUSTER VAULT PROGRAM TIME         does the same, but only reports a failure
+#   refetch KEY CLUSTER VAULT PROGRAM TIME         does the same, unless there is no copy with that key
 set -u -o pipefail
 umask 077
 export LC_ALL=C PATH=/usr/sbin:/usr/bin:/sbin:/bin
@@ -18,31 +18,37 @@ choose_index() {
     awk -F . -v time="$3" '!found { chosen = $0; found = $2 >= time + 0 } END { print chosen }' || :
 }
 
+# A node could have replaced the newest versions with junk, so earlier ones follow.
 do_configurations() {
-  local index file files
+  local index file from
   connect
   index=$(choose_index "$1" '*' 99999999999) || exit
   if [ -n "$index" ]; then
     echo "copy ${index##*.}"
-    files=$(read_index "$base/$index" | awk -F '\t' '/^lists\/cluster\.json\./ { last = $1 } END { print last }') || exit
-    files=${files:+${index%/*}/$files}
+    from=$base/${index%/*}
+    read_index "$base/$index" | cut -f 1 | grep '^lists/cluster\.json\.' | sort -r | sed 400q >"$WORK/paths"
   else
     [ ! -s "$WORK/indexes" ] || echo other-key
-    files=$(remote lsf --recursive --files-only --max-depth 3 --include '/backup/*/cluster.json' "$base") || exit
+    from=$base
+    remote lsf --recursive --files-only --max-depth 3 --include '/backup/*/cluster.json' "$base" >"$WORK/paths"
   fi
+  [ -s "$WORK/paths" ] || return 0
+  remote copy --no-traverse --files-from-raw "$WORK/paths" "$from" "$WORK/files"
   while IFS= read -r file; do
-    [ -z "$file" ] || { remote cat --head 1048576 "$base/$file" >"$WORK/file" && echo "file $(base64 -w 0 "$WORK/file")"; }
-  done <<<"$files"
+    [ -z "$(find "$WORK/files/$file" -size -64k 2>/dev/null)" ] || echo "file $(base64 -w 0 "$WORK/files/$file")"
+  done <"$WORK/paths"
 }
 
 # An interrupted download continues where it stopped.
 do_fetch() {
   local index contents missing fetched=$3.fetched
   [ ! -e "${3%/*/*}/backup/$2/backup.info" ] || { rm -rf "$fetched"; return; }
+  # The directory also shows that the repository is empty only because this has not finished.
+  "$4" check && mkdir -p "$fetched" || exit
   connect
   index=$(choose_index "$1" "$2" "$5") || exit
   [ -n "$index" ] || { [ -s "$WORK/indexes" ] && fail_with wrong-key; } || fail_with no-copy "$2"
-  contents=$(read_index "$base/$index") && "$4" check && mkdir -p "$fetched" || exit
+  contents=$(read_index "$base/$index") || exit
   if [ "$(cat "$fetched/index" 2>/dev/null)" != "$index" ]; then
     rm -rf "$fetched/files" && echo "$index" >"$fetched/index" || exit
   fi
@@ -51,10 +57,11 @@ do_fetch() {
   "$4" adopt "$fetched/files" && rm -rf "$fetched" && printf 'result: fetched\t%s\n' "${index##*.}"
 }
 
-# The nodes' backups must resume even if the copy is out of reach.
+# A repository that starts over can never take the earlier backups in, so every other failure stops the run.
 do_refetch() {
   local error
   { error=$(do_fetch "$@" 2>&1 >&3); } 3>&1 && return
+  [[ $error =~ \[(no-copy|wrong-key)] ]] || { echo "$error" >&2; return 1; }
   rm -rf "$3.fetched"
   printf 'result: not-fetched\t%s\n' "$(tail -n 1 <<<"${error##*futago-offsite: }")"
 }

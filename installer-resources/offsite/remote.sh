@@ -22,7 +22,7 @@ remote() {
   case $(<"$WORK/errors") in
     *SignatureDoesNotMatch* | *InvalidAccessKeyId* | *'unable to authenticate'*) fail_with login ;;
     *knownhosts:*) fail_with host-key "$KNOWN_HOSTS" ;;
-    *'no space left'* | *[Qq]uota* | *StorageFull*) fail_with full ;;
+    *'no space left'* | *'remaining disk space'* | *[Qq]uota* | *StorageFull* | *SSH_FX_FAILURE*) fail_with full ;;
   esac
   fail_with other "${error:0:300}"
 }
@@ -43,6 +43,12 @@ configure_s3() {
     'no_check_bucket = true' "access_key_id = $LOGIN" "secret_access_key = \"\"\"$1\"\"\""
 }
 
+# exFAT rejects these characters in names, so rclone replaces them there, and changes them back.
+configure_disk() {
+  printf '%s\n' '[offsite]' 'type = local' \
+    'encoding = Slash,LtGt,DoubleQuote,Colon,Question,Asterisk,Pipe,BackSlash,Ctl,RightSpace,RightPeriod,InvalidUtf8,Dot'
+}
+
 # The server's host keys are accepted at the first connection.
 configure_sftp() {
   local password
@@ -61,27 +67,43 @@ connect() {
   case $KIND in
     s3) configure_s3 "$password" >"$WORK/rclone.conf" && base=offsite:${DIRECTORY#/} ;;
     sftp) configure_sftp "$password" >"$WORK/rclone.conf" && base=offsite:$DIRECTORY ;;
-    disk) mount_disk && base=$WORK/disk ;;
+    disk) mount_disk && configure_disk >"$WORK/rclone.conf" && base=offsite:$WORK/disk ;;
     directory) base=$DIRECTORY ;;
   esac || exit
 }
 
-# download SERIES DIRECTORY: reads lines of an index, and copies those files. Prints how many of them are missing.
+# count_missing INDEX DIRECTORY
+count_missing() {
+  find "$2" -type f -printf '%P\t%s\n' | sort | comm -13 - <(sort "$1") | wc -l
+}
+
+# download SERIES DIRECTORY: reads lines of an index, and copies those files. Prints how many of them are missing. One
+# that stays unreadable while the destination answers counts as missing, because a restore might not need it.
 download() {
-  local wanted=$WORK/wanted needed free
+  local wanted=$WORK/wanted needed free missing before=-1
   cat >"$wanted" && mkdir -p "$2" || exit
   needed=$(awk -F '\t' '{ bytes += $2 } END { printf "%.0f", bytes }' "$wanted")
   free=$(($(stat -f -c '%a * %S' "$2") + $(du -sb "$2" | cut -f 1)))
   # The nodes need room to go on archiving.
   ((free > needed + (256 << 20))) || fail_with no-room "$(((needed >> 20) + 256)) MiB"
   cut -f 1 "$wanted" >"$wanted.paths" || exit
-  remote copy --files-from-raw "$wanted.paths" "$1" "$2"
-  find "$2" -type f -printf '%P\t%s\n' | sort | comm -13 - <(sort "$wanted") | wc -l
+  until (remote copy --files-from-raw "$wanted.paths" "$1" "$2") 2>"$WORK/failure"; do
+    remote lsf --max-depth 1 "$1" >/dev/null
+    missing=$(count_missing "$wanted" "$2")
+    if ((missing == before)); then
+      ((missing * 10 <= $(wc -l <"$wanted"))) && break
+      cat "$WORK/failure" >&2
+      exit 1
+    fi
+    before=$missing
+  done
+  count_missing "$wanted" "$2"
 }
 
-# read_index PATH: the files are written as root, so nothing but the vault's own paths may come from the destination.
+# read_index PATH: in place of a damaged index, it lists all files. They are written as root, so nothing but the vault's
+# own paths may come from the destination.
 read_index() {
-  remote cat "$1" >"$WORK/index.gz"
-  gzip -dc "$WORK/index.gz" | grep -aE '^(generations/[0-9]+/(archive|backup)|lists)/' | grep -avF '/../' ||
-    fail_with other "$1 is damaged"
+  (remote cat "$1") 2>/dev/null | gzip -dc >"$WORK/index" 2>/dev/null ||
+    remote lsf --recursive --files-only --format ps --separator $'\t' "${1%/*}" >"$WORK/index"
+  grep -aE '^(generations/[0-9]+/(archive|backup)|lists)/' "$WORK/index" | grep -avF '/../' || fail_with other "${1%/*} is empty"
 }

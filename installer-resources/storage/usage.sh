@@ -34,12 +34,15 @@ report_tables() {
 
 report_wal() {
   query 30 postgres "
-    SELECT 'wal', coalesce(sum(size), 0)::bigint, '-' FROM pg_ls_waldir()
+    WITH spool AS (
+      SELECT coalesce(sum((pg_stat_file('pg_wal/futago-spool/' || file, true)).size), 0)::bigint AS bytes
+        FROM pg_ls_dir('pg_wal/futago-spool', true, false) AS file)
+    SELECT 'wal', coalesce(sum(size), 0)::bigint + (TABLE spool), '-' FROM pg_ls_waldir()
     UNION ALL
     SELECT 'slot', greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn), 0)::bigint, slot_name::text
       FROM pg_replication_slots WHERE restart_lsn IS NOT NULL
     UNION ALL
-    SELECT 'archive', count(*) * pg_size_bytes(current_setting('wal_segment_size')), '-'
+    SELECT 'archive', count(*) * pg_size_bytes(current_setting('wal_segment_size')) + (TABLE spool), '-'
       FROM pg_ls_dir('pg_wal/archive_status') AS file WHERE file ~ '^[0-9A-F]{24}[.]ready$'
       HAVING count(*) > 1 OR count(*) = 1 AND (SELECT last_failed_time > coalesce(last_archived_time, '-infinity') FROM pg_stat_archiver)
     UNION ALL

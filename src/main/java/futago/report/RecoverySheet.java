@@ -106,6 +106,9 @@ public record RecoverySheet(ClusterSpec spec, RecoverySecrets secrets, Texts tex
                     text("sheet.step.restore", text("recover.new.link")),
                     recover,
                     "futago restore cluster.json --everything --replace-original")),
+            spec.witness()
+                .map(
+                    _ -> step(text("sheet.step.same-witness", "--confirm witness:" + spec.name()))),
             Optional.of(step(text("sheet.step.apply"), "futago apply cluster.json")),
             Optional.of(step(text("sheet.step.clients"))))
         .flatMap(Optional::stream)

@@ -63,6 +63,11 @@ public record OffsiteLocation(
     };
   }
 
+  /// Returns the text without its `?region=`.
+  public String withoutRegion() {
+    return region.isPresent() ? text.substring(0, text.lastIndexOf('?')) : text;
+  }
+
   /// Whether it needs a secret access key or a password.
   public boolean needsPassword() {
     return kind == Kind.S3 || kind == Kind.SFTP;

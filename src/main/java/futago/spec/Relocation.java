@@ -44,19 +44,25 @@ public record Relocation(List<NodeSpec> nodes, VirtualIp virtualIp) {
   /// Returns the spec that takes the place of a lost cluster.
   ///
   /// @param third the third machine, which becomes the witness if the cluster had one
-  /// @param offsite where the off-site copy has been found, if it was the source
+  /// @param source where the backups have been found, which need not be where they were
+  /// @param supportsSftp whether pgBackRest on the new machines does
   public ClusterSpec replacing(
-      ClusterSpec lost, WitnessSpec third, Optional<OffsiteLocation> offsite)
+      ClusterSpec lost, WitnessSpec third, OffsiteLocation source, boolean supportsSftp)
       throws InvalidSpecException {
     ObjectNode root = moved(lost, lost.witness().map(_ -> third));
+    ObjectNode backup = root.withObjectProperty("backup");
     if (WitnessRepository.isUsedBy(lost)) {
-      BackupRepository old = lost.backup().orElseThrow().repository();
       SshSpec login = third.ssh().orElseThrow();
       // The port of another SSH host is a forwarded one, which the nodes do not use.
       Optional<Integer> port = login.port().filter(_ -> third.isAt(login.host()));
-      root.withObjectProperty("backup")
-          .put("to", WitnessRepository.location(old.kind(), third.address(), port));
-      offsite.ifPresent(place -> root.withObjectProperty("backup").put("offsite", place.text()));
+      var kind = supportsSftp ? BackupRepository.Kind.SFTP : BackupRepository.Kind.HOST;
+      backup.put("to", WitnessRepository.location(kind, third.address(), port));
+      if (source.kind() != OffsiteLocation.Kind.DIRECTORY) {
+        backup.put("offsite", source.text());
+      }
+    } else if (source.server().isPresent()) {
+      backup.put("to", source.withoutRegion());
+      source.region().ifPresent(region -> backup.put("region", region));
     }
     return SpecReader.parse(root.toString());
   }

@@ -34,6 +34,8 @@ import tools.jackson.databind.node.ObjectNode;
 class FireLabTest {
   private static final String COPY_NOW =
       "/usr/local/lib/futago-offsite/pgha/futago-offsite.sh copy";
+  private static final String WEBHOOK = "http://192.168.137.9:8099";
+  private static final String PLUG_IN = "tar -xf - && losetup -f usb";
   private static final List<String> SECOND_SITE = List.of("carol", "dave", "erin");
   private static final List<String> THIRD_SITE = List.of("frank", "grace", "heidi");
 
@@ -53,7 +55,12 @@ class FireLabTest {
   @Order(1)
   void aDiskGetsACopyThatTheDrillRestores() throws Exception {
     List<String> earlier = new WitnessBackups(machines).knownTo(CLUSTER.client().servingHost());
-    machines.run(WITNESS, "truncate -s 300m usb && mkfs.ext4 -q -L FUTAGO usb && losetup -f usb");
+    Process format =
+        new ProcessBuilder("sh", "-c", "mkfs.ext4 -q -L FUTAGO usb 300m && tar -Scf usb.tar usb")
+            .directory(scratch.toFile())
+            .start();
+    assertThat(format.waitFor()).isZero();
+    machines.run(WITNESS, PLUG_IN, scratch.resolve("usb.tar"));
     CLUSTER.spec().withObject("/backup").put("offsite", "disk:FUTAGO");
 
     assertThat(CLUSTER.succeeds("apply", "--yes")).contains("--sheet");
@@ -84,7 +91,7 @@ class FireLabTest {
     BlankWitness.boot(CLUSTER.lab());
     CLUSTER.lab().addServices();
     List<String> logins = boot(SECOND_SITE);
-    machines.run("erin", "tar -xf - && losetup -f usb", disk);
+    machines.run("erin", PLUG_IN, disk);
 
     Instant start = Instant.now();
     Map<String, String> secrets = Map.of("FUTAGO_BACKUP_KEY", sheet.getFirst());
@@ -108,7 +115,7 @@ class FireLabTest {
         file);
     succeeds(secrets, "restore", file, "--everything", "--replace-original", "--confirm", "pgha");
     LabCluster.log("measured: recovered from the disk in " + LabCluster.since(start));
-    succeeds(Map.of(), "apply", file, "--yes");
+    succeeds(Map.of("FUTAGO_ALERT_1", WEBHOOK), "apply", file, "--yes");
 
     assertProtectedAndComplete("192.168.137.202", SECOND_SITE);
     assertThat(succeeds(Map.of(), "status", file)).contains("All is well");
@@ -147,7 +154,7 @@ class FireLabTest {
         Instant start = Instant.now();
         window.restoreFromSheet(sheet, logins, "192.168.137.203");
         LabCluster.log("measured: recovered from S3 in " + LabCluster.since(start));
-        window.applyAgainWithPassword(sheet.getLast());
+        window.applyAgainWithSecrets(List.of(WEBHOOK, sheet.getLast()));
         window.awaitAllIsWell();
       }
       assertProtectedAndComplete("192.168.137.203", THIRD_SITE);

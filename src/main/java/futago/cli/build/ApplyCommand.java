@@ -17,6 +17,7 @@ import futago.operation.Proposal;
 import futago.operation.build.Apply;
 import futago.operation.build.BuildSecrets;
 import futago.operation.build.Site;
+import futago.operation.recover.RecoverySecrets;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.util.List;
@@ -69,9 +70,11 @@ public final class ApplyCommand implements Callable<Integer> {
           site.pauseProposal().map(cli.texts()::format).ifPresent(cli::out);
         }
       }
+      var sheet = new SheetOffer(cli, options, runner);
+      Optional<RecoverySecrets> earlierSheet = sheet.contents(site);
       int status = apply(runner, site);
       if (status == ExitStatus.DONE && !options.dryRun() && from.or(() -> until).isEmpty()) {
-        new SheetOffer(cli, options, runner).after(site);
+        sheet.after(site, earlierSheet);
       }
       if (status == ExitStatus.FAILED) {
         runner.print(Message.of("cli.apply.bundle", options.file().typed()));

@@ -83,7 +83,7 @@ final class InstallSecrets {
     Map<String, Secret> fenceDevices = FencingSecrets.resolve(site, selection, resolver);
     BackupInput backups =
         selects("backup")
-            ? existing.backups().withOffsitePassword(OffsitePassword.resolve(site, resolver))
+            ? existing.backups().withOffsiteLogin(OffsitePassword.resolve(site, resolver))
             : existing.backups();
     return new BuildSecrets(
         postgres,

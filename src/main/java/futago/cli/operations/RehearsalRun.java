@@ -25,6 +25,7 @@ import futago.stage.backup.RestorePoint;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 
 /// Runs `futago restore --rehearse` with the file of production, on spare hosts that the user
@@ -59,7 +60,8 @@ record RehearsalRun(Cli cli, OperationOptions options, NewMachineOptions spares)
                   target,
                   RestoreEverything.Purpose.REHEARSAL,
                   cli.context().home(),
-                  rehearsal.secrets()),
+                  rehearsal.secrets(),
+                  options.consent().conflictTokens(List.of())),
               consent);
       if (status == ExitStatus.DONE && !options.dryRun()) {
         cli.report(

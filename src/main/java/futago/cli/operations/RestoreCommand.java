@@ -27,6 +27,7 @@ import futago.text.TimestampParser;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -112,7 +113,12 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private Operation operation(ClusterSpec spec, RestorePoint target) {
     if (everything) {
-      return new RestoreEverything(target, purpose(), cli.context().home());
+      return new RestoreEverything(
+          target,
+          purpose(),
+          cli.context().home(),
+          Map.of(),
+          options.consent().conflictTokens(List.of()));
     }
     if (discard) {
       return new DiscardCopy();

@@ -28,6 +28,7 @@ import futago.stage.backup.RestorePoint;
 import futago.text.Message;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,7 @@ final class DisasterRecovery {
   private final RestorePoint target;
   private final Path home;
   private final boolean isRehearsal;
+  private final Set<String> erase;
 
   /// Secrets that the front end already has, by the name of their environment variable.
   private final Map<String, Secret> known;
@@ -52,7 +54,13 @@ final class DisasterRecovery {
   private Optional<SecretResolver> resolver = Optional.empty();
 
   /// @param home the directory that `~` expands to
-  DisasterRecovery(RestorePoint target, Path home, boolean isRehearsal, Map<String, Secret> known) {
+  DisasterRecovery(
+      RestorePoint target,
+      Path home,
+      boolean isRehearsal,
+      Map<String, Secret> known,
+      Set<String> erase) {
+    this.erase = Set.copyOf(erase);
     this.known = Map.copyOf(known);
     this.isRehearsal = isRehearsal;
     this.target = target;
@@ -136,7 +144,8 @@ final class DisasterRecovery {
         found
             .withKey(key)
             .withTarget(target)
-            .withOffsitePassword(OffsitePassword.require(place, secrets));
+            .withOffsiteLogin(
+                new BackupInput.OffsiteLogin(OffsitePassword.require(place, secrets), true));
     PlanInput hosts = site.input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN));
     var stage = new Stage("backup", new BackupSteps(hosts, input).fromOffsiteCopy());
     return Proposal.ready(
@@ -170,8 +179,9 @@ final class DisasterRecovery {
     }
     Plan accepting =
         accepted.map(BackupStages::acceptCorruption).map(plan::precededBy).orElse(plan);
-    return Proposal.ready(accepting, announcement)
-        .overwriting(Set.of(BackupSteps.recoveryToken(spec)));
+    var tokens = new HashSet<>(erase);
+    tokens.add(BackupSteps.recoveryToken(spec));
+    return Proposal.ready(accepting, announcement).overwriting(tokens);
   }
 
   /// Repeats the last answer to a question once. If it is asked again, that answer was wrong.

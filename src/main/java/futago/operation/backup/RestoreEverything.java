@@ -44,16 +44,21 @@ public final class RestoreEverything implements BackupOperation {
   /// @param target needs a time if the cluster has backups of its own
   /// @param home the directory that `~` expands to
   public RestoreEverything(RestorePoint target, Purpose purpose, Path home) {
-    this(target, purpose, home, Map.of());
+    this(target, purpose, home, Map.of(), Set.of());
   }
 
   /// @param known secrets that are not to be asked for, by the name of their environment variable
+  /// @param erase the confirmation tokens for what may be overwritten on new hosts
   public RestoreEverything(
-      RestorePoint target, Purpose purpose, Path home, Map<String, Secret> known) {
+      RestorePoint target,
+      Purpose purpose,
+      Path home,
+      Map<String, Secret> known,
+      Set<String> erase) {
     this(
         target,
         purpose,
-        new DisasterRecovery(target, home, purpose == Purpose.REHEARSAL, known),
+        new DisasterRecovery(target, home, purpose == Purpose.REHEARSAL, known, erase),
         false);
   }
 

@@ -129,7 +129,7 @@ public record BackupAccess(Site site, Map<String, String> environment, Path home
         check,
         RestorePoint.LAST,
         new WitnessAccount(spec, secrets).isPending(site.nodes()),
-        Secret.of(""));
+        BackupInput.OffsiteLogin.NONE);
   }
 
   /// Whether the repository is on S3 and neither the environment nor a node has its secret key.

@@ -7,6 +7,7 @@ import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.spec.OffsiteLocation;
 import futago.spec.WitnessSpec;
+import futago.stage.backup.BackupInput.OffsiteLogin;
 import futago.stage.backup.OffsiteProgram;
 import futago.text.Message;
 import java.nio.charset.StandardCharsets;
@@ -21,17 +22,19 @@ public final class OffsitePassword {
 
   private OffsitePassword() {}
 
-  /// Returns the password that the witness is to get; empty if it needs none, or can keep its own.
-  public static Secret resolve(Site site, SecretResolver secrets)
+  /// Returns the password from the environment, the witness or the user.
+  public static OffsiteLogin resolve(Site site, SecretResolver secrets)
       throws PlanningException, RemoteException, InterruptedException {
     ClusterSpec spec = site.survey().spec();
     if (spec.offsite().filter(OffsiteLocation::needsPassword).isEmpty()) {
-      return NONE;
+      return OffsiteLogin.NONE;
     }
-    boolean isGiven = SecretResolver.given(secrets.environment(), VARIABLE).isPresent();
-    return !isGiven && new OffsiteProgram(spec).hasPassword(site.nodes().get(WitnessSpec.NAME))
-        ? NONE
-        : require(spec.offsite().orElseThrow(), secrets);
+    Optional<Secret> stored = new OffsiteProgram(spec).password(site.nodes().get(WitnessSpec.NAME));
+    Secret password =
+        stored.isPresent() && SecretResolver.given(secrets.environment(), VARIABLE).isEmpty()
+            ? stored.get()
+            : require(spec.offsite().orElseThrow(), secrets);
+    return new OffsiteLogin(password, !stored.equals(Optional.of(password)));
   }
 
   /// Returns the password from the environment or the user; empty if the location needs none.
@@ -40,7 +43,7 @@ public final class OffsitePassword {
     if (!place.needsPassword()) {
       return NONE;
     }
-    Message question = Message.of("offsite.ask." + place.kind().id(), place.user());
+    Message question = Message.of("offsite.ask." + place.kind().id(), place.text());
     return stripped(
         secrets.require(
             new SecretResolver.Need(VARIABLE, question, OffsitePassword::validate),

@@ -26,6 +26,7 @@ import futago.spec.Relocation;
 import futago.spec.SpecReader;
 import futago.spec.SpecWriter;
 import futago.spec.SshSpec;
+import futago.spec.WitnessSpec;
 import futago.stage.backup.OffsiteRecovery;
 import futago.stage.backup.StoredSpec;
 import futago.text.Message;
@@ -66,7 +67,11 @@ public record RecoveryFromBackups(Function<NodeSpec, NodeAccess> access, SecretR
               .map(node ->
                   Message.of(
                       "recover.new.node", node.name(), node.address(), spec.diskOf(node).path()));
-      return Stream.of(reach.stream(), nodes, Stream.of(Message.of("recover.new.left-out")))
+      return Stream.of(
+              Stream.of(Message.of("recover.new.found", spec.name())),
+              reach.stream(),
+              nodes,
+              Stream.of(Message.of("recover.new.left-out")))
           .flatMap(lines -> lines)
           .toList();
     }
@@ -89,10 +94,11 @@ public record RecoveryFromBackups(Function<NodeSpec, NodeAccess> access, SecretR
       ClusterSpec lost = SpecReader.parse(stored.json());
       Relocation moved = machines.inspect(access, lost);
       boolean isCopy = stored.reach().isPresent();
-      Optional<OffsiteLocation> offsite =
-          Optional.of(place).filter(_ -> isCopy && place.kind() != OffsiteLocation.Kind.DIRECTORY);
-      ClusterSpec spec =
-          moved.replacing(lost, NewMachines.witness(report, third, moved.virtualIp()), offsite);
+      boolean supportsSftp =
+          report.platform().stream()
+              .allMatch(platform -> platform.supportsSftpBackups(lost.postgresql().version()));
+      WitnessSpec witness = NewMachines.witness(report, third, moved.virtualIp());
+      ClusterSpec spec = moved.replacing(lost, witness, place, supportsSftp);
       String variable = isCopy ? OffsitePassword.VARIABLE : BackupAccess.PASSWORD;
       boolean isNeededAgain = isCopy || place.kind() == OffsiteLocation.Kind.S3;
       return new Result(
@@ -143,6 +149,10 @@ public record RecoveryFromBackups(Function<NodeSpec, NodeAccess> access, SecretR
   private static StoredSpec onlySpec(String output, Secret key, OffsiteLocation place)
       throws PlanningException {
     List<StoredSpec> found = StoredSpec.find(output, key);
+    if (place.kind() == OffsiteLocation.Kind.DIRECTORY
+        && found.stream().anyMatch(each -> each.reach().isPresent())) {
+      throw PlanningException.invalidInput(Message.of("recover.new.mounted-copy", place.text()));
+    }
     if (found.size() == 1) {
       return found.getFirst();
     }

@@ -10,7 +10,9 @@ import futago.spec.NodeSpec;
 import futago.spec.WitnessSpec;
 import futago.stage.backup.BackupSecrets;
 import futago.stage.backup.OffsiteProgram;
+import futago.stage.backup.StoredSpec;
 import futago.text.Message;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -48,6 +50,10 @@ public record RecoverySecrets(
 
   private static BackupSecrets on(ClusterContext cluster, NodeSpec node)
       throws PlanningException, RemoteException, InterruptedException {
+    // A cluster of Futago 1.0.0 stores no cluster.json until the next apply.
+    if (!cluster.probe(node, List.of(StoredSpec.EXISTS)).yes(StoredSpec.EXISTS)) {
+      throw notSetUp();
+    }
     return BackupSecrets.on(cluster.nodes().get(node.name()), repository(cluster))
         .filter(held -> !held.key().isEmpty())
         .orElseThrow(RecoverySecrets::notSetUp);

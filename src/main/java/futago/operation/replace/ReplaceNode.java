@@ -88,7 +88,11 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
     }
     List<Finding> obstacles = witness.obstacles(site.changes());
     return obstacles.isEmpty()
-        ? witness.propose(backups(cluster, site)).overwriting(erase)
+        ? witness
+            .propose(
+                backups(cluster, site)
+                    .withOffsiteLogin(OffsitePassword.resolve(site, cluster.secrets())))
+            .overwriting(erase)
         : refused(obstacles);
   }
 
@@ -98,11 +102,9 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
   }
 
   private BackupInput backups(ClusterContext cluster, Site site)
-      throws PlanningException, RemoteException, InterruptedException {
+      throws RemoteException, InterruptedException {
     return site.survey().backedUp()
-        ? new BackupAccess(site, cluster.secrets().environment(), home)
-            .resolve(NO_PROMPT)
-            .withOffsitePassword(OffsitePassword.resolve(site, cluster.secrets()))
+        ? new BackupAccess(site, cluster.secrets().environment(), home).resolve(NO_PROMPT)
         : BackupInput.unchecked(cluster.spec());
   }
 
@@ -130,6 +132,9 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
     }
     PlanInput input = withAlerts(cluster, site).input(keys.withFenceDevices(fencePasswords));
     BackupInput backups = backups(cluster, site);
+    if (ReplacementPlan.hasNewWitness(input, backups)) {
+      backups = backups.withOffsiteLogin(OffsitePassword.resolve(site, cluster.secrets()));
+    }
     Plan plan = new ReplacementPlan(cluster, input, backups, survivor).build();
     var warnings = new ArrayList<>(ExpiringAddresses.warnings(site));
     backups.lossWarning(cluster.spec()).ifPresent(warnings::add);

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Arranges the installation's steps, and a few more, into the plan that replaces a node.
@@ -53,6 +54,11 @@ final class ReplacementPlan {
   /// The new node can take over as soon as it joins, and must be able to archive WAL by then.
   private static final List<String> ARCHIVING =
       List.of("backup.lost", "backup.archive", "backup.spec");
+
+  /// With a download of the off-site copy, which can take hours, these wait until the data has its
+  /// second copy. The WAL waits meanwhile.
+  private static final Pattern AFTER_DOWNLOAD =
+      Pattern.compile("backup\\.(rclone|fetch|vault|vault-service|lost|archive|spec)");
 
   private static final List<String> WITNESS_PORT =
       List.of("ossettings.witness-port", "ossettings.witness");
@@ -93,6 +99,12 @@ final class ReplacementPlan {
   /// Whether the old node is still a member of the cluster, and has to be stopped.
   static boolean retiresOldNode(Replacement replacement, Survivor survivor) {
     return survivor.hasPeer() && !replacement.hasReached(Replacement.Progress.DETACHED);
+  }
+
+  /// Whether the witness needs its off-site copy set up again.
+  static boolean hasNewWitness(PlanInput input, BackupInput backups) {
+    return input.spec().offsite().isPresent()
+        && (backups.isLost() || new WitnessMove(input).formerAddress().isPresent());
   }
 
   Plan build() {
@@ -159,7 +171,15 @@ final class ReplacementPlan {
         stageWithout("ossettings", joined(CHECKS_BEFORE_LEAVING, WITNESS_PORT)),
         only(List.of("postgresql.clients")),
         only(ENROLLMENT),
-        backupSteps(revokesBackupKey() ? joined(REPOSITORY_ACCESS, ARCHIVING) : ARCHIVING));
+        backupSteps(repositorySteps(false)));
+  }
+
+  private List<String> repositorySteps(boolean postponed) {
+    boolean downloads = backups.isLost() && input.spec().offsite().isPresent();
+    return (revokesBackupKey() ? joined(REPOSITORY_ACCESS, ARCHIVING) : ARCHIVING)
+        .stream()
+            .filter(id -> postponed == (downloads && AFTER_DOWNLOAD.matcher(id).matches()))
+            .toList();
   }
 
   /// The new shared secret locks the old node out. The survivor must use it before the new node
@@ -232,7 +252,9 @@ final class ReplacementPlan {
         // The result of the last drill might have been on the old node. The timer runs a new one.
         StepBuilder.inOrder(BackupSteps.marker(input)),
         only(List.of(WITNESS_TEST)),
-        new OffsiteSteps(input, backups).installation());
+        hasNewWitness(input, backups)
+            ? new OffsiteSteps(input, backups).installation()
+            : List.of());
   }
 
   /// If so, the old node must have left before the new one gets its access.
@@ -243,7 +265,7 @@ final class ReplacementPlan {
   private List<Step> resumeBackups() {
     boolean hasMoved = new WitnessMove(input).formerAddress().isPresent();
     return joined(
-        backupSteps(List.of("backup.first", "backup.timer")),
+        backupSteps(joined(repositorySteps(true), List.of("backup.first", "backup.timer"))),
         hasMoved ? new BackupSteps(input, backups).afterCopy() : List.of());
   }
 

@@ -15,21 +15,28 @@ import java.util.Optional;
 ///   nodes
 /// @param awaitsAccount whether the nodes' login could not be tested, because the plan has yet to
 ///   create it on the witness, or to give the nodes its host keys
-/// @param offsitePassword the new password of the off-site destination; empty if it needs none, or
-///   if the witness keeps the one that it has
+
 public record BackupInput(
     BackupSecrets secrets,
     Map<String, BackupSecrets> storedSecrets,
     RepositoryCheck repositoryCheck,
     RestorePoint recoverTo,
     boolean awaitsAccount,
-    Secret offsitePassword) {
+    OffsiteLogin offsiteLogin) {
+  /// The password of the off-site destination.
+  ///
+  /// @param password empty if it is unknown or not needed
+  /// @param isNew whether the witness has another one, or none
+  public record OffsiteLogin(Secret password, boolean isNew) {
+    public static final OffsiteLogin NONE = new OffsiteLogin(Secret.of(""), false);
+  }
+
   public BackupInput(
       BackupSecrets secrets,
       Map<String, BackupSecrets> storedSecrets,
       RepositoryCheck repositoryCheck,
       RestorePoint recoverTo) {
-    this(secrets, storedSecrets, repositoryCheck, recoverTo, false, Secret.of(""));
+    this(secrets, storedSecrets, repositoryCheck, recoverTo, false, OffsiteLogin.NONE);
   }
 
   /// Returns input for a plan that is only displayed. The plan refuses to run, because the user has
@@ -47,33 +54,31 @@ public record BackupInput(
   /// Returns a copy with a different recovery target.
   public BackupInput withTarget(RestorePoint point) {
     return new BackupInput(
-        secrets, storedSecrets, repositoryCheck, point, awaitsAccount, offsitePassword);
+        secrets, storedSecrets, repositoryCheck, point, awaitsAccount, offsiteLogin);
   }
 
   /// Returns a copy with an encryption key.
   public BackupInput withKey(Secret key) {
     var all = new BackupSecrets(key, secrets.login());
     return new BackupInput(
-        all, storedSecrets, repositoryCheck, recoverTo, awaitsAccount, offsitePassword);
+        all, storedSecrets, repositoryCheck, recoverTo, awaitsAccount, offsiteLogin);
   }
 
   /// Returns a copy with a password for the off-site destination.
-  public BackupInput withOffsitePassword(Secret password) {
+  public BackupInput withOffsiteLogin(OffsiteLogin login) {
     return new BackupInput(
-        secrets, storedSecrets, repositoryCheck, recoverTo, awaitsAccount, password);
+        secrets, storedSecrets, repositoryCheck, recoverTo, awaitsAccount, login);
   }
 
   /// Warns if the witness has lost the backups.
   public Optional<Message> lossWarning(ClusterSpec spec) {
     return Optional.of(Message.of(spec.offsite().isPresent() ? "offsite.lost" : "backups.lost"))
-        .filter(_ -> isLost());
+        .filter(_ -> awaitsAccount && isLost() && !isEmptyUnexplained());
   }
 
-  /// Whether the nodes have the key of earlier backups, but the witness has come back empty.
-  boolean isLost() {
-    return awaitsAccount
-        && repositoryCheck instanceof RepositoryCheck.Empty
-        && !isEmptyUnexplained()
+  /// Whether the nodes have the key of earlier backups, but the repository is empty.
+  public boolean isLost() {
+    return repositoryCheck instanceof RepositoryCheck.Empty
         && storedSecrets.values().stream().anyMatch(stored -> !stored.key().isEmpty());
   }
 

@@ -76,7 +76,8 @@ public record BackupSteps(PlanInput input, BackupInput backupInput) {
         .spec()
         .offsite()
         .map(place ->
-            new OffsiteRecovery(place, backupInput.offsitePassword(), backupInput.secrets().key())
+            new OffsiteRecovery(
+                    place, backupInput.offsiteLogin().password(), backupInput.secrets().key())
                 .fetch(input.spec(), input.platform(), backupInput.recoverTo(), isRequired))
         .orElse(List.of());
   }

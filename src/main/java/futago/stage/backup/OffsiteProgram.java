@@ -44,6 +44,11 @@ public record OffsiteProgram(ClusterSpec spec) {
     return "/var/lib/" + serviceName();
   }
 
+  /// Has the password in rclone's configuration.
+  String workDirectory() {
+    return "/run/" + serviceName();
+  }
+
   String statusFile() {
     return Vault.directoryOf(spec) + "/offsite";
   }
@@ -72,8 +77,9 @@ public record OffsiteProgram(ClusterSpec spec) {
     values.put("keepDays", spec.backup().orElseThrow().keepDays());
     values.put("vault", Vault.directoryOf(spec));
     values.put("vaultProgram", Vault.programOf(spec));
+    values.put("stamp", destinationStamp());
     values.put("state", stateDirectory());
-    values.put("work", "/run/" + serviceName());
+    values.put("work", workDirectory());
     values.put("program", main());
     var files = new ArrayList<WriteFile>();
     for (String part : PARTS) {
@@ -119,11 +125,6 @@ public record OffsiteProgram(ClusterSpec spec) {
   String isLoggedIn() {
     return "grep -qsx %s %s/destination && ! grep -qs '^error .login' %s || exit 1"
         .formatted(destinationStamp(), stateDirectory(), statusFile());
-  }
-
-  /// Whether the witness has a password that still works, as far as it knows.
-  public boolean hasPassword(RemoteNode witness) throws RemoteException, InterruptedException {
-    return witness.run(Run.script(isLoggedIn())).succeeded();
   }
 
   /// Reads the password for this destination; empty if the witness has none that works.

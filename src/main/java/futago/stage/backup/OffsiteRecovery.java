@@ -52,7 +52,7 @@ public record OffsiteRecovery(OffsiteLocation place, Secret password, Secret key
 
   /// Returns the steps that fill the repository of a new witness. They follow the vault's program.
   ///
-  /// @param isRequired whether they fail if the copy cannot be read
+  /// @param isRequired whether they also fail if the destination has no copy
   List<Step> fetch(ClusterSpec spec, Platform platform, RestorePoint target, boolean isRequired) {
     long time = target.moment().map(ZonedDateTime::toEpochSecond).orElse(END_OF_TIME);
     Run fetch =

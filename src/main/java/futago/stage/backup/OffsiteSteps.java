@@ -69,12 +69,12 @@ public record OffsiteSteps(PlanInput input, BackupInput backups) {
     return OffsiteOutput.step("backup.offsite-login")
         .probing(BackupProbes.STATE, isLoggedIn)
         .doneWhen(OffsiteSteps::isRestoredCopy)
-        .doneWhen(context -> context.yes(isLoggedIn))
+        .doneWhen(context -> context.yes(isLoggedIn) && !backups.offsiteLogin().isNew())
         .orMissing("backups.missing.not-yet")
         .runs(
             program()
-                .call("login", keyId, program().destinationStamp())
-                .withInput(OffsiteProgram.input(backups.offsitePassword())));
+                .call("login", keyId)
+                .withInput(OffsiteProgram.input(backups.offsiteLogin().password())));
   }
 
   /// A later recovery would take the copy of a rehearsal for the newest one.
@@ -135,6 +135,7 @@ public record OffsiteSteps(PlanInput input, BackupInput backups) {
             "rm",
             "-rf",
             program.stateDirectory(),
+            program.workDirectory(),
             program.statusFile(),
             program.drillDirectory(),
             program.directory()));

@@ -2,6 +2,7 @@ package futago.stage.backup;
 
 import futago.command.Action;
 import futago.command.FileMode;
+import futago.command.Probe;
 import futago.command.Secret;
 import futago.command.WriteFile;
 import futago.platform.program.BackupProgram;
@@ -30,6 +31,9 @@ import javax.crypto.spec.SecretKeySpec;
 public record StoredSpec(String json, Optional<Message> reach) {
   static final String ON_NODE = BackupProgram.SETTINGS + "/cluster.json";
 
+  /// Checks whether a node stores the file with its backups.
+  public static final Probe EXISTS = Probe.yesOrNo("stored-spec", "[ -s " + ON_NODE + " ]");
+
   private static final int HEADER_BYTES = 16;
   private static final int SALT_BYTES = 8;
   private static final int KEY_BYTES = 32;
@@ -54,6 +58,8 @@ public record StoredSpec(String json, Optional<Message> reach) {
     return values(output, "file ")
         .flatMap(file -> decrypt(Base64.getDecoder().decode(file), key).stream())
         .map(json -> new StoredSpec(json, reach))
+        // A copy has many versions of one file, newest first.
+        .limit(reach.isPresent() ? 1 : Long.MAX_VALUE)
         .toList();
   }
 

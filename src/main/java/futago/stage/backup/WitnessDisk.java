@@ -33,13 +33,15 @@ record WitnessDisk(ClusterSpec spec, Map<String, RemoteNode> hosts) {
     return result.output().lines().findFirst().map(point -> Message.of("backups.mount", point));
   }
 
-  /// Whether the witness has said that it has neither the nodes' account nor the cluster's state.
+  /// Whether the witness has said that it has neither the nodes' account nor the cluster's state,
+  /// or is still downloading the off-site copy.
   boolean isNewInstallation() throws RemoteException, InterruptedException {
     return isInspectable()
         && run(
-                "getent passwd \"$1\"; [ $? = 2 ] && [ ! -e \"$2\" ]",
+                "getent passwd \"$1\"; [ $? = 2 ] && [ ! -e \"$2\" ] || [ -d \"$3\" ]",
                 WitnessRepository.USER,
-                Witness.stateDirectory(spec))
+                Witness.stateDirectory(spec),
+                Vault.directoryOf(spec) + ".fetched")
             .succeeded();
   }
 

@@ -85,20 +85,19 @@ final class BackupDialogs implements BackupAccess.UserPrompt {
     ClusterSpec spec = site.survey().spec();
     BackupAccess access = access(site);
     return access.withKey(
-        checked(site, access.resolveQuickly(this))
-            .withOffsitePassword(offsitePassword(site, secrets)),
+        checked(site, access.resolveQuickly(this)).withOffsiteLogin(offsitePassword(site, secrets)),
         written.computeIfAbsent(
             List.of(spec.name(), spec.act().address()), _ -> BackupKey.generate()),
         this);
   }
 
   /// The cluster can be opened without it. The step that needs it then says so.
-  private static Secret offsitePassword(Site site, SecretResolver secrets)
+  private static BackupInput.OffsiteLogin offsitePassword(Site site, SecretResolver secrets)
       throws RemoteException, InterruptedException {
     try {
       return OffsitePassword.resolve(site, secrets);
     } catch (PlanningException _) {
-      return Secret.of("");
+      return BackupInput.OffsiteLogin.NONE;
     }
   }
 

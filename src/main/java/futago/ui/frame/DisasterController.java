@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -224,6 +225,10 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
         .backups()
         .restore(
             new RestoreEverything(
-                RestorePoint.LAST, derived.purpose(), frame.context().home(), derived.secrets()));
+                RestorePoint.LAST,
+                derived.purpose(),
+                frame.context().home(),
+                derived.secrets(),
+                Set.of()));
   }
 }

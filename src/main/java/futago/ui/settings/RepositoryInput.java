@@ -1,6 +1,7 @@
 package futago.ui.settings;
 
 import futago.spec.BackupRepository;
+import futago.spec.OffsiteLocation;
 import futago.text.AsciiNormalizer;
 import futago.ui.theme.Value;
 import java.util.List;
@@ -19,6 +20,9 @@ final class RepositoryInput {
   private final StringProperty user = new SimpleStringProperty("");
   private final StringProperty path = new SimpleStringProperty("");
   private boolean updating;
+
+  /// Has no field of its own, but outlasts the editing of the others.
+  private Optional<String> region = Optional.empty();
 
   RepositoryInput(StringProperty location, BackupRepository.Kind preselected) {
     this.kind = new Value<>(preselected);
@@ -56,8 +60,9 @@ final class RepositoryInput {
   }
 
   private void split() {
-    Optional<BackupRepository> parsed =
-        BackupRepository.parse(AsciiNormalizer.text(location.get()));
+    Optional<OffsiteLocation> whole = OffsiteLocation.parse(AsciiNormalizer.text(location.get()));
+    region = whole.flatMap(OffsiteLocation::region);
+    Optional<BackupRepository> parsed = whole.flatMap(OffsiteLocation::server);
     parsed.map(BackupRepository::kind).ifPresent(kind::set);
     boolean s3 = kind.get() == BackupRepository.Kind.S3;
     server.set(
@@ -86,12 +91,13 @@ final class RepositoryInput {
       location.set(directory);
     } else {
       location.set(
-          "%s://%s@%s/%s"
+          "%s://%s@%s/%s%s"
               .formatted(
                   scheme,
                   AsciiNormalizer.text(user.get()),
                   host,
-                  directory.replaceFirst("^/", "")));
+                  directory.replaceFirst("^/", ""),
+                  region.filter(_ -> scheme.equals("s3")).map("?region="::concat).orElse("")));
     }
   }
 }

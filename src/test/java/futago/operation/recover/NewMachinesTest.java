@@ -97,7 +97,8 @@ class NewMachinesTest {
             SpecReader.parse(stored),
             NewMachines.witness(
                 host("three", "10.1.0.3"), new SshSpec("third.test"), moved.virtualIp()),
-            OffsiteLocation.parse("disk:NEW"));
+            OffsiteLocation.parse("disk:NEW").orElseThrow(),
+            true);
 
     assertThat(stored).doesNotContain("ipmi", "admin");
     assertThat(SpecWriter.write(spec)).doesNotContain("192.168.137", "10.77.0", "watchdog");

@@ -46,7 +46,7 @@ class OffsiteTest {
         mkdir nas mnt; chmod -R a+rx .; mount -t tmpfs -o size=400m,uid=1 tmpfs nas
         for disk in disk1 disk2; do truncate -s 16m $disk; mkfs.ext4 -q -m 0 -L %s $disk; done
         week 1 31; week 2 24; week 3 17; week 4 10; week 5 3; lists first; check
-        plug 1; echo | offsite login key1 stamp
+        plug 1; echo | offsite login key1
         """
             .formatted(label));
   }
@@ -56,12 +56,20 @@ class OffsiteTest {
         new HashMap<>(OffsiteProgram.location(OffsiteLocation.parse(location).orElseThrow()));
     values.putAll(
         Map.of(
-            "cluster", "pgha",
-            "keepDays", 14,
-            "vault", home + "/nas/kept/pgha",
-            "vaultProgram", home + "/vault/" + Vault.MAIN,
-            "state", home + "/state",
-            "work", home + "/offsite/work"));
+            "cluster",
+            "pgha",
+            "keepDays",
+            14,
+            "stamp",
+            location.replaceAll("\\W", ""),
+            "vault",
+            home + "/nas/kept/pgha",
+            "vaultProgram",
+            home + "/vault/" + Vault.MAIN,
+            "state",
+            home + "/state",
+            "work",
+            home + "/offsite/work"));
     Path directory = Files.createDirectories(home.resolve("offsite"));
     for (String part : OffsiteProgram.PARTS) {
       Files.writeString(directory.resolve(part), Template.render("offsite/" + part, values));
@@ -105,7 +113,7 @@ class OffsiteTest {
 
     String recent =
         sh(
-            "burn; sleep 1; week 9 0; lists second; check; echo | offsite login key1 stamp; offsite"
+            "burn; sleep 1; week 9 0; lists second; check; echo | offsite login key1; offsite"
                 + " copy; digest");
 
     assertThat(sh("burn; fetch key1 >/dev/null; digest")).isEqualTo(recent);
@@ -119,8 +127,8 @@ class OffsiteTest {
 
     assertThat(sh("! fetch key2 2>&1")).contains("[wrong-key]");
     assertThat(sh("losetup -f disk2; ! fetch key1 2>&1")).contains("[several-disks]");
-    assertThat(sh("unplug; fetch key1 0 refetch"))
-        .isEqualTo("result: not-fetched\t[no-disk] " + label);
+    assertThat(sh("unplug; ! fetch key1 0 refetch 2>&1")).contains("[no-disk] " + label);
+    assertThat(sh("plug 1; fetch key2 0 refetch")).startsWith("result: not-fetched\t[wrong-key]");
     assertThat(sh("ls nas")).doesNotContain("backup");
   }
 
@@ -149,15 +157,49 @@ class OffsiteTest {
   }
 
   @Test
-  void expiryMakesRoomOnAFullDisk() throws Exception {
+  void expiryMakesRoomOnAFullDiskButSparesTheLastBackup() throws Exception {
     sh(
         """
-        burn; week 1 31; node 'head -c 8m /dev/urandom >backup/pgha/1F/large'; week 2 24; lists first
-        check; echo | offsite login key1 stamp; offsite copy
-        week 3 0; node 'rm -rf backup/pgha/1F; head -c 8m /dev/urandom >backup/pgha/3F/large'; offsite copy
+        large() { node "head -c $2m /dev/urandom >backup/pgha/$1F/large"; }
+        burn; week 1 31; large 1 8; week 2 24; lists first; check; echo | offsite login key1; offsite copy
+        week 3 0; offsite copy; node 'rm -rf backup/pgha/1F'; large 3 8; offsite copy
         """);
 
     assertThat(sh("look 'find . -name large'")).contains("3F").doesNotContain("1F");
+  }
+
+  @Test
+  void aDiskThatWasAwayForLongKeepsOneBackupIfTheNewOnesDoNotFit() throws Exception {
+    sh(
+        """
+        burn; week 1 45; week 2 38; lists first; check; echo | offsite login key1; offsite copy
+        rm -r nas/kept/pgha/generations/* nas/{archive,backup}/pgha/[0-9]*
+        week 3 0; node 'head -c 20m /dev/urandom >backup/pgha/3F/large'; ! offsite copy 2>/dev/null
+        """);
+
+    assertThat(sh("burn; fetch key1 >/dev/null; cat nas/backup/pgha/2F/bundle/*"))
+        .isEqualTo("rows 2");
+  }
+
+  @Test
+  void aNodeCannotSpoilTheCopyByANameThatExfatConfusesOrRejects() throws Exception {
+    sh("offsite copy; sleep 1; node 'cd backup/pgha/5F; echo junk | tee BACKUP.MANIFEST >a:b'");
+
+    sh("offsite copy");
+
+    assertThat(sh("look 'ls futago-pgha/*/generations/*/backup/pgha/5F'"))
+        .doesNotContain("MANIFEST", ":b");
+    assertThat(sh("burn; fetch key1 >/dev/null; cat nas/backup/pgha/5F/a:b")).isEqualTo("junk");
+  }
+
+  @Test
+  void aDamagedIndexOrALostFileDoesNotStopTheRecovery() throws Exception {
+    sh("offsite copy; look 'cd futago-pgha/*; rm -r generations/*/backup/pgha/1F'; burn");
+    assertThat(sh("fetch key1")).contains("result: missing\t2");
+
+    sh("look 'truncate -s 9 futago-pgha/*/contents.*'; burn");
+
+    assertThat(sh("fetch key1 >/dev/null; cat nas/backup/pgha/5F/bundle/*")).isEqualTo("rows 5");
   }
 
   @Test
@@ -192,8 +234,9 @@ class OffsiteTest {
     sh(
         """
         echo '{"name":"pgha"}' | openssl enc -aes-256-cbc -md sha1 -pass pass:KEY 2>/dev/null |
-          node 'cat >backup/pgha/cluster.json'
-        offsite copy
+          node 'tee good >backup/pgha/cluster.json'
+        check; node "printf 'Salted__%-24s' junk >backup/pgha/cluster.json"; offsite copy
+        node 'cp good backup/pgha/cluster.json'
         """);
 
     String fromCopy = sh("recover configurations key1");

@@ -133,7 +133,7 @@ class UnmountedRepositoryTest {
         RepositoryCheck.of(spec, hosts, SECRETS, RepositoryCheck.Depth.FULL),
         RestorePoint.LAST,
         new WitnessAccount(spec, SECRETS).isPending(hosts),
-        Secret.of(""));
+        BackupInput.OffsiteLogin.NONE);
   }
 
   /// @param line a line of `futago-backup state`

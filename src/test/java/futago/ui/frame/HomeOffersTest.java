@@ -61,6 +61,33 @@ class HomeOffersTest {
   }
 
   @Test
+  void theFormOfTheRecoverySheetKeepsItsEntriesAfterAMistake() throws Exception {
+    NodeConnector nobody =
+        (_, _, _) -> {
+          throw new AssertionError("no host is contacted");
+        };
+    try (var window = open(nobody)) {
+      window.fire("#recover-sheet");
+      window.write("#new-location", "disk:FUTAGO");
+      window.write("#new-third", "root@10.0.0.3");
+      window.write("#new-first", "root@10.0.0.1");
+      window.write("#new-second", "root@10.0.0.1");
+      window.write("#new-address", "10.0.0");
+      window.fire("#dialog-yes");
+      assertThat(window.text("#login-problems")).contains("two different hosts", "10.0.0");
+
+      window.write("#new-second", "root@10.0.0.2");
+      window.write("#new-address", "10.0.0.9");
+      window.fire("#dialog-yes");
+      awaitDialog(window, "Encryption key");
+      window.press(KeyCode.ESCAPE);
+
+      awaitDialog(window, "The encryption key was not entered");
+      assertThat(window.text("#new-location")).isEqualTo("disk:FUTAGO");
+    }
+  }
+
+  @Test
   void theCardOfAStoppedClusterLeadsToItsStartButton() throws Exception {
     ScriptedHosts hosts = PoweredHosts.stopped().hosts;
     Path file = hosts.writeSpec(home);

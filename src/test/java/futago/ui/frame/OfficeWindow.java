@@ -178,16 +178,18 @@ public final class OfficeWindow implements AutoCloseable {
 
   private void answerSecret(String secret) throws Exception {
     awaitSlowly(SOON, () -> window.has("#secrets-ok"));
-    window.on(() ->
-        ((PasswordField) window.frame().node().lookup("#dialog .password-field")).setText(secret));
+    window.on(
+        () -> ((PasswordField) window.frame().node().lookup("#dialog .password-field")).setText(secret));
     window.fire("#secrets-ok");
   }
 
-  /// Applies the settings again, with the password of the off-site destination.
-  public void applyAgainWithPassword(String password) throws Exception {
+  /// Applies the settings again, and answers one dialog with each secret.
+  public void applyAgainWithSecrets(List<String> secrets) throws Exception {
     openRow("settings", "#care-apply");
     window.fire("#care-apply");
-    answerSecret(password);
+    for (String secret : secrets) {
+      answerSecret(secret);
+    }
     awaitSlowly(SOON, () -> window.has("#run-all") && window.isReady());
     runToTheEnd();
   }

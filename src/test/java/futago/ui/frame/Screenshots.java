@@ -115,6 +115,14 @@ class Screenshots {
               window.fire("#recover-spec");
             }));
     views.put(
+        "recovery-sheet",
+        new View(
+            _ -> {},
+            window -> {
+              window.press(KeyCode.ESCAPE);
+              window.fire("#recover-sheet");
+            }));
+    views.put(
         "power",
         new View(
             scene -> {

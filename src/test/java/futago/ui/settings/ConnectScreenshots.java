@@ -76,6 +76,12 @@ class ConnectScreenshots {
       view("volume-" + page.id(), page, filled.andThen(ConnectScreenshots::findVolumeGroups));
     }
     view("fencing", WizardPage.PROTECTION, filled.andThen(ConnectScreenshots::chooseFencing));
+    for (Safeguards.Offsite answer : List.of(Safeguards.Offsite.SERVER, Safeguards.Offsite.DISK)) {
+      view(
+          "offsite-" + answer.name().toLowerCase(Locale.ROOT),
+          WizardPage.BACKUPS,
+          filled.andThen(model -> model.safeguards().offsite.set(answer)));
+    }
     ClusterSpec shared = BackupExample.spec("{\"to\": \"/mnt/backup\"}");
     view("share", WizardPage.BACKUPS, model -> model.load(shared));
     view(
