@@ -31,7 +31,7 @@ import java.util.function.Function;
 /// Runs `futago restore --rehearse` with the file of production, on spare hosts that the user
 /// names.
 record RehearsalRun(Cli cli, OperationOptions options, NewMachineOptions spares) {
-  /// @return the exit status
+  /// Returns the exit status.
   int run(ClusterSpec production, RestorePoint target, Consent consent) throws Exception {
     if (production.backup().isEmpty()) {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.backup.none");
