@@ -11,6 +11,8 @@ import java.util.Optional;
 public final class WrittenKey {
   private WrittenKey() {}
 
+  /// Returns the key from the environment or a prompt.
+  ///
   /// @param location where the backups are, for the prompt
   public static Secret require(SecretResolver secrets, String location)
       throws PlanningException, InterruptedException {

@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 
@@ -100,7 +99,8 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
       throw PlanningException.invalidInput(e.problems().getFirst().message());
     }
     NewMachines machines = nodes.read();
-    var recovery = new RecoveryFromBackups(access(), connectTask.connector().secrets().resolver());
+    var recovery =
+        new RecoveryFromBackups(this::accessTo, connectTask.connector().secrets().resolver());
     return () -> {
       RecoveryFromBackups.Result found = recovery.from(place, login, machines);
       return new Derived(found.spec(), found.secrets(), Purpose.REPLACE_ORIGINAL, found.notes());
@@ -115,14 +115,14 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
 
   private Derivation rehearsal(ClusterSpec production, NewMachines spares) {
     return () -> {
-      Rehearsal rehearsal = Rehearsal.of(production, spares, access());
+      Rehearsal rehearsal = Rehearsal.of(production, spares, this::accessTo);
       List<Message> notes = List.of(Message.of("recover.rehearsal.erase"));
       return new Derived(rehearsal.spec(), rehearsal.secrets(), Purpose.REHEARSAL, notes);
     };
   }
 
-  private Function<NodeSpec, NodeAccess> access() {
-    return node -> () -> connectTask.connector().logins().connect(node);
+  private NodeAccess accessTo(NodeSpec host) {
+    return () -> connectTask.connector().logins().connect(host);
   }
 
   /// The form returns with the problems, until the machines are described or the user cancels.

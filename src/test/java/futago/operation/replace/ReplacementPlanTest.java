@@ -140,7 +140,8 @@ class ReplacementPlanTest {
             "verify.switch-back",
             "backup.restart",
             "backup.first-drill",
-            "backup.drill-on-data-disk");
+            "backup.drill-on-data-disk",
+            "backup.offsite-off");
   }
 
   @Test

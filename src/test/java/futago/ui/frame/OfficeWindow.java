@@ -178,8 +178,8 @@ public final class OfficeWindow implements AutoCloseable {
 
   private void answerSecret(String secret) throws Exception {
     awaitSlowly(SOON, () -> window.has("#secrets-ok"));
-    window.on(
-        () -> ((PasswordField) window.frame().node().lookup("#dialog .password-field")).setText(secret));
+    window.on(() ->
+        ((PasswordField) window.frame().node().lookup("#dialog .password-field")).setText(secret));
     window.fire("#secrets-ok");
   }
 
