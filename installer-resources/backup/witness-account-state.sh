@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Succeeds if the account for the backups is as witness-account.sh leaves it.
 user='{{user}}' directory='{{directory}}'
-{{keyLines}}
+{{keyLine}}
 
 id "$user" >/dev/null 2>&1 && [ -d "$directory" ] && [ -e {{home}}/.ssh/authorized_keys ] || exit 1
 command -v '{{program}}' >/dev/null || exit 1
@@ -11,6 +11,6 @@ if [ -e "$directory/archive" ]; then
   owner=$(stat -c %U "$directory/archive") || exit 2
   [ "$owner" = "$user" ] || exit 1
 fi
-wanted=$(key_lines) || exit 2
+wanted=$(key_line) || exit 2
 present=$(grep '{{ownLines}}' {{home}}/.ssh/authorized_keys) || exit
 [ "$present" = "$wanted" ] || exit 1

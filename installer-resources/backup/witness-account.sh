@@ -4,7 +4,7 @@
 set -eu
 umask 077
 user='{{user}}'
-{{keyLines}}
+{{keyLine}}
 {{rewriteKeys}}
 
 # "*" matches no password. Unlike "!", it does not make sshd reject the key too.
@@ -23,5 +23,5 @@ install -d -o root -g root -m 0755 .
 install -d -o root -g root -m 0755 .ssh
 find .ssh -type l -delete
 rm -f .ssh/authorized_keys.new
-lines=$(key_lines)
-rewrite_keys "$PWD/.ssh/authorized_keys" "$lines"
+line=$(key_line)
+rewrite_keys "$PWD/.ssh/authorized_keys" "$line"

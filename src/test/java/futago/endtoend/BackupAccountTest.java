@@ -42,7 +42,7 @@ class BackupAccountTest {
   }
 
   @Test
-  void theKeyOpensNoShellAndWritesOnlyFromANode() throws Exception {
+  void theKeyOpensNoShellAndWorksOnlyFromANode() throws Exception {
     assertThat(hosts.admitBackups("pgha", key)).isEqualTo("done");
 
     assertThat(sftp("", WRITE)).isTrue();
@@ -52,10 +52,30 @@ class BackupAccountTest {
     assertThat(sftp("", "symlink /etc /srv/futago-backups/link")).isFalse();
 
     hosts.alice.sh("ip addr add 10.77.0.50/24 dev eth0");
-    String elsewhere = "-o BindAddress=10.77.0.50";
-    assertThat(sftp(elsewhere, WRITE)).isFalse();
-    assertThat(sftp(elsewhere, "rm /srv/futago-backups/file")).isFalse();
-    assertThat(sftp(elsewhere, "get /srv/futago-backups/file /run/file")).isTrue();
+    assertThat(sftp("-o BindAddress=10.77.0.50", "ls")).isFalse();
+  }
+
+  @Test
+  void theKeyOfARehearsalOnlyReadsUntilItExpiresOrTheNextOneComes() throws Exception {
+    Secret production = SshKeys.generate();
+    assertThat(hosts.admitBackups("pgha", production)).isEqualTo("done");
+    hosts.witness.sh("install -o futago-backup /etc/hostname /srv/futago-backups/file");
+    String read = "get /srv/futago-backups/file /run/file";
+
+    hosts.admitRehearsal(key);
+
+    assertThat(hosts.admitBackups("pgha", production)).isEqualTo("done");
+    assertThat(sftp("", read)).isTrue();
+    assertThat(sftp("", WRITE)).isFalse();
+    assertThat(sftp("", "rm /srv/futago-backups/file")).isFalse();
+    assertThat(hosts.alice.run(Run.script("ssh " + LOGIN + " id")).output()).doesNotContain("uid=");
+
+    hosts.witness.sh("sed -i 's/expiry-time=\"..../expiry-time=\"2020/' " + KEYS);
+    assertThat(sftp("", read)).isFalse();
+
+    hosts.admitRehearsal(SshKeys.generate());
+    assertThat(hosts.witness.sh("cat " + KEYS).lines()).hasSize(2);
+    assertThat(sftp("", read)).isFalse();
   }
 
   /// The account is as 1.0.0 made it, with the key of a retired host and that of another cluster.

@@ -1,5 +1,7 @@
 package futago.endtoend;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import futago.command.Run;
 import futago.command.Secret;
 import futago.engine.Plan;
@@ -25,6 +27,7 @@ import futago.stage.backup.BackupSecrets;
 import futago.stage.backup.BackupSteps;
 import futago.stage.backup.RepositoryCheck;
 import futago.stage.backup.RestorePoint;
+import futago.stage.backup.WitnessAccount;
 import futago.stage.record.Keeper;
 import futago.text.Texts;
 import java.io.IOException;
@@ -96,11 +99,7 @@ final class QuorumHosts implements AutoCloseable {
 
   /// Runs only the step that admits this key to the backups on the witness.
   String admitBackups(String cluster, Secret key) throws Exception {
-    PlanInput input =
-        input(
-            cluster,
-            MANAGED
-                + "\"backup\": {\"to\": \"sftp://futago-backup@10.77.0.9/srv/futago-backups\"},");
+    PlanInput input = withBackups(cluster);
     var backups =
         new BackupInput(
             new BackupSecrets(Secret.of("key"), key),
@@ -108,6 +107,18 @@ final class QuorumHosts implements AutoCloseable {
             new RepositoryCheck.Empty(Optional.empty()),
             RestorePoint.LAST);
     return describe(runner(input, new BackupSteps(input, backups).inOrder().subList(0, 1)).run());
+  }
+
+  void admitRehearsal(Secret key) throws Exception {
+    var account =
+        new WitnessAccount(withBackups("pgha").spec(), new BackupSecrets(Secret.of("key"), key));
+    assertThat(witness.run(account.admitRehearsal()).error()).isEmpty();
+  }
+
+  private PlanInput withBackups(String cluster) throws Exception {
+    return input(
+        cluster,
+        MANAGED + "\"backup\": {\"to\": \"sftp://futago-backup@10.77.0.9/srv/futago-backups\"},");
   }
 
   /// Runs the steps with these fields in `cluster.json`, and returns the outcome in words.

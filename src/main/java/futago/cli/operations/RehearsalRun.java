@@ -49,6 +49,10 @@ record RehearsalRun(Cli cli, OperationOptions options, NewMachineOptions spares)
     } else {
       rehearsal = Rehearsal.of(production, machines(production), access);
     }
+    if (options.dryRun() && rehearsal.needsOwnKey()) {
+      cli.report("recover.rehearsal.dry-run", quoted);
+      return ExitStatus.DONE;
+    }
     if (!isResumed && !options.dryRun()) {
       PrivateFiles.writeNew(file, SpecWriter.write(rehearsal.spec()));
       cli.report("recover.rehearsal.written", quoted);
@@ -60,7 +64,7 @@ record RehearsalRun(Cli cli, OperationOptions options, NewMachineOptions spares)
                   target,
                   RestoreEverything.Purpose.REHEARSAL,
                   cli.context().home(),
-                  rehearsal.secrets(),
+                  rehearsal.obtainLogin(),
                   options.consent().conflictTokens(List.of())),
               consent);
       if (status == ExitStatus.DONE && !options.dryRun()) {

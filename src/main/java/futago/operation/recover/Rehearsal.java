@@ -4,15 +4,19 @@ import futago.cluster.reading.NodeAccess;
 import futago.command.Secret;
 import futago.operation.PlanningException;
 import futago.operation.build.BackupAccess;
+import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;
+import futago.remote.ssh.SshKeys;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.spec.NodeSpec;
 import futago.spec.Relocation;
 import futago.spec.SshSpec;
+import futago.spec.WitnessRepository;
 import futago.spec.WitnessSpec;
 import futago.stage.backup.BackupSecrets;
+import futago.stage.backup.WitnessAccount;
 import futago.text.Message;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +26,15 @@ import java.util.stream.Stream;
 
 /// The configuration of a rehearsal of disaster recovery, derived from that of production.
 ///
-/// @param secrets the login of the repository, by the name of its environment variable. The
-///   encryption key is left out, so that the rehearsal tests the owner's paper
-public record Rehearsal(ClusterSpec spec, Map<String, Secret> secrets) {
+/// @param access opens the machines of both clusters
+public record Rehearsal(
+    ClusterSpec production, ClusterSpec spec, Function<NodeSpec, NodeAccess> access) {
   /// Returns the name that is proposed for its file.
   public static String fileName(ClusterSpec spec) {
     return spec.name() + "-rehearsal.json";
   }
 
-  /// Inspects the spare hosts, and reads the repository's login from a production node.
+  /// Inspects the spare hosts.
   public static Rehearsal of(
       ClusterSpec production, NewMachines spares, Function<NodeSpec, NodeAccess> access)
       throws PlanningException, RemoteException, InterruptedException {
@@ -46,7 +50,7 @@ public record Rehearsal(ClusterSpec spec, Map<String, Secret> secrets) {
   /// Continues on the spare hosts of an earlier rehearsal. Nothing else is taken from its spec.
   public static Rehearsal resumed(
       ClusterSpec production, ClusterSpec earlier, Function<NodeSpec, NodeAccess> access)
-      throws PlanningException, RemoteException, InterruptedException {
+      throws PlanningException {
     List<NodeSpec> nodes =
         earlier.nodes().stream()
             .map(node ->
@@ -62,13 +66,13 @@ public record Rehearsal(ClusterSpec spec, Map<String, Secret> secrets) {
 
   private static Rehearsal derived(
       ClusterSpec production, Relocation moved, Function<NodeSpec, NodeAccess> access)
-      throws PlanningException, RemoteException, InterruptedException {
+      throws PlanningException {
     requireOthers(
         production,
         Stream.concat(
             Stream.of(moved.virtualIp().address()), moved.nodes().stream().map(NodeSpec::address)));
     try {
-      return new Rehearsal(moved.rehearsing(production), login(production, access));
+      return new Rehearsal(production, moved.rehearsing(production), access);
     } catch (InvalidSpecException e) {
       throw SpecRecovery.unusable(
           Stream.concat(
@@ -95,19 +99,40 @@ public record Rehearsal(ClusterSpec spec, Map<String, Secret> secrets) {
     }
   }
 
-  private static Map<String, Secret> login(
-      ClusterSpec production, Function<NodeSpec, NodeAccess> access)
-      throws RemoteException, InterruptedException {
+  /// Whether [#obtainLogin] changes the witness of production.
+  public boolean needsOwnKey() {
+    return WitnessRepository.isUsedBy(production);
+  }
+
+  /// Returns the repository's login, by the name of its environment variable. The encryption key is
+  /// left out, so that the rehearsal tests the owner's paper.
+  public Map<String, Secret> obtainLogin()
+      throws PlanningException, RemoteException, InterruptedException {
+    if (needsOwnKey()) {
+      return Map.of(BackupAccess.PASSWORD, admitNewKey());
+    }
     try {
-      return loginOn(production, production.act(), access);
+      return loginOn(production.act());
     } catch (RemoteException _) {
-      return loginOn(production, production.sby(), access);
+      return loginOn(production.sby());
     }
   }
 
-  private static Map<String, Secret> loginOn(
-      ClusterSpec production, NodeSpec node, Function<NodeSpec, NodeAccess> access)
-      throws RemoteException, InterruptedException {
+  /// The nodes' key works only from the nodes.
+  private Secret admitNewKey() throws PlanningException, RemoteException, InterruptedException {
+    var secrets = new BackupSecrets(BackupSecrets.NONE.key(), SshKeys.generate());
+    NodeSpec witness = production.witness().flatMap(WitnessSpec::host).orElseThrow();
+    try (RemoteNode host = access.apply(witness).open()) {
+      CommandResult result = host.run(new WitnessAccount(production, secrets).admitRehearsal());
+      if (!result.succeeded()) {
+        throw SpecRecovery.unusable(
+            Stream.of(Message.of("recover.rehearsal.not-admitted", result.error().strip())));
+      }
+    }
+    return secrets.login();
+  }
+
+  private Map<String, Secret> loginOn(NodeSpec node) throws RemoteException, InterruptedException {
     try (RemoteNode host = access.apply(node).open()) {
       Optional<BackupSecrets> held =
           BackupSecrets.on(host, production.backup().orElseThrow().repository());

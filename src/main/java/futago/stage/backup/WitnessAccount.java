@@ -66,8 +66,7 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
         .formatted(WitnessRepository.USER, keys, ownLines(spec));
   }
 
-  private static Map<String, Object> accountValues(ClusterSpec spec) {
-    String ownLines = ownLines(spec);
+  private static Map<String, Object> accountValues(String ownLines) {
     return Map.of(
         "user",
         WitnessRepository.USER,
@@ -81,7 +80,7 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
 
   /// A plan that is only displayed has no key.
   private String script(String name) {
-    var values = new HashMap<>(accountValues(spec));
+    var values = new HashMap<>(accountValues(ownLines(spec)));
     values.put("directory", WitnessRepository.DIRECTORY);
     values.put("vaults", "./" + Vault.VAULTS);
     values.put("cluster", spec.name());
@@ -89,7 +88,7 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
     values.put("addresses", String.join(",", Witness.clients(spec)));
     values.put(
         "key", SshKeys.publicKeyOf(secrets.login()).orElse("KEY") + " futago-" + spec.name());
-    values.put("keyLines", Template.render("backup/witness-key-lines.sh", values).strip());
+    values.put("keyLine", Template.render("backup/witness-key-line.sh", values).strip());
     return Template.render("backup/" + name, values);
   }
 
@@ -98,7 +97,17 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
   }
 
   static Run revocation(ClusterSpec spec) {
-    return Run.script(Template.render("backup/witness-revoke.sh", accountValues(spec)));
+    return Run.script(Template.render("backup/witness-revoke.sh", accountValues(ownLines(spec))));
+  }
+
+  /// Returns the command that admits this account's login for a rehearsal. Over SFTP, that login
+  /// can only read.
+  public Run admitRehearsal() {
+    String comment = " futago-" + spec.name() + "/rehearsal";
+    return Run.script(
+        Template.render("backup/witness-rehearsal.sh", accountValues(comment + "$")),
+        needsPgBackRest() ? "" : ",command=\"internal-sftp -R\"",
+        SshKeys.publicKeyOf(secrets.login()).orElseThrow() + comment);
   }
 
   /// Whether the hosts have said that the nodes cannot log in yet, because the account is missing

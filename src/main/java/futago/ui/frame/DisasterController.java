@@ -117,7 +117,7 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
     return () -> {
       Rehearsal rehearsal = Rehearsal.of(production, spares, this::accessTo);
       List<Message> notes = List.of(Message.of("recover.rehearsal.erase"));
-      return new Derived(rehearsal.spec(), rehearsal.secrets(), Purpose.REHEARSAL, notes);
+      return new Derived(rehearsal.spec(), rehearsal.obtainLogin(), Purpose.REHEARSAL, notes);
     };
   }
 
