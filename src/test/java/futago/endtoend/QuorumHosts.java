@@ -112,7 +112,7 @@ final class QuorumHosts implements AutoCloseable {
   void admitRehearsal(Secret key) throws Exception {
     var account =
         new WitnessAccount(withBackups("pgha").spec(), new BackupSecrets(Secret.of("key"), key));
-    assertThat(witness.run(account.admitRehearsal()).error()).isEmpty();
+    assertThat(witness.run(account.admitRehearsal(List.of())).error()).isEmpty();
   }
 
   private PlanInput withBackups(String cluster) throws Exception {

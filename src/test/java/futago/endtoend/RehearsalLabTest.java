@@ -43,6 +43,8 @@ class RehearsalLabTest {
     assertThat(Files.readString(derived)).doesNotContain(production.address(), "witness", "alerts");
     assertThat(machines.run(WITNESS, "corosync-qnetd-tool -l"))
         .doesNotContain(List.of(first.substring(5), second.substring(5)));
+    assertThat(rehearse(first, second, SPARE_ADDRESS).status()).as("a second time").isZero();
+    assertThat(machines.run("carol", "futago-backup pgbackrest repo-ls")).contains("backup");
     assertThat(
             machines.outputOf(
                 "carol", "echo x | futago-backup pgbackrest repo-put trial; echo status $?"))

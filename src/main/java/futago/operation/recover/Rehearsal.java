@@ -109,21 +109,31 @@ public record Rehearsal(
   public Map<String, Secret> obtainLogin()
       throws PlanningException, RemoteException, InterruptedException {
     if (needsOwnKey()) {
-      return Map.of(BackupAccess.PASSWORD, admitNewKey());
+      return Map.of(BackupAccess.PASSWORD, admitOwnKey());
     }
+    Optional<Secret> login;
     try {
-      return loginOn(production.act());
+      login = loginOn(production.act());
     } catch (RemoteException _) {
-      return loginOn(production.sby());
+      login = loginOn(production.sby());
     }
+    return login.map(secret -> Map.of(BackupAccess.PASSWORD, secret)).orElse(Map.of());
   }
 
-  /// The nodes' key works only from the nodes.
-  private Secret admitNewKey() throws PlanningException, RemoteException, InterruptedException {
-    var secrets = new BackupSecrets(BackupSecrets.NONE.key(), SshKeys.generate());
+  /// The nodes' key works only from the nodes. Spare hosts that have a key from an earlier attempt
+  /// keep it.
+  private Secret admitOwnKey() throws PlanningException, RemoteException, InterruptedException {
+    Optional<Secret> earlier = Optional.empty();
+    for (NodeSpec spare : spec.nodes().reversed()) {
+      Optional<Secret> held = loginOn(spare).filter(key -> SshKeys.publicKeyOf(key).isPresent());
+      earlier = held.isPresent() ? held : earlier;
+    }
+    var secrets = new BackupSecrets(BackupSecrets.NONE.key(), earlier.orElseGet(SshKeys::generate));
+    List<String> addresses = spec.nodes().stream().map(NodeSpec::address).toList();
     NodeSpec witness = production.witness().flatMap(WitnessSpec::host).orElseThrow();
     try (RemoteNode host = access.apply(witness).open()) {
-      CommandResult result = host.run(new WitnessAccount(production, secrets).admitRehearsal());
+      CommandResult result =
+          host.run(new WitnessAccount(production, secrets).admitRehearsal(addresses));
       if (!result.succeeded()) {
         throw SpecRecovery.unusable(
             Stream.of(Message.of("recover.rehearsal.not-admitted", result.error().strip())));
@@ -132,11 +142,10 @@ public record Rehearsal(
     return secrets.login();
   }
 
-  private Map<String, Secret> loginOn(NodeSpec node) throws RemoteException, InterruptedException {
+  private Optional<Secret> loginOn(NodeSpec node) throws RemoteException, InterruptedException {
     try (RemoteNode host = access.apply(node).open()) {
-      Optional<BackupSecrets> held =
-          BackupSecrets.on(host, production.backup().orElseThrow().repository());
-      return held.map(secrets -> Map.of(BackupAccess.PASSWORD, secrets.login())).orElse(Map.of());
+      return BackupSecrets.on(host, production.backup().orElseThrow().repository())
+          .map(BackupSecrets::login);
     }
   }
 }

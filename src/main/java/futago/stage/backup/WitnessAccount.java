@@ -101,12 +101,14 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
   }
 
   /// Returns the command that admits this account's login for a rehearsal. Over SFTP, that login
-  /// can only read.
-  public Run admitRehearsal() {
+  /// can only read. A repository host needs a shell, which only the spare hosts get.
+  public Run admitRehearsal(List<String> spareAddresses) {
     String comment = " futago-" + spec.name() + "/rehearsal";
     return Run.script(
         Template.render("backup/witness-rehearsal.sh", accountValues(comment + "$")),
-        needsPgBackRest() ? "" : ",command=\"internal-sftp -R\"",
+        needsPgBackRest()
+            ? ",from=\"%s\",port-forwarding".formatted(String.join(",", spareAddresses))
+            : ",command=\"internal-sftp -R\"",
         SshKeys.publicKeyOf(secrets.login()).orElseThrow() + comment);
   }
 
