@@ -17,7 +17,7 @@ on_host() {
 # pgBackRest takes this program for its ssh: the first word is -o, the last one what is to be run.
 do_-o() {
   local locks=' --lock-path="$work"'
-  [[ ${!#} != *repo-ls:remote* && ${!#} != *repo-get:remote* ]] || locks=
+  [[ ! ${!#} =~ repo-[a-z]+:remote ]] || locks=
   on_host "${!#} --no-config$locks"
 }
 
