@@ -73,13 +73,14 @@ publish_index() {
 }
 
 # A file that has left the vault stays until its generation, or its version of a list, is older than the retention.
+# A time in the future says nothing about its age.
 list_expired() {
-  awk -F '\t' -v horizon=$((now - KEEP_DAYS * DAY)) '
+  awk -F '\t' -v horizon=$((now - KEEP_DAYS * DAY)) -v future=$((now + DAY)) '
     FILENAME == ARGV[1] { is_kept[$1]; next }
     {
       depth = split($1, part, /[.\/]/)
       time = part[1] ~ /^(generations|replaced)$/ ? part[2] : part[1] == "lists" ? part[depth] : horizon
-      if (!($1 in is_kept) && time + 0 < horizon + 0) print
+      if (!($1 in is_kept) && (time + 0 < horizon + 0 || time + 0 > future + 0)) print
     }' "$WORK/local" "$WORK/remote" >"$WORK/expired"
 }
 

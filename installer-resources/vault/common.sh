@@ -5,7 +5,7 @@
 readonly HOUR=3600 DAY=86400 WEEK=604800
 readonly KEEP_SECONDS=$((KEEP_DAYS * DAY))
 readonly GENERATIONS=$VAULT/generations LISTS=$VAULT/lists INCOMING=$VAULT/incoming
-readonly CHECKED=$VAULT/checked ATTEMPT=$VAULT/attempt
+readonly CHECKED=$VAULT/checked ATTEMPT=$VAULT/attempt AGES=$VAULT/ages
 now=0 earliest=0
 
 read_clock() {

@@ -2,13 +2,14 @@
 # Written by Futago. To undo: futago remove.
 # The backups and the WAL: compares the repository with the vault, takes new files in, and puts lost ones back.
 
-# A node can set the time of a file, but the file has arrived since the last pass.
+# A node can set the time of a file, but the file has arrived since the last pass. The generations keep their order
+# if the clock is set back.
 earliest_arrival() {
   local checked=0 newest
   [ ! -e "$CHECKED" ] || checked=$(stat -c %Y "$CHECKED") || return
   ((checked <= now)) || checked=$now
   newest=$(list_generations | tail -n 1) || return
-  echo $((checked > newest ? checked : newest))
+  echo $((checked > newest ? checked : newest + 1))
 }
 
 # Sets earliest, and writes the differences as lines of KIND, GENERATION and PATH, with tabs in between:
@@ -73,9 +74,10 @@ changes() {
   sed -n "s/^$1\t//p" "$WORK/changes"
 }
 
-# An upgrade that was rolled back before its first backup leaves an archive between two others, which the nodes expire.
+# guarded_changes GENERATIONS: an upgrade that was rolled back before its first backup leaves an archive between two
+# others, which the nodes expire.
 guarded_changes() {
-  changes gone | awk -F '[\t/]' -v guarded=" $(guarded_generations | tr '\n' ' ')" '
+  changes gone | awk -F '[\t/]' -v guarded=" ${1//$'\n'/ } " '
     { archive = $2 == "archive" ? substr($4, index($4, "-") + 1) + 0 : 0 }
     FILENAME == ARGV[1] {
       if (archive && (!($1 in first) || archive < first[$1])) first[$1] = archive

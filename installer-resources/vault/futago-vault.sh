@@ -16,6 +16,8 @@ export LC_ALL=C PATH=/usr/sbin:/usr/bin:/sbin:/bin
 
 readonly PARTS=${BASH_SOURCE[0]%/*}
 . "$PARTS/settings.sh"
+# shellcheck source=../library/ages.sh
+. "$PARTS/ages.sh"
 . "$PARTS/common.sh"
 . "$PARTS/generations.sh"
 . "$PARTS/files.sh"
@@ -55,16 +57,16 @@ undo_attempt() {
 # the other parts from running: the release is what makes room on a full disk.
 protect() {
   local damaged status=0
-  secure_directories && damaged=$(read_lists) && compare_files || return
+  secure_directories && damaged=$(read_lists) && compare_files && update_ages || return
   [ -n "$damaged" ] || damaged=$(changes twin | cut -f 2)
-  [ -n "$damaged" ] || damaged=$(guarded_changes | first_loss)
+  [ -n "$damaged" ] || damaged=$(guarded_changes "$(alarming_generations)" | first_loss)
   if [ -n "$damaged" ]; then
     undo_attempt "${damaged%%$'\n'*}" || status=1
   else
-    guarded_changes | put_back && save_lists || status=1
+    guarded_changes "$(guarded_generations)" | put_back && save_lists || status=1
   fi
   seal_new_files || status=1
-  release_old_files && release_old_lists && return "$status"
+  update_ages && release_old_files && release_old_lists && return "$status"
 }
 
 # An attempt is published even if the pass then fails.
@@ -104,7 +106,7 @@ contents() {
 adopt() {
   secure_directories && cp --link --recursive --force "$1/generations" "$VAULT" && compare_files && seal_new_files &&
     changes gone | put_back && cp --link --recursive --force "$1/lists" "$VAULT" && secure_directories &&
-    put_back_lists && sync -f . && overwrite "$ATTEMPT" 0 && check
+    put_back_lists && sync -f . && overwrite "$ATTEMPT" 0 && rm -f "$AGES" && check
 }
 
 case ${1:-} in

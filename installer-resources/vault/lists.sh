@@ -1,21 +1,18 @@
 # shellcheck shell=bash disable=SC2154
 # Written by Futago. To undo: futago remove.
-# The files that the nodes rewrite: pgBackRest's two lists, without which it cannot decrypt any backup, and cluster.json.
-# Each version is copied to NAME.TIME in the vault. This machine has no key, so it recognizes only a file that is not
-# encrypted at all.
+# The files that the nodes rewrite: pgBackRest's two lists, without which it cannot decrypt any backup, cluster.json
+# and the time index. Each version is copied to NAME.TIME in the vault. This machine has no key, so it recognizes only a
+# file that is not encrypted at all.
 
 readonly INFO_PATHS=("archive/$CLUSTER/archive.info" "backup/$CLUSTER/backup.info")
-readonly LIST_PATHS=("backup/$CLUSTER/cluster.json" "${INFO_PATHS[@]}")
+readonly LIST_PATHS=("backup/$CLUSTER/cluster.json" "backup/$CLUSTER/time-index" "${INFO_PATHS[@]}")
 # The list for a year of daily backups has 300 KiB.
 readonly MAX_LIST_BYTES=$((8 << 20)) CIPHER_BLOCK_BYTES=16
 
-# version_at PATH [TIME]: prints the file of the last version, or of the last one until that time.
+# version_at PATH [TIME]: prints the file of the last version, or of the last one until that time. After a wrong clock,
+# the names only count.
 version_at() {
-  local file version=
-  for file in "$LISTS/${1##*/}".*[0-9]; do
-    [[ -n ${2:-} && ${file##*.} -gt $2 ]] || version=$file
-  done
-  echo "$version"
+  find "$LISTS" -name "${1##*/}.*[0-9]" ${2:+! -newermt "@$2"} | sort | tail -n 1
 }
 
 # read_list PATH: copies the list to the work directory. Like pgBackRest, it falls back on the list's twin.
@@ -67,7 +64,8 @@ put_back_lists() {
 release_old_lists() {
   local path oldest file
   for path in "${LIST_PATHS[@]}"; do
-    oldest=$(version_at "$path" $((now - KEEP_SECONDS)))
+    oldest=$LISTS/$(awk -v list="${path##*/}." -v seconds="$KEEP_SECONDS" 'index($1, list) == 1 && $2 >= seconds + 0 { print $1 }' \
+      "$WORK/ages" | sort | tail -n 1)
     for file in "$LISTS/${path##*/}".*[0-9]; do
       [[ ! $file < $oldest ]] || rm "$file" || return
     done

@@ -21,10 +21,7 @@ later_than() {
   local path
   find generations -path "*/backup/$CLUSTER/*/backup.manifest" -newermt "@$1" -printf '%h\n' |
     while IFS= read -r path; do find "$path" -type f; done
-  find generations -type f -newermt "@$1"
-  for path in lists/*.*[0-9]; do
-    ((${path##*.} <= $1)) || echo "$path"
-  done
+  find generations lists -type f -newermt "@$1"
 }
 
 # set_aside_later_files DIRECTORY TIME

@@ -8,6 +8,7 @@ import futago.command.Template;
 import futago.command.WriteFile;
 import futago.engine.Step;
 import futago.engine.Target;
+import futago.platform.program.NodeLibrary;
 import futago.spec.ClusterSpec;
 import futago.spec.WitnessRepository;
 import futago.stage.NodeService;
@@ -32,6 +33,7 @@ public record Vault(PlanInput input) {
   static final List<String> PARTS =
       List.of(
           "settings.sh",
+          "ages.sh",
           "common.sh",
           "generations.sh",
           "files.sh",
@@ -71,6 +73,10 @@ public record Vault(PlanInput input) {
         "program", PROGRAMS + "/" + cluster + "/" + MAIN);
   }
 
+  static String render(String part, Map<String, Object> values) {
+    return Template.render(NodeLibrary.resource("vault", part), values);
+  }
+
   private static String vault(String repository, String cluster) {
     return repository + "/" + VAULTS + "/" + cluster;
   }
@@ -106,7 +112,7 @@ public record Vault(PlanInput input) {
     var files = new ArrayList<WriteFile>();
     for (String part : PARTS) {
       files.add(
-          WriteFile.text(directory() + "/" + part, Template.render("vault/" + part, values))
+          WriteFile.text(directory() + "/" + part, render(part, values))
               .with(part.equals(MAIN) ? FileMode.EXECUTABLE : FileMode.PUBLIC));
     }
     files.add(WriteFile.text(unit(), Template.render("vault/futago-vault.service", values)));

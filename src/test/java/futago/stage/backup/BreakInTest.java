@@ -98,6 +98,7 @@ class BreakInTest {
         """
         cd nas/kept/pgha/generations
         for each in [1-9]*; do mv $each $((each - 8 * 86400)); done
+        rm ../ages
         """);
   }
 

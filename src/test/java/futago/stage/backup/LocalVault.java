@@ -2,7 +2,6 @@ package futago.stage.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import futago.command.Template;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,6 +36,15 @@ final class LocalVault {
 
   private LocalVault() {}
 
+  /// Returns a command that adds running time to a ledger of `ages.sh`.
+  static String passDays(String ledger, int days) {
+    return """
+    lines=$(awk 'NR == 1 { $0 = sprintf("%%-79s", $1 " " $2 " " $3 + %d * 86400) } 1' %2$s)
+    echo "$lines" >%2$s
+    """
+        .formatted(days, ledger);
+  }
+
   /// Runs a script that must succeed, and returns its output.
   static String run(Path home, String functions, String script) throws Exception {
     Path errors = home.resolve("errors");
@@ -57,7 +65,7 @@ final class LocalVault {
         Vault.settings(cluster, keepDays, account, home + "/nas", home + "/vault/work");
     Path directory = Files.createDirectories(home.resolve("vault"));
     for (String part : Vault.PARTS) {
-      Files.writeString(directory.resolve(part), Template.render("vault/" + part, values));
+      Files.writeString(directory.resolve(part), Vault.render(part, values));
     }
   }
 }

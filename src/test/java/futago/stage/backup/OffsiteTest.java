@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("disks")
 class OffsiteTest {
   /// `plug N` connects a disk. `look` runs a script on it. `burn` leaves a blank witness.
-  private static final String FUNCTIONS =
+  static final String FUNCTIONS =
       LocalVault.FUNCTIONS
           + """
           offsite() { offsite/futago-offsite.sh "$@"; }
@@ -40,7 +40,7 @@ class OffsiteTest {
   @BeforeEach
   void aRepositoryAndADisk() throws Exception {
     LocalVault.install(home, "pgha", 14, "daemon");
-    install("disk:" + label);
+    install(home, "disk:" + label);
     sh(
         """
         mkdir nas mnt; chmod -R a+rx .; mount -t tmpfs -o size=400m,uid=1 tmpfs nas
@@ -51,7 +51,7 @@ class OffsiteTest {
             .formatted(label));
   }
 
-  private void install(String location) throws Exception {
+  static void install(Path home, String location) throws Exception {
     var values =
         new HashMap<>(OffsiteProgram.location(OffsiteLocation.parse(location).orElseThrow()));
     values.putAll(
@@ -241,7 +241,7 @@ class OffsiteTest {
 
     String fromCopy = sh("recover configurations key1");
     String otherKey = sh("recover configurations key2");
-    install(home + "/nas");
+    install(home, home + "/nas");
     String fromRepository = sh("recover configurations key1");
 
     assertThat(StoredSpec.find(fromCopy, Secret.of("KEY")))

@@ -131,6 +131,29 @@ class VaultTest {
         .contains("3F", "0002-abc");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {3650, -3650})
+  void aWrongClockNeitherLiftsTheProtectionNorKeepsFilesForever(int days) throws Exception {
+    sh("echo 'read_clock() { now=$(date -d \"${ERROR:-0} days\" +%s); }' >>vault/common.sh");
+    String before = sh("week 6 0; lists second; ERROR=%d check; digest".formatted(days));
+
+    sh("node 'rm -rf backup/pgha/[3-6]F'; ERROR=%d check".formatted(days));
+    assertThat(sh("digest")).isEqualTo(before);
+
+    sh("check; week 7 0; lists third; check; week 8 0; check");
+    sh(LocalVault.passDays("nas/kept/pgha/ages", 15) + "node 'rm -rf backup/pgha/[1-7]F'; check");
+    assertThat(sh("find nas/kept -name '?F' -printf '%f\\n'")).isEqualTo("8F");
+    assertThat(sh("ls nas/kept/pgha/lists").lines()).hasSize(2);
+  }
+
+  @Test
+  void whatTheNodesExpireAfterTheWitnessWasOffIsKeptWithoutAnAlarm() throws Exception {
+    sh("sed -i '2,$s/ .*/ 0/' nas/kept/pgha/ages; node 'rm -rf backup/pgha/1F'; check");
+
+    assertThat(status()).doesNotContain("attempt ");
+    assertThat(sh("find nas/kept -name 1F")).isNotEmpty();
+  }
+
   @Test
   void aBackdatedBackupReleasesNothing() throws Exception {
     sh("week 6 15; check; node 'rm -rf backup/pgha/3F'; check");
