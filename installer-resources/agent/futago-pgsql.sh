@@ -37,6 +37,8 @@ export -n TMPDIR
 . "$PARTS/stop.sh"
 # shellcheck source=start.sh
 . "$PARTS/start.sh"
+# shellcheck source=fallback.sh
+. "$PARTS/fallback.sh"
 # shellcheck source=upgrade.sh
 . "$PARTS/upgrade.sh"
 # shellcheck source=../library/collation.sh

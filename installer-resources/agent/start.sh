@@ -29,6 +29,15 @@ launch() {
     -o "${OCF_RESKEY_start_opt:-} -p $PORT -c unix_socket_directories=$SOCKET_DIRECTORY ${server_options:-}" </dev/null
 }
 
+# Errors in the sockets and in pg_hba.conf come after the server has switched to its own log.
+launch_for_reason() {
+  local server_options='-c lc_messages=C'
+  launch "$START_LOG" "${WITHOUT_PAM[@]}" && return
+  ! as_postgres 60 grep -q FATAL "$START_LOG" || return 1
+  server_options+=' -c logging_collector=off -c log_destination=stderr'
+  launch "$START_LOG" "${WITHOUT_PAM[@]}"
+}
+
 # runuser applies the owner's resource limits through PAM. The second attempt works without PAM.
 start_server() {
   local began
@@ -38,7 +47,7 @@ start_server() {
   rm -f "$START_LOG"
   ! launch /dev/null runuser -u postgres -- || return 0
   read_uptime
-  ((now - began < EARLY_FAILURE_SECONDS)) && launch "$START_LOG" "${WITHOUT_PAM[@]}" || return 1
+  ((now - began < EARLY_FAILURE_SECONDS)) && launch_for_reason || return 1
   # A server that logs to its standard error would fill that file system.
   find_postmaster
   read_uptime
@@ -91,12 +100,18 @@ admit_copy() {
   rm -f "$TIMELINE_OUTCOME" "$FORCED"
 }
 
+# Between the two renames of "futago restore --everything", there is no data directory.
+finish_interrupted_restore() {
+  [ -e "$DATA" ] || [ ! -d "${DATA%/*}/futago-backup/offered" ] || "$BACKUP_PROGRAM" complete
+}
+
 start() {
   ! is_held || exit "$OCF_SUCCESS"
   break_hold
   # A job that was killed can leave a server on another port, which no client reaches.
   ! postmaster_is_alive || [ "${pid_file[3]:-}" = "$PRIVATE_PORT" ] || exit "$OCF_SUCCESS"
   undo_interrupted_switch || fail "$OCF_ERR_GENERIC" "The data directory of an interrupted upgrade cannot be renamed"
+  finish_interrupted_restore || fail "$OCF_ERR_GENERIC" "The data directory of an interrupted restore cannot be renamed"
   choose_programs
   admit_copy
   [ -d "$SOCKET_DIRECTORY" ] || install -d -o postgres -g postgres -m 2775 "$SOCKET_DIRECTORY"

@@ -3,7 +3,8 @@
 # The agent's part in "futago upgrade". Pacemaker's configuration does not change during an upgrade, so the database
 # comes back by itself wherever the upgrade is interrupted.
 
-# The upgrade's job locks this file, which has its process ID, for as long as it needs the server to be stopped.
+# The job of an upgrade or a restore locks this file, which has its process ID, for as long as it needs the server to
+# be stopped.
 readonly HOLD=$RUN_DIRECTORY/hold
 # A recurring monitor waits this long for the hold's end, so that the server starts at once.
 readonly HOLD_WAIT_SECONDS=10
@@ -75,5 +76,5 @@ start_or_undo_upgrade() {
     fi
   fi
   require_installation
-  start_or_roll_back
+  start_or_fall_back
 }

@@ -20,6 +20,7 @@ declare -grA WARNINGS=(
   [slot]="capacity:slot health.warning.slot"
   [invalid-index]="capacity:invalid-index health.warning.invalid-index"
   [configuration]="cluster:configuration health.warning.configuration"
+  [fallback]="cluster:fallback health.warning.fallback"
   [limited]="monitoring:limited health.warning.limited"
   [local-login]="monitoring:local-login health.warning.local-login"
   [unchecked]="monitoring:unchecked health.warning.unchecked"
@@ -33,6 +34,7 @@ declare -grA WARNINGS=(
   [rollback-stopped]="monitoring:rollback- health.rollback.stopped"
   [unmet-program]="cluster:readiness- health.unmet.program"
   [unmet-owner]="cluster:readiness- health.unmet.owner"
+  [unmet-memory]="cluster:readiness- health.unmet.memory"
   [unmet-port]="cluster:readiness- health.unmet.port"
   [unmet-extension]="cluster:readiness- health.unmet.extension"
   [unmet-file]="cluster:readiness- health.unmet.file"
@@ -247,7 +249,7 @@ health_findings() {
   report_ok {replication:comparison,monitoring:rollback}-"$NODE"
   if is_active "$own_check"; then
     report_ok capacity:{connections,wraparound,slot,invalid-index}
-    report_ok cluster:configuration monitoring:{limited,local-login,unchecked}
+    report_ok cluster:{configuration,fallback} monitoring:{limited,local-login,unchecked}
   fi
   for file in "$HEALTH_DIRECTORY"/*.warnings; do
     [ ! -s "$file" ] || report_warnings <"$file"

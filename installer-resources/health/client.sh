@@ -102,7 +102,7 @@ await_login() {
 query_server() {
   local status
   if [ -n "$session_pid" ] && ((uptime - session_opened < SESSION_SECONDS)); then
-    ask read-only "$IS_READ_ONLY"
+    ask read-only "$IS_READ_ONLY, $CLOCK_SAMPLE"
     status=$?
     ((status == FAILED)) || return "$status"
   fi
@@ -115,7 +115,7 @@ query_server() {
   ask full "$MIGHT_BE_FULL" || return
   [ "${columns[0]:-}" != t ] || try_second_connection
   check_other_clients || return
-  ask read-only "$IS_READ_ONLY"
+  ask read-only "$IS_READ_ONLY, $CLOCK_SAMPLE"
 }
 
 # A new session can always take the slot that the old one has just freed, so only a second one shows a full server.
@@ -216,9 +216,11 @@ report_success() {
 
 check_client() {
   local began=$uptime
+  read_precise_uptime sample_asked
   query_server
   case $? in
     "$ANSWERED")
+      watch_clock "${columns[@]:1}"
       role_created=false
       $active || disk_error='' committed_activity=''
       if [ "${columns[0]:-}" = t ]; then

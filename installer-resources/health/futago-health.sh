@@ -1,7 +1,7 @@
 #!/bin/bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # Uses the database through the virtual IP, as a client does, and records the result.
-# It changes only its own role and the group of superusers.
+# It changes only its own role and the group of superusers, and tells futago-backup when the clock is set.
 #   futago-health watch    the service
 #   futago-health forget   drops the service's database role
 # shellcheck source-path=SCRIPTDIR
@@ -11,6 +11,8 @@ umask 077
 . "${0%/*}/cluster.sh"
 # shellcheck source=../library/clock.sh
 . "${0%/*}/clock.sh"
+# shellcheck source=../library/uptime.sh
+. "${0%/*}/uptime.sh"
 # shellcheck source=../library/drbd.sh
 . "${0%/*}/drbd.sh"
 . "${0%/*}/settings.sh"
@@ -21,6 +23,7 @@ umask 077
 . "${0%/*}/session.sh"
 . "${0%/*}/client.sh"
 . "${0%/*}/superuser-logins.sh"
+. "${0%/*}/clock-steps.sh"
 . "${0%/*}/peer.sh"
 . "${0%/*}/warnings.sh"
 . "${0%/*}/server.sh"

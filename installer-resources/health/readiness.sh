@@ -50,6 +50,9 @@ configuration_warnings() {
       are_numbers "$line" || line='?'
       warn configuration today "${name:0:300}" "$line" "${message:0:300}"
       return
+    elif [ "$kind" = fallback ]; then
+      message=${message:0:300} line=${line//[[:cntrl:]]/ }
+      warn fallback today "${name:0:300}" "${message:--}" "${line:0:300}"
     elif [ "$kind" = unchecked ]; then
       warn unchecked today "${name:0:300}"
     elif [ "$kind" = invalid ]; then
@@ -61,12 +64,14 @@ configuration_warnings() {
 
 # A check that fails, or that cannot read the databases, leaves the last list in place.
 list_requirements() {
-  local list
+  local list soundness=sound
   touch "$CONFIGURATION_CHECKED"
   # Each login that waits for a lock occupies a connection slot.
   [[ $(<"$STATUS") != *'server busy-'* ]] || return 1
   list=$(run_as_postgres list-requirements "$MOUNT/data" "$MOUNT") || return 1
   configuration_warnings <<<"$list" | replace_file "$CONFIGURATION_WARNINGS"
+  [[ $list != *error\|* ]] || soundness=unsound
+  [[ $list == no-login* ]] || run_as_postgres keep-settings "$MOUNT/data" "$soundness"
   if [[ $list == program\|* ]] || [[ $list == *$'\n'program\|* && ! -s $REQUIREMENTS ]]; then
     replace_file "$REQUIREMENTS" <<<"$list"
   fi

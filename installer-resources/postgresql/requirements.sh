@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154
 # Lists what a node needs in order to serve this database, apart from the data disk. unmet.sh describes the lines.
-# Needs server.sh, errors.sh and unmet.sh. Further argument: the mount point of the data disk.
+# Needs server.sh, errors.sh, restart.sh and unmet.sh. Further argument: the mount point of the data disk.
 mount=$1
 
 LOCALE_SETTINGS='lc_messages lc_monetary lc_numeric lc_time'
@@ -18,6 +18,8 @@ SHARED_QUERY="
     FROM pg_db_role_setting, unnest(setconfig) AS setting
     WHERE setting ~* '^(timezone|lc_[a-z]+|(session|local)_preload_libraries)='
   UNION SELECT 'setting', 'logical decoding', plugin::text FROM pg_replication_slots WHERE plugin IS NOT NULL
+  UNION SELECT 'memory', (pg_size_bytes(coalesce(current_setting('shared_memory_size', true),
+    current_setting('shared_buffers'))) / 1048576)::text, current_setting('huge_pages')
   UNION SELECT 'tablespace', pg_tablespace_location(oid), spcname::text FROM pg_tablespace WHERE oid >= 16384"
 
 # What one database uses. Objects below OID 16384 come with the server's own package.
@@ -187,6 +189,16 @@ without_broken_items() {
   printf '%s\n' "$all" | grep -vxF -e "$broken"
 }
 
+# Says what fallback.sh has changed: while a setting is pinned, and else until the owner's next change or for a week.
+print_fallback() {
+  log=$data/futago-fallback.log
+  [ -e "$log" ] || return 0
+  pinned=$(grep -sxF -f "$data/futago-running/pinned" "$data/postgresql.auto.conf" 2>/dev/null | cut -d ' ' -f 1 | sort -u | paste -s -d ' ')
+  if [ -n "$pinned" ] || { [ -n "$(find "$log" -mtime -7)" ] && [ -z "$(find "$data" -maxdepth 1 -name '*.conf' -newer "$log")" ]; }; then
+    printf 'fallback|%s|%s|%s\n' "$(sed '1d; s/$/.futago-failed/' "$log" | paste -s -d ' ')" "${pinned:--}" "$(head -n 1 "$log")"
+  fi
+}
+
 # Prints the configuration's errors, the requirements, and "end". If the server refuses the login, only the settings
 # are covered, and a line "no-login||" says so.
 print_requirements() {
@@ -197,6 +209,7 @@ print_requirements() {
     echo 'no-login||'
   fi
   find_errors
+  [ -n "$errors" ] || errors=$(restart_errors) || exit 2
   if [ -n "$errors" ]; then
     printf '%s\nend\n' "$errors"
     return
@@ -206,5 +219,6 @@ print_requirements() {
   printf 'owner|%s|%s\n' "$(stat -L -c %u "$data")" "$data"
   ! is_running || printf 'port|%s|\n' "$port"
   printf '%s\n' "$items" | resolve_items | without_watched_collations | without_broken_items
+  print_fallback
   echo end
 }

@@ -3,6 +3,7 @@
 # nothing. $programs is the directory of PostgreSQL's programs. A requirement is a line KIND|NAME|VALUE:
 #   program|PATH|VERSION      the server of that major version runs
 #   owner|UID|DIRECTORY       postgres has that user ID
+#   memory|MIB|HUGE_PAGES     the node has that much shared memory; needs memory.sh
 #   port|NUMBER|              no other program listens on it
 #   extension|PATH|PURPOSE    an extension's control file exists; likewise file and dictionary
 #   key|PATH|PURPOSE          a private key exists, with a mode that PostgreSQL accepts
@@ -46,6 +47,7 @@ is_met() {
   case $1 in
     program) case $("$2" --version 2>/dev/null) in "postgres (PostgreSQL) $3"[!0-9]*) ;; *) false ;; esac ;;
     owner) [ "$(id -u postgres)" = "$2" ] ;;
+    memory) [ "$(shared_memory_limit "$3")" -ge "$2" ] ;;
     port) [ -z "$(ss -Hltn "sport = :$2")" ] ;;
     extension | file | dictionary) [ -r "$2" ] ;;
     key) [ -r "$2" ] && case $(stat -L -c '%U %a' "$2") in *' '[4-7]00 | 'root '[4-7]40) ;; *) false ;; esac ;;

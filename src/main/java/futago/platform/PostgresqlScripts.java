@@ -26,7 +26,12 @@ public final class PostgresqlScripts {
   /// Returns the script that prints the configuration's errors, or else what a node needs in order
   /// to serve the database. Its further argument is the mount point of the data disk.
   public static String listRequirements() {
-    return withErrorCheck(part("unmet") + part("requirements") + "print_requirements\n");
+    return withRequirements("print_requirements\n");
+  }
+
+  private static String withRequirements(String commands) {
+    return withErrorCheck(
+        part("memory") + part("restart") + part("unmet") + part("requirements") + commands);
   }
 
   /// Like [#listRequirements], but of the extensions, libraries and dictionaries, it prints only
@@ -35,13 +40,25 @@ public final class PostgresqlScripts {
     String onlyBroken =
         "without_broken_items() { sort -u | grep -E '^(extension|library|symbol|dictionary)\\|'"
             + " | print_unmet; }\n";
-    return withErrorCheck(
-        part("unmet") + part("requirements") + onlyBroken + "print_requirements\n");
+    return withRequirements(onlyBroken + "print_requirements\n");
   }
 
   /// Returns the script that reads such requirements, and prints those that the node does not meet.
   /// It needs no data directory.
   public static String unmetRequirements() {
-    return "programs=$1\nexport LC_ALL=C\ncd /\n" + part("unmet") + "report_unmet\n";
+    return "programs=$1\nexport LC_ALL=C\ncd /\n"
+        + part("memory")
+        + part("unmet")
+        + "report_unmet\n";
+  }
+
+  /// Returns the script that keeps the settings of the running server for [#fallback].
+  public static String keepRunningSettings() {
+    return withServer(part("running"));
+  }
+
+  /// Returns the script with which the resource agent mends a configuration that does not start.
+  public static String fallback() {
+    return withErrorCheck(part("fallback"));
   }
 }

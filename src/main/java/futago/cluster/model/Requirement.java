@@ -10,6 +10,7 @@ public record Requirement(String kind, String name, String value) {
       Map.ofEntries(
           Map.entry("program", "health.unmet.program"),
           Map.entry("owner", "health.unmet.owner"),
+          Map.entry("memory", "health.unmet.memory"),
           Map.entry("port", "health.unmet.port"),
           Map.entry("extension", "health.unmet.extension"),
           Map.entry("file", "health.unmet.file"),

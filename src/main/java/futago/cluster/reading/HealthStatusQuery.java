@@ -48,6 +48,7 @@ final class HealthStatusQuery {
           Map.entry("invalid-index", "health.warning.invalid-index"),
           Map.entry("slot", "health.warning.slot"),
           Map.entry("configuration", HealthReport.Warning.CONFIGURATION),
+          Map.entry("fallback", "health.warning.fallback"),
           Map.entry("limited", "health.warning.limited"),
           Map.entry("local-login", "health.warning.local-login"),
           Map.entry("unchecked", "health.warning.unchecked"),

@@ -16,6 +16,7 @@ public final class AgentFiles {
   private static final List<String> PARTS =
       List.of(
           "pgsql.xml",
+          "fallback.sh",
           "forced.sh",
           "timeline.sh",
           "private-server.sh",
@@ -39,6 +40,7 @@ public final class AgentFiles {
   public static List<WriteFile> files() {
     var files = new ArrayList<WriteFile>();
     files.add(part("superuser.sh", PostgresqlScripts.part("superuser")));
+    files.add(part("fall-back.sh", PostgresqlScripts.fallback()));
     PARTS.forEach(name ->
         files.add(part(name, Template.render(NodeLibrary.resource("agent", name), Map.of()))));
     SHARED_PARTS.forEach(

@@ -28,8 +28,11 @@ public record HealthFiles(ClusterSpec spec, String psql) {
       List.of(
           "cluster",
           "clock",
+          "uptime",
           "drbd",
           "superuser-logins",
+          "keep-settings",
+          "clock-steps",
           HealthProgram.SERVICE,
           "node",
           "superuser",
@@ -93,6 +96,7 @@ public record HealthFiles(ClusterSpec spec, String psql) {
     return switch (name) {
       case "superuser.sh" -> PostgresqlScripts.part("superuser");
       case "list-requirements.sh" -> HEADER + PostgresqlScripts.listRequirements();
+      case "keep-settings.sh" -> HEADER + PostgresqlScripts.keepRunningSettings();
       case "unmet-requirements.sh" -> HEADER + PostgresqlScripts.unmetRequirements();
       default -> NodeLibrary.render("health", name, spec, values);
     };

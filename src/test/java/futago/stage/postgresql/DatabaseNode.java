@@ -164,6 +164,16 @@ final class DatabaseNode implements AutoCloseable {
     return inside(Run.script(script).as("postgres")).succeeded();
   }
 
+  /// Like [#restarts], but as Pacemaker does it.
+  boolean restartsThroughAgent() {
+    return inside(Run.asRoot("crm_resource", "start_opt")).succeeded();
+  }
+
+  /// Runs one of the `PostgresqlScripts`.
+  String runScript(String script, String argument) {
+    return must(Run.script(script, programs, DATA, argument).as("postgres"));
+  }
+
   /// Starts or restarts the real `futago-health` for these fields in `postgresql`.
   void startHealthService(String postgresql) throws InvalidSpecException {
     stopHealthService();
