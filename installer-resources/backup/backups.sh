@@ -7,7 +7,8 @@ do_list() {
   while read -r kind from rest; do
     [ "$kind" != gap ] || [ -e "$notes/gap-$from" ] || note "$notes/gap-$from" gap "$from" "$rest" || return
   done <<<"$catalog"
-  note "$notes/list" "$(grep -Ev '^(gap|wal|archive|earlier|follows|abandoned) ' <<<"$catalog")" && untroubled list
+  backup_ages >/dev/null
+  note "$notes/list" "$(grep -E '^(backup|foreign|corrupt|newest) ' <<<"$catalog")" && untroubled list
 }
 
 # The gaps since the oldest backup, on one line. Each backup takes them along: the notes are lost with the hosts.
@@ -24,7 +25,9 @@ do_state() {
   if is_here; then
     waiting=("$spool"/*.gz "$data"/pg_wal/archive_status/*.ready)
     echo "waiting ${#waiting[@]} ${waiting:+$(stat -c %Y "$waiting" 2>/dev/null)}"
-    if is_read_only; then echo read-only; else files+=("$notes"/{list,archived,gap-*,holes,unlogged,trouble-*}); fi
+    if is_read_only; then echo read-only; else files+=("$notes"/{list,archived,gap-*,holes,damaged,unlogged,trouble-*}); fi
+    is_read_only || time_index=$notes/time-index print_stretches
+    print_interruption
     [ ! -s "$notes/made" ] || echo "made $(<"$notes/made")"
     [ ! -d "$notes/next" ] || echo "copy $notes/next"
     [ ! -s "$notes/next/corrupt" ] || echo "corrupt-copy $(<"$notes/next/corrupt")"
@@ -50,7 +53,10 @@ read_list() {
 }
 
 # Whether the last backup is one to build on: made by this side, and not found damaged.
-is_sound() { [ -s "$notes/made" ] && [ "$(<"$notes/made")" = "$label" ] && [ "${label%_*}" != "${1%_*}" ]; }
+is_sound() {
+  [ -s "$notes/made" ] && [ "$(<"$notes/made")" = "$label" ] && [ "${label%_*}" != "${1%_*}" ] &&
+    ! grep -qsx "damaged $label" "$notes/damaged"
+}
 
 # Whether the last appointment is still open, or a gap is.
 do_due() {
@@ -64,7 +70,12 @@ do_due() {
   for to in $(cut -d ' ' -f 3 "$notes"/{gap-*,holes} 2>/dev/null); do
     ((to <= began)) || return 0
   done
-  ((began < appointment)) || [ -e "$notes/trouble-backup" ] || ! is_sound ''
+  ((began < appointment || began > $(now))) || [ -e "$notes/trouble-backup" ] || { ! is_sound '' && ! keeps_damaging; }
+}
+
+# Whether the last three backups are all damaged. Further ones would only fill the repository.
+keeps_damaging() {
+  [ "$(awk '$1 == "backup" { print "damaged", $2 }' "$notes/list" | tail -n 3 | grep -csxF -f "$notes/damaged")" = 3 ]
 }
 
 # recording_failure COMMAND...: its failure stays in the state, and makes a backup due, until a backup succeeds.
@@ -96,15 +107,17 @@ take_backup() {
   if read_catalog; then expire_backups || :; fi
   do_flush || exit
   do_list && read_list || exit
-  ((began <= $(now))) || fail_with clock "the last backup is $label"
-  is_sound "$1" && ((full_began > $(now) - 7 * 86400 + 43200)) || type=full
+  ((began <= $(now))) || is_clock_confirmed || fail_with clock "the last backup is $label"
+  do_note_clock 2>/dev/null
+  end_future_gaps
+  is_sound "$1" && ((full_began > $(now) - 7 * 86400 + 43200 && full_began <= $(now))) || type=full
   # A differential backup would build on the other cluster's full one.
   [[ ! $(catalog_field foreign '' 2 | tail -n 1) > ${label%_*} ]] || type=full
   renice -n 10 "$BASHPID" >/dev/null
   gaps=$(known_gaps) || exit
   exclude_unusable_files
   ! uses_block_increments || blocks=--repo1-block
-  transfer backup "--type=$type" "--process-max=$(process_count)" $blocks \
+  transfer_backup "--type=$type" "--process-max=$(process_count)" $blocks \
     "--pg1-database=$PGDATABASE" ${gaps:+"--annotation=gaps=$gaps"} "${exclusions[@]}" ||
     fail_backup "$said"
   do_flush && do_list && read_list && note "$notes/made" "$label" || exit
@@ -146,5 +159,5 @@ note_unlogged_tables() {
 
 do_check_archive() {
   need_write_access
-  do_list && check_archive
+  do_list && check_archive && mend_stored_time_index
 }

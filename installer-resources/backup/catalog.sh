@@ -5,7 +5,8 @@
 #   earlier LABEL                           a backup from before an upgrade or its rollback, whose WAL is in another archive
 #   foreign LABEL                           a backup by another cluster that was restored from this repository
 #   corrupt LABEL                           pgBackRest found pages with a wrong checksum in it
-#   wal LABEL FIRST LAST POSITION           the WAL segments that make it consistent, and where it ends in them
+#   wal LABEL FIRST LAST POSITION ARCHIVE   the WAL segments that make it consistent, and where it ends in them
+#   stretch LABEL NUMBER PERIOD             where it ended in the time index
 #   follows LABEL TIMELINE                  its recovery continues on that timeline, which the owner has chosen
 #   abandoned LABEL                         a backup of the history that the owner has not chosen
 #   archive NAME                            the current archive, such as 17-2
@@ -39,7 +40,7 @@ parse_info() {
         if (database[n] != database[n - 1]) ours_has_begun = 0
         ours = "T" timelines[database[n]]
         timeline = "T" substr(segments[n], 1, 8)
-        print "wal", label[n], segments[n]
+        print "wal", label[n], segments[n], archive[database[n]]
         if (timeline > ours || (timeline < ours && ours_has_begun)) {
           print "foreign", label[n]
           continue
@@ -63,8 +64,15 @@ last_archived_segment() {
   [[ $segment == 00000000* ]] || echo "$segment"
 }
 
-# Sets catalog, or fails with the error in it. "pgbackrest info" exits with 0 whatever it finds.
+# Sets catalog, or fails with the error in it.
 read_catalog() {
+  read_backups || return
+  find_time_index 2>/dev/null || { catalog="the time index cannot be fetched into $own" && return 1; }
+  catalog=$(date_backups <<<"$catalog")
+}
+
+# "pgbackrest info" exits with 0 whatever it finds.
+read_backups() {
   local info segment timeline history
   info=$(timeout -k 1 100 "${backrest[@]}" --output=json info 2>&1)
   if [[ $info != *'"status":{"code":'[02]',"lock"'* ]]; then
@@ -102,14 +110,16 @@ crosses_gap() {
     END { exit !found }' <<<"$catalog"
 }
 
-# usable_backups LABEL TIME: prints the backup to start from, then the older ones that reach the same time.
+# usable_backups LABEL TIME: prints the backup to start from, then the older ones that reach the same time. Unless
+# that is "last", it needs read_target.
 usable_backups() {
-  local target=9000000000000 labels first label
-  [ "$2" = last ] || target=$(date -d "$2" +%s) || exit
+  local target=9000000000000 stretch=$TIME_INDEX_LINES labels first label
+  [ "$2" = last ] || target=$((target_microseconds / 1000000)) stretch=$target_stretch
   # An abandoned backup is used only if it is named.
-  labels=$(awk -v newest="$1" -v target="$target" -v abandoned="$(catalog_field abandoned '' 2 | tr '\n' ' ')" '
+  labels=$(awk -v newest="$1" -v target="$target" -v stretch="$stretch" -v abandoned="$(catalog_field abandoned '' 2 | tr '\n' ' ')" '
     $2 != newest && index(abandoned, $2 " ") { next }
-    $1 == "backup" && $4 < target + 0 && (newest == "last" || $2 <= newest) { print $2 }' <<<"$catalog" | sort -r)
+    $1 == "stretch" { own = $3 }
+    $1 == "backup" && (own < stretch + 0 || (own == stretch && $4 < target + 0)) && (newest == "last" || $2 <= newest) { print $2 }' <<<"$catalog" | sort -r)
   first=${labels%%$'\n'*}
   [[ -n $first && ($1 == last || $1 == "$first") ]] || fail_with no-backup "$1"
   # Beyond the gap of a split brain, recovery would not fail but continue with the side that was discarded.

@@ -41,8 +41,6 @@ restore_files() {
   local oid options timeline
   timeline=$(catalog_field follows "$1" 3)
   options=("--target-timeline=${timeline:-current}")
-  # pgBackRest refuses the option here, and sets it itself.
-  [ "${2:-}" != --type=immediate ] || options=()
   choose_databases "$1"
   for oid in $excluded_oids; do options+=("--db-exclude=$oid"); done
   create_copy_directory "$(copy_bytes $(($(catalog_field backup "$1" 5) - excluded_bytes)))"
@@ -63,23 +61,14 @@ restore_first_readable() {
     if restore_files "$label" "${@:2}"; then
       use_programs_of "$into/data"
       configure_temporary_server || fail_with no-start "its configuration cannot be written in $into"
+      [ -z "${target_microseconds:-}" ] || set_recovery_target "$label"
       return
     fi
+    [[ ! $said =~ $DAMAGE_MESSAGES ]] || suspect "$label" "${label%_*}"
     first_error=${first_error:-"$label: $(gist "$said")"}
     damaged_set=${label%_*}
   done
   fail_reading "$first_error"
-}
-
-# Recovers again, and stops right after the last commit instead of right before the next one.
-restore_to_last_commit() {
-  local position
-  position=$(last_replayed_commit) || fail "$label: its WAL cannot be read a second time"
-  if [ -n "$position" ]; then
-    recover "$label" --type=lsn "--target=$position" --target-action=promote && return
-    grep -q 'stop point is before consistent recovery point' "$into/log" || replay_failed "$label"
-  fi
-  recover "$label" --type=immediate --target-action=promote || replay_failed "$label"
 }
 
 report_last_transaction() {
@@ -95,22 +84,17 @@ report_incomplete_archive() {
   if [ -n "$(catalog_field foreign '' 2)$(catalog_field abandoned '' 2)" ]; then
     newest=$(last_segment_of "$(final_timeline_of "$label")") || exit
   fi
-  grep -q "restored log file \"$newest" "$into/log" || result short "$newest"
+  grep -q "restored log file \"$newest" "$into/log" || { suspect archive && result short "$newest"; }
 }
 
 # restore_to LABEL TIME: leaves a running server. LABEL and TIME may be "last".
 restore_to() {
-  local labels dropped
+  local labels
   read_catalog || fail "$catalog"
+  [ "$2" = last ] || read_target "$2"
   labels=$(usable_backups "$1" "$2" | intact_first) || exit
-  if [ "$2" = last ]; then
-    recover "$labels" || replay_failed "$label"
-    report_incomplete_archive
-  else
-    recover "$labels" --type=time "--target=$2" --target-action=promote || replay_failed "$label"
-    dropped=$(half_dropped_databases 2>/dev/null)
-    [ -z "$dropped" ] || restore_to_last_commit
-  fi
+  recover "$labels" || replay_failed "$label"
+  if [ "$2" = last ]; then report_incomplete_archive; else prove_target_reached; fi
   [ -z "$(catalog_field corrupt "$label" 2)" ] || result from-corrupt "$label"
   report_last_transaction
 }
@@ -139,12 +123,13 @@ restore_copy() {
 
 # Archives the latest WAL if it can. A repository that accepts no more may still have the time that is wanted.
 do_catch_up() {
-  ! is_here || (do_flush) 2>/dev/null || :
+  ! is_here || (do_note_clock; do_flush) 2>/dev/null || :
 }
 
 do_discard() {
   lock_for_restore
-  remove_copy "$own/copy" && remove_copy "$own/drill" && remove_copy "$notes/next" || exit
+  remove_copy "$own/copy" && remove_copy "$own/drill" && remove_copy "$notes/next" && do_end_switch || exit
+  [ ! -e "$data" ] || remove_copy "$notes/offered" || exit
   if is_here && pg_isready -q; then
     drop_unfinished_databases
   fi

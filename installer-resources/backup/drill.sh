@@ -17,8 +17,10 @@ run_drill() {
   [ -z "$(catalog_field corrupt "$label" 2)" ] || fail_with corrupt "$label"
   restore_first_readable "$label" --type=name "--target=$1" --target-action=promote
   if ! replay_wal; then
-    ! grep -q 'before configured recovery target was reached' "$into/log" ||
+    if grep -q 'before configured recovery target was reached' "$into/log"; then
+      suspect_replayed_segments
       fail_with damaged "$label: WAL after the backup is missing"
+    fi
     replay_failed "$label"
   fi
   ! has_amcheck || checks+=(run_amcheck)

@@ -1,16 +1,23 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# Finds WAL segments that are missing in the repository, for example after it was rolled back to a snapshot.
+# Finds WAL segments that are missing or damaged in the repository, for example after it was rolled back to a snapshot.
 # The holes are looked for again each time, so one disappears when its files are put back.
 
-readonly CLOCK_TOLERANCE_SECONDS=60
+readonly CLOCK_TOLERANCE_SECONDS=60 COMMIT_SEARCH_SEGMENTS=8
 
-# Prints "SEGMENT TIME" for each WAL segment in the current archive, in order. Needs the catalog.
-archived_segments() {
+# list_files DIRECTORY: prints "PATH BYTES TIME" for the files below it whose names are plain.
+list_files() {
   local files
-  files=$(timeout -k 1 900 "${backrest[@]}" --output=json --recurse repo-ls \
-    "archive/$stanza/$(catalog_field archive '' 2)" 2>&1) || fail "$(gist "$files")"
-  tr '}' '\n' <<<"$files" | sed -n 's/.*\/\([0-9A-F]\{24\}\)-[0-9a-f]\{40\}[^"]*":.*"time":\([0-9]*\).*/\1 \2/p' | sort
+  files=$(timeout -k 1 900 "${backrest[@]}" --output=json --recurse repo-ls "$1" 2>&1) || fail "$(gist "$files")"
+  tr '}' '\n' <<<"$files" | sed -n 's/^.\{0,1\}"\([A-Za-z0-9_./-]*\)":{.*"size":\([0-9]*\),.*"time":\([0-9]*\).*/\1 \2 \3/p'
+}
+
+# archived_segments [ARCHIVE]: prints "SEGMENT TIME CHECKSUM BYTES" for each segment, in order. The default is the
+# current archive. Needs the catalog.
+archived_segments() {
+  list_files "archive/$stanza/${1:-$(catalog_field archive '' 2)}" | grep -v '\.tmp ' |
+    sed -n 's/.*\/\([0-9A-F]\{24\}\)-\([0-9a-f]\{40\}\)[^ ]* \([0-9]*\) \([0-9]*\)$/\1 \4 \2 \3/p' | sort
+  return "${PIPESTATUS[0]}"
 }
 
 # last_segment_of TIMELINE: the timeline has eight hexadecimal digits. Prints nothing if the archive has no segment.
@@ -28,52 +35,72 @@ next_segment() {
   printf -v segment '%s%08X%08X' "${1:0:8}" "$log" "$index"
 }
 
-# find_hole LABEL LIMIT UNTIL: prints a gap if a segment from the backup's first to LIMIT is missing.
+# began_by LABEL: the latest time at which it can have begun. A wrong clock can have dated it in the future.
+began_by() {
+  awk -v label="$1" -v time="$(now)" '$1 == "backup" && $2 >= label && $3 < time + 0 { time = $3 } END { print time }' <<<"$catalog"
+}
+
+# end_of_restorable_time SEGMENT...: the time of the last commit in them, if one of the last few has any.
+end_of_restorable_time() {
+  local index time
+  for ((index = $#; index > 0 && index > $# - COMMIT_SEARCH_SEGMENTS; index--)); do
+    time=$(last_commit_seconds "${!index}" "${checksums[${!index}]}")
+    [ -z "$time" ] || { echo "$time" && return; }
+  done
+}
+
+# find_hole LABEL LIMIT UNTIL: prints a gap if a segment from the backup's first to LIMIT is missing or damaged.
 # UNTIL is the time at which the next backup began.
 find_hole() {
-  local segment consistent began from
+  local segment consistent began from intact=()
   segment=$(catalog_field wal "$1" 3)
   consistent=$(catalog_field wal "$1" 4)
-  began=$(catalog_field backup "$1" 3)
-  from=$began
-  while [ -n "${archived_at[$segment]:-}" ]; do
-    [[ $segment < $consistent ]] || from=${archived_at[$segment]}
+  while [ -n "${checksums[$segment]:-}" ]; do
+    [[ $segment < $consistent ]] || intact+=("$segment")
     next_segment "$segment"
   done
   [[ $segment > $2 && $segment > $consistent ]] && return
-  # The repository has its own clock.
+  began=$(began_by "$1")
+  from=$(end_of_restorable_time "${intact[@]}")
   ((from >= began && from <= $3)) || from=$began
   cat /dev/null "$notes"/gap-* | awk -v began="$began" -v from="$((from + CLOCK_TOLERANCE_SECONDS))" '
     $3 > began + 0 && $2 <= from + 0 && $4 != "restored" { known = 1 }
     END { exit !known }' || echo "gap $from $(($3 > began ? $3 : began + 1)) missed"
 }
 
-# Rewrites the list of holes. Needs the catalog.
+# print_damaged_backups UNITS: a differential backup needs its full one.
+print_damaged_backups() {
+  catalog_field backup '' 2 | UNITS=$'\n'$1$'\n' awk '
+    index(ENVIRON["UNITS"], "\n" $1 "\n") || index(ENVIRON["UNITS"], "\n" substr($1, 1, 16) "\n") { print "damaged", $1 }'
+}
+
+# Rewrites the list of holes and damaged backups. Needs the catalog.
 check_archive() {
-  local -A archived_at=() last_of_timeline=()
-  local newest listed name time labels index timeline limit until segments_per_log holes=''
+  local -A checksums=() last_of_timeline=()
+  local newest listed damaged name sum labels index timeline limit until size segments_per_log holes=''
   newest=$(last_archived_segment)
-  listed=$(archived_segments) || exit
-  while read -r name time; do
+  listed=$(archived_segments) && damaged=$(damaged_units) || exit
+  while read -r name _ sum _; do
     [ -n "$name" ] || continue
-    archived_at[$name]=$time
+    checksums[$name]=$sum
     last_of_timeline[${name:0:8}]=$name
   done <<<"$listed"
+  for name in $damaged; do checksums[$name]=; done
   [ -z "$newest" ] || last_of_timeline[${newest:0:8}]=$newest
-  segments_per_log=$(control "$data" 'Bytes per WAL segment') || exit
-  segments_per_log=$((2 ** 32 / segments_per_log))
+  size=$(control "$data" 'Bytes per WAL segment') || exit
+  segments_per_log=$((2 ** 32 / size))
   mapfile -t labels < <(catalog_field backup '' 2 | grep -vxF -e "$(catalog_field earlier '' 2)")
   for index in "${!labels[@]}"; do
     timeline=$(timeline_of "${labels[index]}")
     limit=${last_of_timeline[$timeline]:-}
     until=$(now)
     if ((index + 1 < ${#labels[@]})); then
-      until=$(catalog_field backup "${labels[index + 1]}" 3)
+      until=$(began_by "${labels[index + 1]}")
       [ "$(timeline_of "${labels[index + 1]}")" != "$timeline" ] || limit=$(catalog_field wal "${labels[index + 1]}" 3)
     fi
     holes+=$(find_hole "${labels[index]}" "$limit" "$until")$'\n'
   done
   holes=$(grep . <<<"$holes")
   [ -z "$holes" ] || result holes "$(wc -l <<<"$holes")"
-  note "$notes/holes" "$holes"
+  note "$notes/holes" "$holes" && note "$notes/damaged" "$(print_damaged_backups "$damaged")"
 }

@@ -44,9 +44,10 @@ at_host() (
   pgbackrest server "${listen[@]}" --tls-server-{ca,cert,key}"-file=$work/tls" "--tls-server-auth=127.0.0.1=$stanza" \
     &>/dev/null 3>&- 9>&- &
   pgbackrest server-ping "--config-path=$settings" "--tls-server-port=$near" 127.0.0.1 >/dev/null || exit
-  tar -c conf tls | on_host "off=\$((\$(date +%s) - $(now))); "'
+  cp "${label_zone:-/dev/null}" zone || exit
+  tar -c conf tls zone | on_host "off=\$((\$(date +%s) - $(now))); "'
     [ "${off#-}" -lt 600 ] || { echo "the clock of the host is off by $off s" >&2; exit 1; }
     tar -xmf - && printf "pg1-host-%s-file=$work/tls\n" ca cert key >>conf &&
-      pgbackrest --config="$work/conf" --lock-path="$work" '"--stanza=$stanza ${*@Q}" \
+      TZ=:$work/zone pgbackrest --config="$work/conf" --lock-path="$work" '"--stanza=$stanza ${*@Q}" \
     -o ExitOnForwardFailure=yes -R "127.0.0.1:$far:127.0.0.1:$near"
 )

@@ -44,7 +44,7 @@ close_excluded_databases() {
   [ "$others" = 0 ]
 }
 
-# recover LABELS [OPTION...]: restores a backup and replays the WAL. Only a complete copy can show that one is damaged.
+# recover LABELS: restores a backup and replays the WAL. Only a complete copy can show that one is damaged.
 recover() {
   restore_first_readable "$@"
   if [ -n "$excluded_oids" ]; then

@@ -94,10 +94,18 @@ fail_reading() {
   fail "$1"
 }
 
+# The last segments that the server has asked for.
+suspect_replayed_segments() {
+  local segments
+  mapfile -t segments < <(grep -Eo '[0-9A-F]{24}' "$into/log" | uniq | tail -n 3)
+  suspect archive "${segments[@]}"
+}
+
 # replay_failed LABEL
 replay_failed() {
   local errors
   errors=$(server_errors)
+  suspect_replayed_segments
   case $(<"$into/log") in
     *'No space left'*) fail_with no-room "$into" ;;
     *'before configured recovery target was reached'*) fail_with unreached ;;
@@ -112,40 +120,6 @@ replay_failed() {
 # The commit time of the last transaction that was replayed, if there was one.
 # Prints it in ISO 8601. PostgreSQL shows it in the owner's "timezone", and leaves out an offset's minutes if it has none.
 last_transaction_time() {
+  [ ! -e "$into/until" ] || { cat "$into/until" && return; }
   sed -n 's/.*last completed transaction was at log time \(.*\) /\1T/p' "$into/log" | sed -n '$ { s/[-+]..$/&:00/; p; }'
-}
-
-# Recovery to a time stops at the first commit after it, but DROP DATABASE removes the files before it commits.
-half_dropped_databases() {
-  PGHOST=$into server_sql 'SELECT datname FROM pg_database WHERE datconnlimit = -2 OR pg_database_size(oid) = 0'
-}
-
-# Prints the WAL position of the last commit that the server has replayed, or nothing if there was none.
-last_replayed_commit() {
-  local end segments index position
-  end=$(sed -n 's/.*redo done at \([0-9A-F]*\/[0-9A-F]*\).*/\1/p' "$into/log")
-  mapfile -t segments < <(sed -n 's/.*restored log file "\([0-9A-F]\{24\}\)".*/\1/p' "$into/log" | sort -ru)
-  [ -n "$end" ] && mkdir "$into/wal" || return
-  for index in "${!segments[@]}"; do
-    get_wal "${segments[index]}" "$into/wal/${segments[index]}" || return
-    # A record may continue in the next segment. pg_waldump always ends with an error at the end of the WAL.
-    position=$({ pg_waldump -p "$into/wal" -r Transaction "${segments[index]}" "${segments[index ? index - 1 : 0]}" || :; } \
-      2>/dev/null | last_commit_before "$end") || return
-    if [ -n "$position" ]; then
-      echo "$position"
-      return
-    fi
-    ((index == 0)) || rm "$into/wal/${segments[index - 1]}"
-  done
-}
-
-# last_commit_before POSITION: reads the output of pg_waldump.
-last_commit_before() {
-  sed -n 's/.* lsn: \([0-9A-F/]*\), prev [0-9A-F/]*, desc: COMMIT.*/\1/p' | awk -v end="$1" '
-    function sortable(position, halves) {
-      split(position, halves, "/")
-      return substr("00000000", length(halves[1]) + 1) halves[1] "/" substr("00000000", length(halves[2]) + 1) halves[2]
-    }
-    sortable($0) < sortable(end) { last = $0 }
-    END { print last }'
 }

@@ -73,13 +73,21 @@ do_prepare() {
   need_database
   lock_for_restore
   [ -d "$data" ] || fail_with not-here
+  # A switch that was interrupted before its first rename has left the copy here.
+  [[ ! -d $notes/offered || ! -e $notes/next/ready || -e $notes/next/data ]] || mv -T "$notes/offered" "$notes/next/data"
   make_copy "$notes/next" prepare_next "$@"
+}
+
+# is_copy_reusable LABEL MOMENT: its new timeline must still be free.
+is_copy_reusable() {
+  (do_prepared "$@") 2>/dev/null && is_copy_current "$2" && read_catalog &&
+    (($(control "$into/data" "Latest checkpoint's TimeLineID") > $(newest_timeline)))
 }
 
 prepare_next() {
   local old new time kind accepted
   accepted=$(accepted_token "$@")
-  if [ -n "$accepted" ] && is_copy_current "$2"; then
+  if { [ -n "$accepted" ] && is_copy_current "$2"; } || is_copy_reusable "$@"; then
     report_last_transaction
   else
     recover_next "$@"
@@ -123,17 +131,19 @@ do_offer() {
   fi
   [ ! -e "$notes/next/accepted" ] || : >"$notes/corruption-accepted" || exit
   { is_read_only || gap restored; } && rm -f "$notes/made" && remove_copy "$notes/offered" &&
-    mv -T "$notes/next/data" "$notes/offered" && remove_copy "$notes/next"
+    mv -T "$notes/next/data" "$notes/offered"
 }
 
 # exchange LABEL MOMENT: the database is moved, not deleted.
 root_exchange() {
   local kept
   kept=$notes/replaced-$(date -u +%Y%m%dT%H%M%SZ) && "$self" offer "$@" && mv -T "$data" "$kept" && root_complete &&
-    result replaced "$kept"
+    "$self" remove_next && result replaced "$kept"
 }
 
-# Also after a power cut between the two moves.
+do_remove_next() { remove_copy "$notes/next"; }
+
+# The resource agent calls this after a power cut between the two moves.
 # The copy is inspected after the move, when postgres can no longer replace it with a link.
 root_complete() {
   [ ! -e "$data" ] || return 0

@@ -52,6 +52,10 @@ wal_position() {
   echo $((16#${1%/*} << 32 | 16#${1#*/}))
 }
 
+format_position() {
+  printf '%X/%X' $(($1 >> 32)) $(($1 & 0xFFFFFFFF))
+}
+
 # segment_at TIMELINE POSITION
 segment_at() {
   printf '%08X%08X%08X' "$1" $(($2 >> 32)) $((($2 & 0xFFFFFFFF) / size))

@@ -4,26 +4,31 @@
 
 readonly DAY_SECONDS=86400 KEEP_EVERYTHING=9999999
 
-# Prints the oldest full backup to keep: it reaches back keep_days. A clock that runs ahead makes every backup look
-# old, so at least one per week is kept as well, unless they fill the witness, which goes by its own clock. The last
-# backup without corrupt pages is always kept.
+# Prints "LABEL AGE" for each backup. Needs the catalog.
+backup_ages() {
+  awk '$1 == "backup" { print $2, $4 }' <<<"$catalog" | count_ages "$notes/ages" "$(now)"
+}
+
+# Prints the oldest full backup to keep: it reaches back keep_days. At least one per week is kept as well, unless they
+# fill the witness. The last backup that is not known to be corrupt or damaged is always kept.
 oldest_backup_to_keep() {
-  local minimum=$(((keep_days + 6) / 7 + 1))
+  local minimum=$(((keep_days + 6) / 7 + 1)) ages
   ! is_witness_full || minimum=1
-  awk -v horizon=$(($(now) - keep_days * DAY_SECONDS)) -v minimum="$minimum" '
+  ages=$(backup_ages) || return
+  awk -v retention=$((keep_days * DAY_SECONDS)) -v minimum="$minimum" '
+    $1 ~ /F$/ && $2 < retention + 0 { young++ }
     $1 == "backup" {
       label[++count] = $2
       if ($2 ~ /F$/) full[++fulls] = $2
-      if ($2 ~ /F$/ && $4 > horizon + 0) young++
     }
-    $1 == "corrupt" { corrupt[$2] = 1 }
+    $1 == "corrupt" || $1 == "damaged" { corrupt[$2] = 1 }
     END {
       keep = young + 1 > minimum ? young + 1 : minimum
       oldest = full[fulls > keep ? fulls - keep + 1 : 1]
       while (count > 0 && label[count] in corrupt) count--
       intact = substr(label[count], 1, length(oldest))
       print (count > 0 && intact < oldest ? intact : oldest)
-    }' <<<"$catalog"
+    }' <<<"$ages"$'\n'"$catalog"$'\n'"$(cat "$notes/damaged" 2>/dev/null)"
 }
 
 # delete_backups_before LABEL: pgBackRest cannot expire on a full disk, because it writes its list first. It drops a

@@ -43,7 +43,7 @@ do_lost() {
   rm -f "$proof" || exit
   is_here && [ -s "$notes/list" ] || return 0
   count=$(grep -c '^backup ' "$notes/list") && result lost "$count"
-  rm -f "$notes"/{made,holes,gap-*,list}
+  rm -f "$notes"/{made,holes,damaged,read,time-index.stored,gap-*,list}
 }
 
 root_notes() { need_database && install -d -o postgres -g postgres -m 0700 "$notes"; }

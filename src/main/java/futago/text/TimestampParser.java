@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /// Parses a timestamp that a user typed, such as `2026-12-24 10:15` or `2026年12月24日 10時15分`.
 /// Slashes, seconds, fractional seconds and a time zone are accepted. A time without a date means
-/// today.
+/// today. A suffix such as `#2` selects one [#occurrence].
 public final class TimestampParser {
   /// Formats the date and time, with fractional seconds only if they are not zero.
   public static final DateTimeFormatter EXACT =
@@ -31,7 +31,8 @@ public final class TimestampParser {
           "(?:(?<year>\\d{4})[-/.年](?<month>\\d\\d?)[-/.月](?<day>\\d\\d?)[日T ] *)?"
               + "(?<hour>\\d\\d?)[:時](?<minute>\\d\\d?)"
               + "(?:[:分](?<second>\\d\\d?)(?:[.,](?<fraction>\\d{1,9}))?秒?|分)?"
-              + " *(?<zone>[-+]\\d\\d?(?::?\\d\\d)?|[A-Za-z][\\w/+:-]*)?");
+              + " *(?<zone>[-+]\\d\\d?(?::?\\d\\d)?|[A-Za-z][\\w/+:-]*)?(?: *#[1-9])?");
+  private static final Pattern OCCURRENCE = Pattern.compile("[#＃](\\p{Nd})[\\s\\h]*$");
 
   private TimestampParser() {}
 
@@ -47,6 +48,12 @@ public final class TimestampParser {
     Optional<ZoneId> zone =
         parts.group("zone") == null ? Optional.of(now.getZone()) : zone(parts.group("zone"));
     return zone.flatMap(each -> time(parts, now.withZoneSameInstant(each)));
+  }
+
+  /// Returns which occurrence is meant of a time that a clock has shown more than once, or 0.
+  public static int occurrence(String typed) {
+    Matcher suffix = OCCURRENCE.matcher(typed);
+    return suffix.find() ? Integer.parseInt(suffix.group(1)) : 0;
   }
 
   /// Returns the reason why {@link #read} rejects the input.

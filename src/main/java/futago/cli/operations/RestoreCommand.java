@@ -94,6 +94,7 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<ZonedDateTime> targetTime =
         to.flatMap(typed -> TimestampParser.read(typed, ZonedDateTime.now(cli.context().clock())));
     checkOptions(targetTime);
+    var target = new RestorePoint(label, targetTime, to.map(TimestampParser::occurrence).orElse(0));
     if (discard && !options.dryRun() && !options.consent().yes()) {
       Consent.requireTerminal(cli);
     }
@@ -101,11 +102,10 @@ public final class RestoreCommand implements Callable<Integer> {
         options.consent().withoutQuestion().with(Subject.CORRUPT_COPY, corruptionToken);
     // A file with a witness or fence devices is production's, or would reach production's.
     if (rehearse && (spares.areGiven() || spec.hasFenceDevices() || spec.witness().isPresent())) {
-      return new RehearsalRun(cli, options, spares)
-          .run(spec, new RestorePoint(label, targetTime), consent);
+      return new RehearsalRun(cli, options, spares).run(spec, target, consent);
     }
     try (OperationRunner runner = BackupCommand.connect(cli, spec, options)) {
-      int status = runner.run(operation(spec, new RestorePoint(label, targetTime)), consent);
+      int status = runner.run(operation(spec, target), consent);
       boolean isUndecided = everything && !replaceOriginal && !options.dryRun();
       return status == ExitStatus.DONE && isUndecided ? offerToReplaceOriginal(runner) : status;
     }

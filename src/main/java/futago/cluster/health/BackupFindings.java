@@ -28,6 +28,13 @@ public final class BackupFindings {
         .attempt()
         .map(time -> Finding.of("backups.vault.attempt", BackupMessages.time(time)))
         .ifPresent(findings::add);
+    backups
+        .interruption()
+        .map(restore ->
+            restore.isFinished()
+                ? Finding.of("backups.interrupted.finished")
+                : Finding.of("backups.interrupted.undone"))
+        .ifPresent(findings::add);
     if (!backups.lacking().isEmpty()) {
       findings.add(Finding.of("backups.not-set-up", String.join(", ", backups.lacking())));
     }
@@ -37,6 +44,9 @@ public final class BackupFindings {
     failing(backups).ifPresent(findings::add);
     if (!backups.made().isEmpty() && backups.corrupt().contains(backups.made().getLast().label())) {
       findings.add(Finding.of("backups.corrupt", backups.made().getLast().label()));
+    }
+    if (!backups.made().isEmpty() && backups.damaged().contains(backups.made().getLast().label())) {
+      findings.add(Finding.of("backups.damaged", backups.made().getLast().label()));
     }
     if (!backups.foreign().isEmpty()) {
       findings.add(Finding.of("backups.foreign", backups.foreign().getLast()));

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Messages about a cluster's backups, shared by the CLI, the GUI and the report.
 public final class BackupMessages {
@@ -55,6 +56,17 @@ public final class BackupMessages {
     backups
         .recoveryRanges()
         .forEach(span -> lines.add(Message.of("backups.span", time(span.from()), time(span.to()))));
+    if (!backups.made().isEmpty()) {
+      List<Backups.Span> periods = backups.periods();
+      IntStream.range(1, periods.size())
+          .filter(index -> periods.get(index).from().isAfter(backups.made().getFirst().ended()))
+          .mapToObj(index ->
+              Message.of(
+                  "backups.clock-set",
+                  time(periods.get(index - 1).to()),
+                  time(periods.get(index).from())))
+          .forEach(lines::add);
+    }
     var closing = new HashSet<Backups.Backup>();
     for (Backups.Gap gap : backups.gaps()) {
       backups
@@ -65,6 +77,7 @@ public final class BackupMessages {
                   Message.of("backups.gap", time(gap.from()), time(next.ended()), cause(gap))));
     }
     OffsiteFindings.age(backups).ifPresent(lines::add);
+    backups.damaged().forEach(label -> lines.add(Message.of("backups.damaged", label)));
     backups.corrupt().forEach(label -> lines.add(Message.of("backups.said.from-corrupt", label)));
     if (!backups.unlogged().isEmpty()) {
       lines.add(Message.of("backups.unlogged", String.join(", ", backups.unlogged())));
@@ -74,6 +87,35 @@ public final class BackupMessages {
         .replaced()
         .forEach(directory -> lines.add(Message.of("backups.said.replaced", directory)));
     return lines;
+  }
+
+  /// Says why a time is no recovery target, and offers the nearest ones, or asks which of its
+  /// occurrences is meant.
+  public static Message unreachable(Backups backups, Instant target) {
+    List<Backups.Span> periods = backups.periodsWith(target);
+    var lines = new ArrayList<Message>();
+    if (periods.size() > 1 && backups.baseBackupFor(target).isPresent()) {
+      lines.add(Message.of("backups.ambiguous", time(target)));
+      for (Backups.Span period : periods) {
+        lines.add(Message.of("backups.occurrence", time(target), lines.size(), time(period.to())));
+      }
+    } else {
+      lines.add(Message.of("backups.unreachable", time(target)));
+      List<Backups.Span> spans = backups.recoveryRanges();
+      spans.reversed().stream()
+          .map(Backups.Span::to)
+          .filter(target::isAfter)
+          .findFirst()
+          .ifPresent(before -> lines.add(Message.of("backups.nearest.before", time(before))));
+      spans.stream()
+          .map(Backups.Span::from)
+          .filter(target::isBefore)
+          .findFirst()
+          .ifPresent(after -> lines.add(Message.of("backups.nearest.after", time(after))));
+    }
+    return lines.stream()
+        .reduce((first, second) -> Message.of("cluster.now.but", first, second))
+        .orElseThrow();
   }
 
   /// A one-line summary of a backup.

@@ -6,6 +6,7 @@ import futago.platform.program.BackupProgram;
 import futago.platform.program.CorruptCopy;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,10 @@ import java.util.stream.Stream;
 /// @param readOnly whether the cluster was restored from the repository and does not write to it
 /// @param foreign the labels of backups that another cluster has written to the repository
 /// @param corrupt the labels of backups in which pgBackRest found pages with a wrong checksum
+/// @param damaged the labels of backups with a file that is missing or has changed
+/// @param periods the periods in which the active node's clock has run without being set, oldest
+///   first; empty if there is only one
+/// @param interruption set if a restore of all databases has not reached its end
 /// @param unlogged up to twenty unlogged tables, whose rows are in no backup
 /// @param corruptCopy the copy that a restore has kept instead of putting it into service
 /// @param offsite empty unless the spec has an off-site copy
@@ -48,11 +53,18 @@ public record Backups(
     boolean readOnly,
     List<String> foreign,
     List<String> corrupt,
+    List<String> damaged,
+    List<Span> periods,
+    Optional<Interruption> interruption,
     List<String> unlogged,
     Optional<CorruptCopy> corruptCopy,
     Space space,
     Vault vault,
     Optional<Offsite> offsite) {
+
+  /// @param isFinished whether the restored data is in service
+  /// @param target the recovery target, as `futago-backup` has stored it
+  public record Interruption(@JsonProperty("finished") boolean isFinished, String target) {}
 
   /// What the witness says about the off-site copy.
   ///
@@ -117,6 +129,13 @@ public record Backups(
     public boolean has(Instant target) {
       return !target.isBefore(from) && !target.isAfter(to);
     }
+
+    private Optional<Span> within(Span other) {
+      var common =
+          new Span(
+              Collections.max(List.of(from, other.from)), Collections.min(List.of(to, other.to)));
+      return Optional.of(common).filter(_ -> common.has(common.from));
+    }
   }
 
   /// The current time on the active node.
@@ -151,7 +170,7 @@ public record Backups(
             (archivingStalled ? archived : now()).stream(),
             gaps.stream().filter(gap -> gap.to().isAfter(backup.began())).map(Gap::from))
         .min(Comparator.naturalOrder())
-        .filter(end -> !end.isBefore(from))
+        .filter(end -> !end.isBefore(from) && !damaged.contains(backup.label()))
         .map(end -> new Span(from, end));
   }
 
@@ -162,34 +181,61 @@ public record Backups(
     made.stream()
         .filter(_ -> isReadable())
         .flatMap(backup -> recoveryRanges(backup).stream())
+        .flatMap(this::withinPeriods)
+        .sorted(Comparator.comparing(Span::from))
         .forEach(span -> {
           if (spans.isEmpty() || !spans.getLast().has(span.from())) {
             spans.add(span);
+          } else if (!spans.getLast().has(span.to())) {
+            spans.add(new Span(spans.removeLast().from(), span.to()));
           }
         });
     return spans;
   }
 
+  private Stream<Span> withinPeriods(Span span) {
+    return periods.isEmpty()
+        ? Stream.of(span)
+        : periods.stream().flatMap(period -> span.within(period).stream());
+  }
+
+  /// The [#periods] in which the clock has shown that time. There are several if it was set back.
+  public List<Span> periodsWith(Instant target) {
+    return periods.stream().filter(period -> period.has(target)).toList();
+  }
+
   /// The latest backup that can reach the recovery target.
   public Optional<Backup> baseBackupFor(Instant target) {
     return made.reversed().stream()
-        .filter(backup -> recoveryRanges(backup).filter(span -> span.has(target)).isPresent())
+        .filter(backup ->
+            recoveryRanges(backup).stream()
+                .flatMap(this::withinPeriods)
+                .anyMatch(span -> span.has(target)))
         .findFirst();
   }
 
   /// Whether a restore to the given time can be attempted. A read-only cluster keeps no list of
   /// backups, so only its node can decide.
-  public boolean canTryRestoreTo(Instant target) {
-    return readOnly() || baseBackupFor(target).isPresent();
+  ///
+  /// @param occurrence which of [#periodsWith] is meant, from 1; 0 if the user has not said
+  public boolean canTryRestoreTo(Instant target, int occurrence) {
+    int occurrences = periodsWith(target).size();
+    boolean isClear = occurrences < 2 || (occurrence > 0 && occurrence <= occurrences);
+    return readOnly() || (isClear && baseBackupFor(target).isPresent());
   }
 
   /// The label of [#baseBackupFor]; empty if the node has to choose the backup.
   public Optional<String> labelFor(Instant target) {
-    return baseBackupFor(target).filter(_ -> !readOnly()).map(Backup::label);
+    return baseBackupFor(target)
+        .filter(_ -> !readOnly() && periodsWith(target).size() < 2)
+        .map(Backup::label);
   }
 
-  /// The first backup after a gap.
+  /// The first backup after a gap. One that a wrong clock has dated too late does not count.
   public Optional<Backup> after(Gap gap) {
-    return made.stream().filter(backup -> !gap.to().isAfter(backup.began())).findFirst();
+    return made.reversed().stream()
+        .filter(backup -> now().filter(backup.began()::isAfter).isEmpty())
+        .takeWhile(backup -> !gap.to().isAfter(backup.began()))
+        .reduce((_, earlier) -> earlier);
   }
 }

@@ -6,6 +6,7 @@ import futago.command.Probe;
 import futago.platform.program.BackupProgram;
 import futago.platform.program.CorruptCopy;
 import futago.spec.ClusterSpec;
+import futago.text.TimestampParser;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -34,14 +35,30 @@ public final class BackupStatusQuery {
   /// Matches every line that `futago-backup state` can print; `#` stands for a timestamp.
   private static final Pattern LINE =
       Pattern.compile(
-          ("(?s)now #|waiting \\d+( #)?|archived # \\S+|gap # #"
-               + " (dropped|missed|parted|restored|upgraded)|backup [0-9A-Z_-]+ # # \\d{1,18}"
-               + " \\d{1,18}|trouble (archive|list|backup) # .+|proven # \\S+|unproven # \\S+"
-               + " .+|(replaced|copy|newest|made|foreign|corrupt) \\S+|unlogged"
-               + " .+|(room|copy-size|tight) \\d{1,18}|ample|read-only|end|corrupt-copy"
-               + " corrupt-[0-9a-f]{8} [0-9A-Za-z_-]+ \\S+ .+|vault-(attempt|stopped) #|vault-tight"
-               + " \\d{1,18} \\d{1,18}|offsite-(copied|overdue|unrotated) #|offsite-error .+|")
-              .replace("#", "\\d{1,11}"));
+          """
+          now #
+          waiting \\d+( #)?
+          archived # \\S+
+          gap # # (dropped|missed|parted|restored|upgraded)
+          period # #
+          backup [0-9A-Z_-]+ # # \\d{1,18} \\d{1,18}
+          trouble (archive|list|backup) # .+
+          proven # \\S+
+          unproven # \\S+ .+
+          (replaced|copy|newest|made|foreign|corrupt|damaged) \\S+
+          interrupted (finished|undone) \\S+
+          unlogged .+
+          (room|copy-size|tight) \\d{1,18}
+          ample|read-only|end
+          corrupt-copy corrupt-[0-9a-f]{8} [0-9A-Za-z_-]+ \\S+ .+
+          vault-(attempt|stopped) #
+          vault-tight \\d{1,18} \\d{1,18}
+          offsite-(copied|overdue|unrotated) #
+          offsite-error .+
+          """
+              .replace('\n', '|')
+              .replace("#", "\\d{1,11}"),
+          Pattern.DOTALL);
 
   private static final DateTimeFormatter TARGET =
       new DateTimeFormatterBuilder()
@@ -127,6 +144,15 @@ public final class BackupStatusQuery {
         kind(activeLines, "read-only").findAny().isPresent(),
         kind(activeLines, "foreign").map(Line::rest).toList(),
         kind(activeLines, "corrupt").map(Line::rest).toList(),
+        kind(activeLines, "damaged").map(Line::rest).toList(),
+        kind(activeLines, "period")
+            .map(line -> new Backups.Span(line.time(1), line.time(2)))
+            .toList(),
+        kind(activeLines, "interrupted")
+            .map(line ->
+                new Backups.Interruption(
+                    line.words().get(1).equals("finished"), line.words().get(2)))
+            .findFirst(),
         kind(activeLines, "unlogged").map(Line::rest).toList(),
         kind(activeLines, "corrupt-copy").findFirst().flatMap(BackupStatusQuery::corruptCopy),
         space(all),
@@ -175,12 +201,15 @@ public final class BackupStatusQuery {
 
   private static Optional<CorruptCopy> corruptCopy(Line line) {
     List<String> words = line.words();
+    String target = words.get(3);
     try {
       return Optional.of(
           new CorruptCopy(
               words.get(1),
               unlessLast(words.get(2)),
-              unlessLast(words.get(3)).map(time -> ZonedDateTime.parse(time, TARGET)),
+              unlessLast(target.replaceFirst("#.*", ""))
+                  .map(time -> ZonedDateTime.parse(time, TARGET)),
+              TimestampParser.occurrence(target),
               String.join(" ", words.subList(4, words.size()))));
     } catch (DateTimeParseException _) {
       return Optional.empty();

@@ -9,6 +9,7 @@ import futago.engine.Plan;
 import futago.engine.Stage;
 import futago.engine.Target;
 import futago.operation.ClusterContext;
+import futago.operation.Operation;
 import futago.operation.Proposal;
 import futago.platform.program.CorruptCopy;
 import futago.remote.RemoteException;
@@ -18,6 +19,7 @@ import futago.stage.Change;
 import futago.stage.backup.RestorePoint;
 import futago.text.Message;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,8 +94,8 @@ record BackupState(ClusterContext cluster, ClusterStatus status) {
     }
     Instant time = requested.moment().get().toInstant();
     if (requested.label().isEmpty()) {
-      return Optional.of(new RestorePoint(backups.labelFor(time), requested.moment()))
-          .filter(_ -> backups.canTryRestoreTo(time));
+      return Optional.of(requested.from(backups.labelFor(time)))
+          .filter(_ -> backups.canTryRestoreTo(time, requested.occurrence()));
     }
     boolean covered =
         backups.made().stream()
@@ -103,17 +105,31 @@ record BackupState(ClusterContext cluster, ClusterStatus status) {
     return Optional.of(requested).filter(_ -> covered || backups.readOnly());
   }
 
+  /// After a restore has failed on a hole in the repository, offers the times that remain.
+  Optional<Operation> afterFailure(String name, RestorePoint point) throws InterruptedException {
+    BackupState after = readAgain();
+    RestorePoint time = point.from(Optional.empty());
+    boolean isLost =
+        after.backups().activeNode().isPresent()
+            && resolve(time).isPresent()
+            && after.resolve(time).isEmpty();
+    return isLost
+        ? Optional.of(new Operation.Decided(name, after.unreachable(time)))
+        : Optional.empty();
+  }
+
   /// Refuses a target that cannot be resolved, and lists the possible ones.
   Proposal.Refused unreachable(RestorePoint requested) {
     Message why =
         requested
             .moment()
-            .map(time -> BackupMessages.time(time.toInstant()))
+            .map(ZonedDateTime::toInstant)
             .map(time ->
                 requested
                     .label()
-                    .map(label -> Message.of("backups.label-unreachable", label, time))
-                    .orElse(Message.of("backups.unreachable", time)))
+                    .map(label ->
+                        Message.of("backups.label-unreachable", label, BackupMessages.time(time)))
+                    .orElse(BackupMessages.unreachable(backups(), time)))
             .orElse(Message.of("backups.no-target"));
     var possible = new ArrayList<>(BackupMessages.recoverySummary(backups()));
     possible.addFirst(BackupMessages.last(status.backups()));

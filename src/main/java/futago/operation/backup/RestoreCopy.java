@@ -37,6 +37,7 @@ public record RestoreCopy(RestorePoint target, String database) implements Backu
             database);
     return state
         .ready(BackupStages.copy(point.get(), onStandby), state.describe(point.get()))
+        .followedOnFailureBy(() -> state.afterFailure(name(), target))
         .concluding(() -> List.of(instructions));
   }
 }

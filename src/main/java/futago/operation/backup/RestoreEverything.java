@@ -107,6 +107,13 @@ public final class RestoreEverything implements BackupOperation {
     if (purpose == Purpose.REHEARSAL) {
       return Proposal.refused("backups.rehearse-here", state.spec().name());
     }
+    if (state
+        .backups()
+        .interruption()
+        .filter(restore -> restore.isFinished() && target.isStoredAs(restore.target()))
+        .isPresent()) {
+      return state.ready(BackupStages.finishRestore(), Message.of("backups.interrupted.finished"));
+    }
     Optional<RestorePoint> point =
         state.corruptCopyOf(target).isPresent() ? Optional.of(target) : state.resolve(target);
     return point.isPresent()
@@ -154,10 +161,9 @@ public final class RestoreEverything implements BackupOperation {
     Optional<CorruptCopy> copy = state.corruptCopyOf(point);
     if (copy.isEmpty()) {
       return ready.followedOnFailureBy(() ->
-          state
-              .readAgain()
-              .corruptCopyOf(point)
-              .map(_ -> new RestoreEverything(point, purpose, recovery, true)));
+          state.readAgain().corruptCopyOf(point).isPresent()
+              ? Optional.of(new RestoreEverything(point, purpose, recovery, true))
+              : state.afterFailure(NAME, point));
     }
     String token = copy.get().token();
     return ready

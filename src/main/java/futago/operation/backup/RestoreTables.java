@@ -31,6 +31,8 @@ public record RestoreTables(
     Message effect =
         Message.of(tables.isEmpty() ? "step.restore.database.why" : "step.restore.tables.why");
     Message source = Message.of("backups.target.database", database);
-    return state.forThisDatabase(state.ready(stage, state.describe(point.get()), source, effect));
+    return state
+        .forThisDatabase(state.ready(stage, state.describe(point.get()), source, effect))
+        .followedOnFailureBy(() -> state.afterFailure(name(), target));
   }
 }

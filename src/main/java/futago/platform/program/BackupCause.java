@@ -51,6 +51,9 @@ public record BackupCause(String name, String details) {
           "sftp-root",
           "busy",
           "gap",
+          "skipped",
+          "ambiguous",
+          "undated",
           "original-alive");
 
   /// Causes that can occur unattended, each with the pattern that identifies it. The first match

@@ -42,6 +42,15 @@ record BackupFiles(ClusterSpec spec) {
   /// during an update.
   private static final List<String> PART_FILES =
       Stream.of(
+              "uptime",
+              "ages",
+              "time-index",
+              "periods",
+              "position",
+              "future",
+              "reading",
+              "inspection",
+              "switch",
               "spool",
               "offsite",
               "stored-spec",

@@ -55,7 +55,9 @@ public final class BackupStages {
     return of(
         "restore",
         step("restore.catch-up", BackupProgram.call("catch_up")).plannedIf(onStandby),
-        copied(point).on(onStandby ? Target.SBY : Target.ACT));
+        copied(point).on(onStandby ? Target.SBY : Target.ACT),
+        inspected("restore.pass-on").on(Target.SBY).plannedIf(onStandby),
+        inspected("restore.inspect"));
   }
 
   /// Imports tables from a backup, or the entire database if no tables are given. The copy is
@@ -74,7 +76,8 @@ public final class BackupStages {
         "restore",
         copied(point, database),
         step("restore." + what, BackupProgram.call(arguments)),
-        discarded());
+        discarded(),
+        inspected("restore.inspect"));
   }
 
   /// Makes a restored cluster the repository's writer, in place of the original.
@@ -102,7 +105,18 @@ public final class BackupStages {
             .on(Target.ACT)
             .rule(_ -> Optional.of(conflict))
             .runs(point.call("replace")),
-        step("restore.backup", BackupProgram.call("backup")).plannedIf(!readOnly));
+        step("restore.backup", BackupProgram.call("backup")).plannedIf(!readOnly),
+        inspected("restore.inspect").plannedIf(!readOnly));
+  }
+
+  /// Does what is left of a restore whose data is already in service.
+  public static Stage finishRestore() {
+    return of("restore", step("restore.backup", BackupProgram.call("backup")), discarded());
+  }
+
+  /// Reads again what a failed restore has found damaged, so that the list of backups shows it.
+  private static StepBuilder inspected(String id) {
+    return step(id, BackupProgram.call("inspect")).onlyAfterFailure();
   }
 
   /// Lets the next restore to the same target continue with a corrupt copy.

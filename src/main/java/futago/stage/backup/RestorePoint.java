@@ -15,18 +15,29 @@ import java.util.stream.Stream;
 ///
 /// @param label the base backup; empty for the last backup before the target time
 /// @param moment the target time; empty for the end of the WAL archive
-public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> moment) {
-  public static final RestorePoint LAST = new RestorePoint(Optional.empty(), Optional.empty());
+/// @param occurrence which one is meant, from 1, if the clock has shown that time more than once; 0
+///   if the user has not said
+public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> moment, int occurrence) {
+  public static final RestorePoint LAST = new RestorePoint(Optional.empty(), Optional.empty(), 0);
   private static final DateTimeFormatter OFFSET = DateTimeFormatter.ofPattern("xx");
 
   /// Returns a target time. Without a label, the node chooses the base backup.
   public static RestorePoint at(ZonedDateTime time, Optional<String> label) {
-    return new RestorePoint(label, Optional.of(time));
+    return new RestorePoint(label, Optional.of(time), 0);
   }
 
   /// Returns the target that a corrupt copy was restored to.
   public static RestorePoint of(CorruptCopy copy) {
-    return new RestorePoint(copy.label(), copy.target());
+    return new RestorePoint(copy.label(), copy.target(), copy.occurrence());
+  }
+
+  public RestorePoint from(Optional<String> otherLabel) {
+    return new RestorePoint(otherLabel, moment, occurrence);
+  }
+
+  /// Whether this is the target that `futago-backup` has stored as that word.
+  public boolean isStoredAs(String word) {
+    return targetArgument().replace(' ', 'T').equals(word);
   }
 
   /// Whether the corrupt copy is the result of a restore to this target.
@@ -36,18 +47,28 @@ public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> momen
 
   /// Returns a `futago-backup` command with this target as its first arguments.
   Run call(String verb, String... further) {
-    String target =
-        moment.map(time -> TimestampParser.EXACT.format(time) + OFFSET.format(time)).orElse("last");
     return BackupProgram.call(
-        Stream.concat(Stream.of(verb, label.orElse("last"), target), Stream.of(further))
+        Stream.concat(Stream.of(verb, label.orElse("last"), targetArgument()), Stream.of(further))
             .toArray(String[]::new));
+  }
+
+  private String targetArgument() {
+    return moment
+        .map(time -> TimestampParser.EXACT.format(time) + OFFSET.format(time) + occurrenceSuffix())
+        .orElse("last");
+  }
+
+  private String occurrenceSuffix() {
+    return occurrence == 0 ? "" : "#" + occurrence;
   }
 
   /// Formats the target in local time and UTC, for display before a restore starts.
   public Message target(ZoneId local) {
     return moment
         .map(time ->
-            Message.of("backups.target", TimestampParser.localAndUtc(time.toInstant(), local)))
+            Message.of(
+                "backups.target",
+                TimestampParser.localAndUtc(time.toInstant(), local) + occurrenceSuffix()))
         .orElse(Message.of("backups.target.end"));
   }
 

@@ -5,7 +5,6 @@ import futago.cluster.model.Backups;
 import futago.operation.backup.RestoreCopy;
 import futago.operation.backup.RestoreTables;
 import futago.stage.backup.RestorePoint;
-import futago.text.Message;
 import futago.text.TimestampParser;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
@@ -115,15 +114,16 @@ final class RestoreView extends VBox {
   private Optional<RestorePoint> point() {
     Optional<ZonedDateTime> time = typed();
     Backups backups = model.backups().get().orElseThrow();
+    int occurrence = TimestampParser.occurrence(targetTime.getText());
     Optional<RestorePoint> point =
-        time.filter(each -> backups.canTryRestoreTo(each.toInstant()))
-            .map(each -> RestorePoint.at(each, Optional.empty()));
+        time.filter(each -> backups.canTryRestoreTo(each.toInstant(), occurrence))
+            .map(_ -> new RestorePoint(Optional.empty(), time, occurrence));
     if (point.isEmpty()) {
       problem.setText(
           language.format(
               time.isEmpty()
                   ? TimestampParser.problem(targetTime.getText())
-                  : Message.of("backups.unreachable", targetTime.getText())));
+                  : BackupMessages.unreachable(backups, time.get().toInstant())));
       targetTime.requestFocus();
     }
     return point;

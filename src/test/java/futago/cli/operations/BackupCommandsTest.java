@@ -195,11 +195,53 @@ class BackupCommandsTest {
             restoreEverything("--confirm", "pgha", "--accept-corruption", "corrupt-00000000")
                 .status())
         .isEqualTo(ExitStatus.FAILED);
-    assertThat(backupCalls()).containsExactly("prepare");
+    assertThat(backupCalls()).containsExactly("prepare", "inspect");
 
     TestCli.Result accepted = restoreEverything("--confirm", "pgha", "--confirm", TOKEN);
     assertThat(accepted.status()).as(accepted.toString()).isZero();
-    assertThat(backupCalls()).containsExactly("prepare", "accept", "prepare", "replace", "backup");
+    assertThat(backupCalls())
+        .containsExactly("prepare", "inspect", "accept", "prepare", "replace", "backup");
+  }
+
+  @Test
+  void aRestoreThatMeetsAHoleOffersTheNearestTime() {
+    alice.does(
+        "futago-backup prepare",
+        _ -> {
+          alice.says("backups", withLines("gap 1797900000 1798164600 missed\n"));
+          return new CommandResult(1, "", "futago-backup: [gap] ");
+        });
+
+    TestCli.Result result = restoreEverything("--confirm", "pgha");
+
+    assertThat(result.status()).isEqualTo(ExitStatus.REFUSED);
+    assertThat(result.out()).contains("gap in the WAL archive");
+    assertThat(result.err()).contains("nearest restorable time before it is 2026-12-2");
+    assertThat(backupCalls()).containsExactly("prepare", "inspect");
+  }
+
+  @Test
+  void aTimeThatOccurredTwiceIsRestoredOnceTheUserSaysWhich() {
+    alice.says("backups", withLines("period 0 1797950000\nperiod 1797930000 1798164619\n"));
+
+    TestCli.Result asked = restoreEverything("--confirm", "pgha");
+    assertThat(asked.status()).isEqualTo(ExitStatus.REFUSED);
+    assertThat(asked.err()).contains("occurred more than once", " #1\"", " #2\"");
+    assertThat(backupCalls()).isEmpty();
+
+    assertThat(run("restore", "--everything", TARGET + " ＃２", "--confirm", "pgha").status())
+        .isZero();
+    assertThat(alice.ran())
+        .anyMatch(line -> line.matches(".* prepare last .?2026-12-22 12:00:00\\+0000#2.?"));
+  }
+
+  @Test
+  void aRestoreThatWasInterruptedAfterItsSwitchOnlyTakesItsBackup() {
+    alice.says("backups", withLines("interrupted finished 2026-12-22T12:00:00+0000\n"));
+
+    assertThat(restoreEverything("--confirm", "pgha").status()).isZero();
+
+    assertThat(backupCalls()).containsExactly("backup", "discard");
   }
 
   @Test
@@ -208,7 +250,8 @@ class BackupCommandsTest {
     cli.typing("pgha", " " + TOKEN);
     assertThat(restoreEverything().status()).isZero();
     assertThat(cli.questions.getLast()).contains(TOKEN);
-    assertThat(backupCalls()).containsExactly("prepare", "accept", "prepare", "replace", "backup");
+    assertThat(backupCalls())
+        .containsExactly("prepare", "inspect", "accept", "prepare", "replace", "backup");
   }
 
   @ParameterizedTest

@@ -44,6 +44,9 @@ class BackupFindingsTest {
           trouble list 1798164600 no answer in time               | unable to read the backups … : the repository did not respond in time.
           waiting 9 1798164000                                    | The backup repository is slow
           gap 1798164588 1798164600 dropped                       | until the next backup: WAL was discarded
+          damaged 20261221-020012F_20261225-020009D               | 020009D cannot be restored
+          interrupted undone last                                 | interrupted before the switch
+          interrupted finished last                               | The restored data is in service
           vault-attempt 1798164600                                | Protected backups … deleted or changed
           vault-stopped 1798160000                                | has not protected new backups
           vault-tight 3145728 314572800                           | will be full soon: 3 … 300
@@ -55,6 +58,21 @@ class BackupFindingsTest {
         .satisfies(finding ->
             assertThat(Texts.in(Locale.ENGLISH).format(finding.what()))
                 .containsSubsequence(said.split(" … ", -1)));
+  }
+
+  @Test
+  void anOlderBackupCoversADamagedOneButNoneCoversATimeThatTheClockSkipped() {
+    Backups backups =
+        state(
+            "damaged 20261221-020012F_20261222-020140D\nperiod 0 1797850000\n"
+                + "period 1797860000 1798164619");
+
+    assertThat(backups.labelFor(Instant.ofEpochSecond(1797950000))).contains("20261221-020012F");
+    assertThat(backups.canTryRestoreTo(Instant.ofEpochSecond(1797855000), 0)).isFalse();
+    assertThat(backups.recoveryRanges())
+        .extracting(span -> span.from().getEpochSecond())
+        .containsExactly(1797818461L, 1797860000L, 1798077816L);
+    assertThat(BackupFindings.of(backups, NOW)).isEmpty();
   }
 
   @Test
@@ -71,7 +89,7 @@ class BackupFindingsTest {
 
     assertThat(backups.recoveryRanges()).isEmpty();
     assertThat(BackupMessages.last(Optional.of(backups)).key()).isEqualTo("backups.unreadable");
-    assertThat(backups.canTryRestoreTo(NOW)).isTrue();
+    assertThat(backups.canTryRestoreTo(NOW, 0)).isTrue();
     assertThat(state("trouble backup 1798164600 no answer in time").recoveryRanges()).isNotEmpty();
   }
 

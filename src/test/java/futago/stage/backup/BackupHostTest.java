@@ -76,6 +76,20 @@ class BackupHostTest {
     assertThat(here.cause("list")).isEqualTo("login");
   }
 
+  @Test
+  void theHostStoresTheSettingsAndTheTimeIndexAndOutlivesALabelFromTheFuture() throws Exception {
+    here.must(
+        """
+        echo '{}' >etc/futago-backup/cluster.json; chmod a+r etc/futago-backup/cluster.json
+        futago-backup make ''; cd nas/backup/pgha; ls cluster.json time-index
+        $as mkdir backup.history/2070; $as touch backup.history/2070/20700101-000000F.manifest.gz
+        """);
+
+    assertThat(here.must("futago-backup make '' full")).contains("made\t20700101-");
+    here.readRepository();
+    assertThat(here.must("cut -d ' ' -f 4 disk/futago-backup/read").lines()).containsOnly("sound");
+  }
+
   private static String server(int port) {
     return """
     for key in login host-key; do ssh-keygen -q -t ed25519 -N '' -f $key; done

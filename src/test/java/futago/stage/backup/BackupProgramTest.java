@@ -174,7 +174,7 @@ class BackupProgramTest {
     here.must(
         "echo 'now() { echo 9000000000; }' >usr/local/lib/futago-backup/z.sh; futago-backup make"
             + " ''");
-    assertThat(here.state().made()).hasSize(2);
+    assertThat(here.state().made()).hasSize(4);
   }
 
   @Test

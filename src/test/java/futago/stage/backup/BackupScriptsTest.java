@@ -70,14 +70,18 @@ class BackupScriptsTest {
     backup("2F", 8, 2, 2, false);
     backup("3F", 7, 2, 3, false);
     backup("4F", 1, 2, 4, false);
-    assertThat(run("read_catalog; usable_backups last @" + (NOW - 2 * DAY))).isEqualTo("3F\n2F");
+    assertThat(
+            run("read_catalog; read_target @%d; usable_backups last time".formatted(NOW - 2 * DAY)))
+        .isEqualTo("3F\n2F");
   }
 
   @Test
   void aHoleIsFoundAcrossALogFileBoundary() throws Exception {
     backup("1F", 3, 1, 254, false);
     backup("2F", 1, 1, 259, false);
-    String check = "read_catalog; check_archive >/dev/null; cat \"$notes/holes\"";
+    String check =
+        "last_commit_seconds() { echo %d; }; read_catalog; check_archive >/dev/null; cat holes"
+            .formatted(NOW - 2 * DAY);
 
     archive(254, 255, 256, 257, 258, 259);
     assertThat(run(check)).isEmpty();
@@ -148,7 +152,8 @@ class BackupScriptsTest {
             .formatted(String.join(",", backups)));
     Files.writeString(
         home.resolve("pgbackrest"),
-        "case $* in *info) cat info ;; *repo-ls*) cat listing ;; *) echo \"$@\" >&2 ;; esac");
+        "case $* in *info) cat info ;; *repo-ls*) cat listing ;; *repo-get*) ;; *) echo \"$@\" >&2"
+            + " ;; esac");
     var functions = new StringBuilder();
     for (WriteFile file :
         new BackupFiles(BackupExample.spec("{\"to\": \"/nas\"}")).files("/none")) {
@@ -163,7 +168,7 @@ class BackupScriptsTest {
         "bash",
         functions
             + """
-            notes=$PWD backrest=(sh pgbackrest)
+            notes=$PWD own=$PWD backrest=(sh pgbackrest)
             now() { echo %d; }
             is_here() { :; }
             has_host() { false; }

@@ -168,6 +168,29 @@ final class LocalDatabase {
             .formatted(point));
   }
 
+  /// Restores a temporary copy to the recovery target, and queries it.
+  String queryCopy(String moment, String query) throws Exception {
+    must("futago-backup copy last " + moment);
+    return queryCopy(query);
+  }
+
+  String queryCopy(String query) throws Exception {
+    return must("$as psql -XAt -h $PWD/var/lib/futago-backup/copy -c " + Shell.quote(query));
+  }
+
+  /// Makes all backups that much older.
+  void passDays(int days) throws Exception {
+    must(LocalVault.passDays("disk/futago-backup/ages", days));
+  }
+
+  /// Runs the half-hourly reading without its pauses.
+  void readRepository() throws Exception {
+    must(
+        "sed -i s/READING_PAUSE_FACTOR=3/READING_PAUSE_FACTOR=0/"
+            + " usr/local/lib/futago-backup/reading.sh; futago-backup check_archive; futago-backup"
+            + " read_repository . || :");
+  }
+
   /// Empties PostgreSQL's cache, so that queries see what is in the files.
   void restart() throws Exception {
     must("$as pg_ctl restart -m fast -l socket/log");

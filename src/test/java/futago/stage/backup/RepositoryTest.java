@@ -99,7 +99,7 @@ class RepositoryTest {
     here.must("mount -o remount,size=$(($(du -sk nas | cut -f 1) + 1500))k nas");
     assertThat(here.cause("make '' full")).isEqualTo("full");
 
-    here.override("now() { echo $((EPOCHSECONDS + 30 * 86400)); }");
+    here.passDays(30);
     here.must("futago-backup make '' full");
 
     assertThat(here.state().made()).hasSize(2);
@@ -155,9 +155,9 @@ class RepositoryTest {
     assertThat(here.state().foreign()).hasSize(1);
     assertThat(here.state().made()).hasSize(2).allMatch(Backups.Backup::full);
 
-    here.override("now() { echo $((EPOCHSECONDS + 30 * 86400)); }");
     sql("CREATE TABLE t AS SELECT 1 AS n");
     for (int night = 0; night < 2; night++) {
+      here.passDays(30);
       here.must("futago-backup make '' full");
       here.must("futago-backup copy %s last".formatted(here.state().made().getFirst().label()));
       assertThat(here.must("$as psql -XAt -h $PWD/var/lib/futago-backup/copy -c 'TABLE t'"))

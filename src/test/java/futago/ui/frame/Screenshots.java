@@ -115,6 +115,15 @@ class Screenshots {
               window.fire("#recover-spec");
             }));
     views.put(
+        "rehearsal",
+        new View(
+            _ -> {},
+            window -> {
+              window.press(KeyCode.ESCAPE);
+              // The form is never submitted, so nothing connects.
+              window.on(() -> new DisasterController(window.frame(), null).rehearse(null));
+            }));
+    views.put(
         "recovery-sheet",
         new View(
             _ -> {},

@@ -41,7 +41,11 @@ class BackupScreenshots {
             "backups",
             () -> page(ScriptedHosts.backedUp(""), _ -> {}),
             "backups-table",
-            BackupScreenshots::tableRestore,
+            () -> tableRestore(""),
+            "backups-ambiguous",
+            () ->
+                tableRestore(
+                    "period 0 1797860000\nperiod 1797850000 1798164619\ninterrupted undone last"),
             "backups-postponed",
             BackupScreenshots::postponed,
             "checklist",
@@ -59,8 +63,8 @@ class BackupScreenshots {
             () -> page(ScriptedHosts.backedUp(full), model -> model.backUp(new BackUp(false)))));
   }
 
-  private static Picturing.Shown tableRestore() throws Exception {
-    Picturing.Shown page = page(ScriptedHosts.backedUp(""), _ -> {});
+  private static Picturing.Shown tableRestore(String state) throws Exception {
+    Picturing.Shown page = page(ScriptedHosts.backedUp(state), _ -> {});
     Node content = ((ScrollPane) page.view().getChildrenUnmodifiable().getFirst()).getContent();
     ((TextField) content.lookup("#restore-moment")).setText("2026-12-21 12:00Z");
     ((Button) content.lookup("#restore-take")).fire();
