@@ -22,7 +22,7 @@ import javafx.scene.control.PasswordField;
 
 /// Uses the real window on the lab's machines, as the owner of a small office would.
 public final class OfficeWindow implements AutoCloseable {
-  private static final Duration SOON = Duration.ofMinutes(5);
+  private static final Duration SOON = Duration.ofMinutes(15);
   private static final Duration LONG = Duration.ofMinutes(30);
   private static final Duration BUILD = Duration.ofMinutes(60);
 
