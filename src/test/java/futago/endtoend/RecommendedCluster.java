@@ -241,7 +241,7 @@ final class RecommendedCluster extends LabFixture {
   }
 
   LabCluster.Result futago(String command, String... options) throws Exception {
-    return cluster().futagoWith(SECRETS, LabCluster.words(command, specFile(), options));
+    return futagoWith(SECRETS, command, options);
   }
 
   /// Starts a command that the test can observe and kill.
@@ -256,7 +256,12 @@ final class RecommendedCluster extends LabFixture {
   }
 
   LabCluster.Result withoutSecrets(String command, String... options) throws Exception {
-    return cluster().futagoWith(Map.of(), LabCluster.words(command, specFile(), options));
+    return futagoWith(Map.of(), command, options);
+  }
+
+  LabCluster.Result futagoWith(Map<String, String> secrets, String command, String... options)
+      throws Exception {
+    return cluster().futagoWith(secrets, LabCluster.words(command, specFile(), options));
   }
 
   /// Runs `futago upgrade`, and takes over its change to `cluster.json`.
