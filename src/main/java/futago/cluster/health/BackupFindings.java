@@ -32,8 +32,8 @@ public final class BackupFindings {
         .interruption()
         .map(restore ->
             restore.isFinished()
-                ? Finding.of("backups.interrupted.finished")
-                : Finding.of("backups.interrupted.undone"))
+                ? Finding.of("backups.interrupted.finished", restore.target())
+                : Finding.of("backups.interrupted.undone", restore.target()))
         .ifPresent(findings::add);
     if (!backups.lacking().isEmpty()) {
       findings.add(Finding.of("backups.not-set-up", String.join(", ", backups.lacking())));

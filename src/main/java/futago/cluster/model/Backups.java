@@ -62,6 +62,8 @@ public record Backups(
     Vault vault,
     Optional<Offsite> offsite) {
 
+  /// A restore of all databases that has not reached its end.
+  ///
   /// @param isFinished whether the restored data is in service
   /// @param target the recovery target, as `futago-backup` has stored it
   public record Interruption(@JsonProperty("finished") boolean isFinished, String target) {}
