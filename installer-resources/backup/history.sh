@@ -30,23 +30,15 @@ chosen_timeline() {
 
 # trace_backups TIMELINE HISTORY: prints the catalog's lines "follows" and "abandoned".
 trace_backups() {
-  awk -v ours=$((16#$1)) -v comment="$CHOSEN_COMMENT" '
-    function number(digits, sum, n) {
-      for (n = 1; n <= length(digits); n++) sum = sum * 16 + index("0123456789ABCDEF", substr(digits, n, 1)) - 1
-      return sum
-    }
-    function position(text, halves) {
-      split(text, halves, "/")
-      return number(halves[1]) * 4294967296 + number(halves[2])
-    }
+  awk -v ours=$((16#$1)) -v comment="$CHOSEN_COMMENT" "$POSITION_FUNCTIONS"'
     index($0, comment) == 1 { chosen[$NF] = 1 }
     $1 ~ /^[0-9]+$/ {
       if (parent) child[parent] = $1
       parent = $1
       child[parent] = ours
-      branch[parent] = position($2)
+      branch[parent] = wal_position($2)
     }
-    $1 == "wal" { label[++count] = $2; timeline[$2] = number(substr($3, 1, 8)); stop[$2] = position($5) }
+    $1 == "wal" { label[++count] = $2; timeline[$2] = hexadecimal(substr($3, 1, 8)); stop[$2] = wal_position($5) }
     $1 == "earlier" { earlier[$2] = 1 }
     END {
       for (n = 1; n <= count; n++) {

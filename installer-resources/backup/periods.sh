@@ -6,9 +6,7 @@
 # Period 0 is the WAL from before the index.
 
 # shellcheck disable=SC2016 # This is awk's code.
-readonly PERIOD_FUNCTIONS='
-  function absolute(value) { return value < 0 ? -value : value }
-
+readonly POSITION_FUNCTIONS='
   function hexadecimal(digits, sum, n) {
     for (n = 1; n <= length(digits); n++) sum = sum * 16 + index("0123456789ABCDEF", substr(digits, n, 1)) - 1
     return sum
@@ -18,6 +16,11 @@ readonly PERIOD_FUNCTIONS='
     split(text, halves, "/")
     return hexadecimal(halves[1]) * 4294967296 + hexadecimal(halves[2])
   }
+'
+
+# shellcheck disable=SC2016 # This is awk's code.
+readonly PERIOD_FUNCTIONS=$POSITION_FUNCTIONS'
+  function absolute(value) { return value < 0 ? -value : value }
 
   # A period can have records from lowest to highest, and has all of them from start to end.
   function read_periods(line, field, is_same_history) {

@@ -112,13 +112,8 @@ class RestoreFaultsLabTest {
     machines.awaitOn(
         active, "has stopped the database", "rm /run/paused && rm " + PAUSE + " && sync");
 
-    Instant cut = Instant.now();
-    CLUSTER.cutPower(active);
+    cutPowerAndAwaitFailover();
 
-    Duration outage = application.timeToFirstWriteSince(cut);
-    LabCluster.log(
-        "measured: the database served %d s after the cut".formatted(outage.toSeconds()));
-    assertThat(outage).isLessThan(LONGEST_OUTAGE);
     assertThat(restore.end(RECOVERY_TIMEOUT)).isNotZero();
     if (outcome.startsWith("before")) {
       application.assertComplete(client);
@@ -145,17 +140,21 @@ class RestoreFaultsLabTest {
     assertThat(switchover.output()).contains("shared_buffers", "postgresql.auto.conf");
     awaitReport("shared_buffers: PostgreSQL would need");
 
-    Instant cut = Instant.now();
-    CLUSTER.cutPower(active);
+    cutPowerAndAwaitFailover();
 
-    Duration outage = application.timeToFirstWriteSince(cut);
-    LabCluster.log(
-        "measured: the database served %d s after the cut".formatted(outage.toSeconds()));
-    assertThat(outage).isLessThan(LONGEST_OUTAGE);
     CLUSTER.restorePower(active);
     awaitReport("runs with the last settings that worked");
     CLUSTER.asSuperuser("ALTER SYSTEM RESET shared_buffers");
     application.assertHealthyAndComplete();
+  }
+
+  private void cutPowerAndAwaitFailover() throws Exception {
+    Instant cut = Instant.now();
+    CLUSTER.cutPower(active);
+    Duration outage = application.timeToFirstWriteSince(cut);
+    LabCluster.log(
+        "measured: the database served %d s after the cut".formatted(outage.toSeconds()));
+    assertThat(outage).isLessThan(LONGEST_OUTAGE);
   }
 
   private static void awaitReport(String text) throws Exception {
