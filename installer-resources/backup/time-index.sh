@@ -8,16 +8,18 @@
 #   START, SINCE   the first ones of this period
 # Positions are in bytes, and times in milliseconds. periods.sh interprets the lines.
 
+readonly OFFSET_ATTEMPTS=10 OFFSET_PRECISION_MILLISECONDS=40
 readonly SMALLEST_STEP_MILLISECONDS=1000 TIME_INDEX_LINES=500 RECENT_WAL_BYTES=$((16 << 20))
 
 # Prints the time minus the uptime, which changes only when the clock is set.
 clock_offset() {
-  local before time after
-  for _ in 1 2 3 4 5; do
+  local before time after attempt offset='' uncertainty=$((SMALLEST_STEP_MILLISECONDS / 2))
+  # On a busy node, the three readings can be far apart.
+  for ((attempt = 0; attempt < OFFSET_ATTEMPTS && uncertainty > OFFSET_PRECISION_MILLISECONDS; attempt++)); do
     read_precise_uptime before && time=$(date +%s%3N) && read_precise_uptime after || return
-    ((after - before > SMALLEST_STEP_MILLISECONDS / 2)) || { echo $((time - (before + after) / 2)) && return; }
+    ((after - before >= uncertainty)) || offset=$((time - (before + after) / 2)) uncertainty=$((after - before))
   done
-  return 1
+  [ -n "$offset" ] && echo "$offset"
 }
 
 # has_offset OFFSET TIME ASKED ANSWERED: whether a time that was read between those uptimes comes from that clock.

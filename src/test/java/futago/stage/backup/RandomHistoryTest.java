@@ -92,7 +92,10 @@ class RandomHistoryTest {
   }
 
   private boolean restoresExactly(Instant time, Backups listed) throws Exception {
-    String story = "seed %d, %s in %s".formatted(SEED, time, listed.recoveryRanges());
+    String story =
+        "seed %d, %s in %s%n%s"
+            .formatted(
+                SEED, time, listed.recoveryRanges(), here.must("cat disk/futago-backup/time-index"));
     String label = listed.labelFor(time).orElse("last");
     LocalDatabase.Said said =
         here.run("futago-backup copy %s %s".formatted(label, NodeClock.target(time, "")));
