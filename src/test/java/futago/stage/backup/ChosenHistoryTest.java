@@ -79,7 +79,7 @@ class ChosenHistoryTest {
     assertThat(restoredOnNewHosts()).isEqualTo("1,2,3,4");
     database.must("futago-backup make ''");
     assertThat(restored(inTheRecoveredTime)).isEqualTo("1,2");
-    assertThat(database.must("futago-backup copy last " + inTheRecoveredTime))
+    assertThat(database.must("futago-backup copy last last"))
         .containsPattern("until\t[-0-9]+T[0-9:.]+\\+09:00");
     assertThat(database.must("futago-backup state")).doesNotContain("gap", "trouble");
   }
