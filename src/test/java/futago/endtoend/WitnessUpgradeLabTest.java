@@ -79,7 +79,8 @@ class WitnessUpgradeLabTest {
     assertThat(oldBackups).isNotEmpty();
     assertThat(backups.knownTo(client.servingHost())).containsAll(oldBackups);
     for (String label : oldBackups) {
-      String files = "find /srv/futago-backups/backup/pgha/" + label + " -type f -printf '%u %n\\n'";
+      String files =
+          "find /srv/futago-backups/backup/pgha/" + label + " -type f -printf '%u %n\\n'";
       assertThat(machines.run(WITNESS, files).lines()).containsOnly("root 2");
     }
   }

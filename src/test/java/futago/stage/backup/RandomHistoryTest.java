@@ -95,7 +95,10 @@ class RandomHistoryTest {
     String story =
         "seed %d, %s in %s%n%s"
             .formatted(
-                SEED, time, listed.recoveryRanges(), here.must("cat disk/futago-backup/time-index"));
+                SEED,
+                time,
+                listed.recoveryRanges(),
+                here.must("cat disk/futago-backup/time-index"));
     String label = listed.labelFor(time).orElse("last");
     LocalDatabase.Said said =
         here.run("futago-backup copy %s %s".formatted(label, NodeClock.target(time, "")));
