@@ -182,7 +182,11 @@ class ArchitectureTest {
 
     assertThat(found)
         .containsExactly(
-            "BackupCause.java", "Diagnosis.java", "NameRules.java", "SettingNames.java");
+            "BackupCause.java",
+            "BackupStatusQuery.java",
+            "Diagnosis.java",
+            "NameRules.java",
+            "SettingNames.java");
   }
 
   private static boolean holdsSources(Path directory) {
