@@ -104,7 +104,8 @@ class CiSuiteRecordsTest {
     assertThat(runs.get("faults")).singleElement().asString().contains("lab.suite=trixie");
     assertThat(runs.keySet())
         .filteredOn(part -> runs.get(part).getFirst().contains("lab.suite=bookworm"))
-        .containsExactlyInAnyOrder("debian12", "major_upgrade", "abandoned_upgrade");
+        .containsExactlyInAnyOrder(
+            "debian12", "major_upgrade", "witness_upgrade", "abandoned_upgrade");
   }
 
   private static List<String> parts() {
