@@ -21,5 +21,6 @@ do_state() {
   for file in "$MOUNT"/futago-upgrade/{previous,discarded}/PG_VERSION; do
     [ ! -f "$file" ] || emit kept "$(head -c 2 "$file" | tr -cd 0-9)"
   done
+  print_interruptions
   if bytes=$(replay_bytes); then emit replay "$bytes"; fi
 }

@@ -13,10 +13,6 @@ is_abandoned() {
     [ -z "$(find "$1" -maxdepth 2 -mmin "-$ABANDONED_MINUTES" ! -newermt now -print -quit)" ]
 }
 
-is_importing() {
-  is_job_running /run/futago-import/job
-}
-
 # is_forgotten_dump DIRECTORY: the server that holds a dump file keeps running if Futago was killed.
 is_forgotten_dump() {
   [ -n "$(find "$1/loaded" -mtime +0 2>/dev/null)" ] && ! is_importing
@@ -60,5 +56,6 @@ do_tidy() {
     as_postgres /usr/local/sbin/futago-storage reset-wal-size
   fi
   delete_copies
+  delete_upgrade_copies
   do_keep_reserve
 }

@@ -79,7 +79,7 @@ resume_live_server() {
 # or if the first start fails, the resource agent returns to the directory that the marks name.
 switch_to() {
   {
-    [[ -d $1 && ! -L $1 ]] && rm -f "$upgrade/undone" && version_of "$1" >"$upgrade/unfinished" && date +%s >"$2.since" &&
+    [[ -d $1 && ! -L $1 ]] && rm -f "$upgrade"/{undone,backed-up} && version_of "$1" >"$upgrade/unfinished" && date +%s >"$2.since" &&
       echo "${2##*/}" >"$upgrade/mark" && ln -f "$upgrade/mark" "$upgrade/switching" && mv "$upgrade/mark" "$upgrade/untried" &&
       sync -f "$upgrade" && mv -T "$data" "$2" && mv -T "$1" "$data" && rm "$upgrade/switching" && sync -f "$upgrade"
   } || fail_with switch
@@ -100,8 +100,8 @@ job_upgrade() {
   supervise convert "$1"
   # From here on, postgres cannot replace the directory with a link.
   mv -T "$work/new" "$upgrade/next" || fail_with switch
-  rm -f "$upgrade/rehearsed"
   switch_to "$upgrade/next" "$upgrade/previous"
+  rm -f "$upgrade/rehearsed"
 }
 
 job_rollback() {
@@ -120,6 +120,7 @@ job_rollback() {
 end_job() {
   local outcome=$?
   clean_up
+  ! is_mounted || rm -f "$upgrade/begun"
   [ -z "$stopped_at" ] || resume_live_server
   [ ! -e "$status/switched" ] || [ ! -e "$upgrade/undone" ] || fail_with undone "$(<"$upgrade/undone")"
   [ ! -e "$status/switched" ] || [ ! -x "$backup_program" ] || timeout 300 "$backup_program" follow_upgrade >/dev/null 2>&1
@@ -130,6 +131,8 @@ root_run() {
   stopped_at=
   install -d -m 755 "$upgrade" && install -d -m 700 -o postgres -g postgres "$work" || exit
   trap end_job EXIT
+  # The mark outlives a job that dies; see storage/interrupted.sh. A short link needs no block on a full disk.
+  ln -sfT "$1 $2" "$upgrade/begun" && sync -f "$upgrade"
   clean_up
   delete_directory "$upgrade/next" || exit
   "job_$1" "$2"
@@ -140,9 +143,14 @@ delete_directory() {
   [ ! -d "$1" ] || { "${AS_POSTGRES[@]}" delete "$1" && rmdir "$1"; }
 }
 
+root_note_backup() {
+  is_mounted || fail_with no-database
+  touch "$upgrade/backed-up"
+}
+
 root_finish() {
   is_mounted || fail_with no-database
-  rm -f "$upgrade/unfinished" && sync -f "$upgrade"
+  rm -f "$upgrade"/{unfinished,backed-up,begun} && sync -f "$upgrade"
 }
 
 # Deletes the data that an upgrade or a rollback has kept. A half-deleted directory must not be a way back, so it is
@@ -154,7 +162,7 @@ root_delete_kept() {
     delete_directory "$upgrade/next" || exit
     [ ! -d "$upgrade/$name" ] || { mv -T "$upgrade/$name" "$upgrade/next" && sync -f "$upgrade"; } || exit
   done
-  delete_directory "$upgrade/next" && delete_directory "$work" && rm -rf "$upgrade"
+  delete_directory "$upgrade/next" && delete_directory "$upgrade/abandoned" && delete_directory "$work" && rm -rf "$upgrade"
 }
 
 # From now on, the resource agent rebuilds the indexes before it starts the server with other libraries.

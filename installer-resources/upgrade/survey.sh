@@ -30,6 +30,7 @@ root_state() {
       result "$name" "$(version_of "$upgrade/$name")" "$(bytes_in "$upgrade/$name")" "$(kept_since "$name")"
   done
   [ ! -e "$upgrade/unfinished" ] || result unfinished "$(<"$upgrade/unfinished")"
+  [ ! -e "$upgrade/backed-up" ] || result backed-up
   if read -r version seconds 2>/dev/null <"$upgrade/rehearsed"; then
     result rehearsed "$version" "$seconds" $(($(date +%s) - $(stat -c %Y "$upgrade/rehearsed")))
   fi

@@ -64,6 +64,7 @@ public record ClusterHealth(
     findings =
         Stream.of(
                 Optional.of(findings),
+                status.dataDisk().map(StorageFindings::ofInterruptions),
                 status.backups().map(backups -> BackupFindings.of(backups, status.taken())),
                 status.alerts().map(AlertMessages::findings))
             .flatMap(Optional::stream)

@@ -90,6 +90,23 @@ public final class StorageFindings {
     return findings;
   }
 
+  /// The upgrades and imports that have not reached their end. They must not count against the
+  /// cluster's health, which the same command needs in order to continue.
+  static List<Finding> ofInterruptions(DataDisk disk) {
+    return disk.interruptions().stream()
+        .map(each ->
+            Finding.of(
+                switch (each.kind()) {
+                  case UPGRADE -> "upgrade.interrupted";
+                  case ROLLBACK -> "upgrade.interrupted.rollback";
+                  case SWITCHED -> "upgrade.interrupted.switched";
+                  case IMPORT -> "import.unfinished";
+                  case SOURCE_CLOSED -> "import.interrupted";
+                },
+                each.subject()))
+        .toList();
+  }
+
   /// DRBD counts blocks as out of sync between two connected, up-to-date disks as soon as a
   /// verification has found differences. The recorded result still counts when DRBD has forgotten
   /// them.

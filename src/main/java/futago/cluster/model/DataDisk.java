@@ -1,8 +1,10 @@
 package futago.cluster.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import futago.platform.program.StorageProgram;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// The replicated file system, as seen by the node that has mounted it.
@@ -14,13 +16,35 @@ import java.util.Optional;
 /// @param walSinceCheckpointBytes WAL since the last checkpoint's redo point; empty if PostgreSQL
 ///   did not answer in time
 /// @param keptVersion the version of the data that an upgrade or its rollback has kept
+/// @param interruptions the upgrades and imports that have not reached their end
 public record DataDisk(
     long sizeBytes,
     long availableBytes,
     Optional<Reserve> reserve,
     Optional<Verification> verification,
     Optional<Long> walSinceCheckpointBytes,
-    Optional<String> keptVersion) {
+    Optional<String> keptVersion,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Interruption> interruptions) {
+  public DataDisk {
+    interruptions = List.copyOf(interruptions);
+  }
+
+  /// An operation whose job has died.
+  ///
+  /// @param subject the version of PostgreSQL that it leads to, or the source of an import
+  public record Interruption(Kind kind, String subject) {
+    /// The operation, and how far it has come.
+    public enum Kind {
+      UPGRADE,
+      ROLLBACK,
+      /// An upgrade or a rollback whose version is in service.
+      SWITCHED,
+      IMPORT,
+      /// An import whose source refuses its clients.
+      SOURCE_CLOSED
+    }
+  }
+
   /// The disk space that is reserved for recovering from a full disk.
   public enum Reserve {
     HELD,

@@ -6,6 +6,7 @@ import futago.command.Shell;
 import futago.platform.program.StorageProgram;
 import futago.spec.DrbdSpec;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -20,6 +21,8 @@ final class DataDiskQuery {
   private static final Pattern VERIFIED =
       Pattern.compile("(?m)^verified\t(\\d{1,11})\t(\\d{1,15})$");
   private static final Pattern KEPT = Pattern.compile("(?m)^kept\t(\\d+)$");
+  private static final Pattern INTERRUPTED =
+      Pattern.compile("(?m)^interrupted\t(upgrade|rollback|switched|import|source-closed)\t(.+)$");
   private static final Pattern REPLAY = Pattern.compile("(?m)^replay\t(\\d{1,18})$");
 
   private DataDiskQuery() {}
@@ -39,7 +42,9 @@ final class DataDiskQuery {
   }
 
   /// Empty if the node has not mounted the file system.
-  static Optional<DataDisk> parse(String answer) {
+  ///
+  /// @param isLocked whether an operation is running, which might still finish its own work
+  static Optional<DataDisk> parse(String answer, boolean isLocked) {
     return find(SPACE, answer)
         .map(space ->
             new DataDisk(
@@ -50,7 +55,20 @@ final class DataDiskQuery {
                     .map(DataDisk.Reserve::valueOf),
                 find(VERIFIED, answer).map(DataDiskQuery::verification),
                 find(REPLAY, answer).map(line -> number(line, 1)),
-                find(KEPT, answer).map(line -> line.group(1))));
+                find(KEPT, answer).map(line -> line.group(1)),
+                isLocked ? List.of() : interruptions(answer)));
+  }
+
+  private static List<DataDisk.Interruption> interruptions(String answer) {
+    return INTERRUPTED
+        .matcher(answer)
+        .results()
+        .map(line ->
+            new DataDisk.Interruption(
+                DataDisk.Interruption.Kind.valueOf(
+                    line.group(1).replace('-', '_').toUpperCase(Locale.ROOT)),
+                line.group(2)))
+        .toList();
   }
 
   private static DataDisk.Verification verification(MatchResult line) {

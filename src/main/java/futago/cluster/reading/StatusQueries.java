@@ -213,7 +213,7 @@ final class StatusQueries {
             service,
             device,
             links.isEmpty() ? List.of() : LinkStatus.of(facts),
-            DataDiskQuery.parse(facts.of(dataDisk).output()),
+            DataDiskQuery.parse(facts.of(dataDisk).output(), facts.of(NodeLock.HELD).yes()),
             GuardStatusQuery.parse(facts.of(GuardStatusQuery.PROBE).output()),
             RecordStatusQuery.parse(facts),
             HealthStatusQuery.parse(

@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param previous the data from before the last upgrade
 /// @param discarded the data from before a rollback
 /// @param unfinished whether the steps after the switch to this version are still to be done
+/// @param backedUp whether those steps have taken and verified their backup
 /// @param rehearsal the last rehearsal that passed
 /// @param running whether a job is running on the node
 record UpgradeState(
@@ -20,6 +21,7 @@ record UpgradeState(
     Optional<Kept> previous,
     Optional<Kept> discarded,
     boolean unfinished,
+    boolean backedUp,
     Optional<Rehearsal> rehearsal,
     boolean running) {
 
@@ -38,6 +40,7 @@ record UpgradeState(
         find(results, "previous").map(UpgradeState::kept),
         find(results, "discarded").map(UpgradeState::kept),
         find(results, "unfinished").filter(result -> result.value(0).equals(version)).isPresent(),
+        find(results, "backed-up").isPresent(),
         find(results, "rehearsed")
             .filter(result -> result.value(1).matches("\\d+"))
             .map(result ->

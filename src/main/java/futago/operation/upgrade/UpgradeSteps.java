@@ -121,14 +121,17 @@ record UpgradeSteps(UpgradeSite site, PlanInput input) {
     var steps = new ArrayList<Step>();
     steps.add(sendProgram(site).on(Target.BOTH));
     // A rollback returns to data that still has its statistics.
-    if (site.state().previous().isPresent()) {
+    if (site.state().previous().isPresent() && !site.state().backedUp()) {
       steps.add(
           UpgradeOutput.step("upgrading.analyze").runs(UpgradeProgram.callAsPostgres("analyze")));
     }
     steps.addAll(nodePrograms());
     steps.addAll(fromInstallation(input, Set.of("verify.record", "backup.spec")));
-    steps.addAll(
-        backups(BackupStages.followUpgrade(), BackupStages.backUp(true), BackupStages.drill()));
+    if (input.backedUp() && !site.state().backedUp()) {
+      steps.addAll(
+          backups(BackupStages.followUpgrade(), BackupStages.backUp(true), BackupStages.drill()));
+      steps.add(UpgradeOutput.step("upgrading.backed-up").runs(UpgradeProgram.call("note_backup")));
+    }
     steps.add(
         SwitchoverStep.of(
             "upgrading.switchover",

@@ -50,6 +50,21 @@ class StorageStatusTest {
     assertThat(findings(status("healthy", ROOMY + "reserve\theld"))).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "upgrade, 18, An upgrade to PostgreSQL 18 was interrupted before the switch",
+    "rollback, 17, A rollback to PostgreSQL 17 was interrupted",
+    "switched, 18, futago upgrade cluster.json --postgresql 18",
+    "import, old:5432, An import from old:5432 was interrupted before its last step",
+    "source-closed, old:5432, might still turn its clients away"
+  })
+  void anInterruptedOperationIsNamedButCanContinue(String kind, String subject, String expected) {
+    ClusterStatus status = status("healthy", ROOMY + "interrupted\t" + kind + "\t" + subject);
+
+    assertThat(text(status)).contains(expected).doesNotContain("All is well");
+    assertThat(ClusterHealth.of(status).healthy()).isTrue();
+  }
+
   @Test
   void theFailoverEstimateGrowsWithTheWal() {
     assertThat(text(status("healthy", ROOMY + "replay\t0"))).contains("about 5 s");
