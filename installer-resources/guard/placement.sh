@@ -3,7 +3,9 @@
 # Decides where the database runs by temporarily banning it from the peer. The standby does so to take over, and the
 # active node to keep a database whose disk is full. Resource stickiness keeps the database in place afterwards.
 
-readonly BANS="//rsc_location[starts-with(@id, 'futago-guard-') or starts-with(@id, 'futago-room-')]"
+# A switchover notes NODE.PID.TIME for as long as its constraints exist; see scripts/move-group.sh.
+readonly MOVE="//nvpair[@name='futago-move']"
+readonly BANS="//rsc_location[starts-with(@id, 'futago-guard-') or starts-with(@id, 'futago-room-')] | $MOVE"
 # A fault must be seen in this many rounds in a row.
 readonly CONFIRMING_ROUNDS=3
 # A takeover that has not finished after about 10 minutes is abandoned.
@@ -105,6 +107,14 @@ delete_leftover_ban() {
   ! cib_has "//rsc_location[@id='$1']" || delete_ban "$1"
 }
 
+# Argument: the node that ran the switchover. Its ban would otherwise prevent the next failover.
+delete_leftover_move() {
+  cib_has "${MOVE}[starts-with(@value, '$1.')]" || return 0
+  log "Removing the constraints of a switchover that $1 has not finished"
+  pacemaker crm_resource --clear --resource group_pgsql >/dev/null &&
+    pacemaker crm_attribute --type crm_config --name futago-move --delete >/dev/null
+}
+
 # Repairs what a crash or a failed command has left. A ban must never outlive the node or the program that wanted it.
 # "futago make-room" bans the peer too, and holds a lock meanwhile.
 reconcile_bans() {
@@ -117,5 +127,6 @@ reconcile_bans() {
   if ! is_connected; then
     delete_leftover_ban "futago-guard-$PEER"
     delete_leftover_ban "futago-room-$PEER"
+    delete_leftover_move "$PEER"
   fi
 }

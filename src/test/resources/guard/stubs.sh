@@ -39,6 +39,17 @@ pkill() { echo "promotion ended"; }
 crmadmin() { $peer_answers && echo "Controller on alice in state S_PENDING: ok"; }
 log() { :; }
 
+# Argument: the node whose switchover has left its constraints.
+moved_by() {
+  mover=$1
+  flock() { :; }
+  cib_has() { [[ $1 == *"futago-move"*"'$mover.'"* ]]; }
+  crm_resource() { :; }
+  crm_attribute() { echo 'move cleared' >&3; }
+  command exec 3>&1
+  query_drbd_with_timeout
+}
+
 rounds() {
   local last=$((round + $1))
   for (( ; round < last; round++)); do
