@@ -68,7 +68,7 @@ list_requirements() {
   touch "$CONFIGURATION_CHECKED"
   # Each login that waits for a lock occupies a connection slot.
   [[ $(<"$STATUS") != *'server busy-'* ]] || return 1
-  list=$(run_as_postgres list-requirements "$MOUNT/data" "$MOUNT") || return 1
+  list=$(run_as_postgres list-requirements "$MOUNT/data" "$MOUNT" "$VIRTUAL_IP") || return 1
   configuration_warnings <<<"$list" | replace_file "$CONFIGURATION_WARNINGS"
   [[ $list != *error\|* ]] || soundness=unsound
   [[ $list == no-login* ]] || run_as_postgres keep-settings "$MOUNT/data" "$soundness"

@@ -4,7 +4,7 @@
 CHECKED_SETTINGS='shared_preload_libraries session_preload_libraries dynamic_library_path wal_level max_wal_senders
   archive_mode max_connections superuser_reserved_connections hba_file listen_addresses ssl ssl_cert_file ssl_key_file
   ssl_ca_file ssl_crl_file ssl_ciphers ssl_passphrase_command ssl_min_protocol_version ssl_max_protocol_version
-  logging_collector log_directory'
+  ssl_dh_params_file ssl_ecdh_curve logging_collector log_directory'
 
 # Reads what the files say about those settings. A running server tells all of it at once, which is much faster.
 read_values() {
@@ -52,6 +52,11 @@ report_setting() {
       ;;
   esac
   printf 'error|%s|%s\n' "${place:-$data/postgresql.conf|?}" "$2"
+}
+
+# Arguments: the name of a setting, the file that it names.
+report_unreadable() {
+  report_setting "$1" "could not read \"$2\" ($1)"
 }
 
 # Argument: what postgres has printed. Its first complaint is the cause.
@@ -133,13 +138,38 @@ directory_errors() {
   [ -w "${path%/}/" ] || report_setting log_directory "could not open a log file in \"$value\""
 }
 
+# Arguments: a setting that names a file, the OpenSSL command that reads it. Fails after an error. PostgreSQL ignores
+# missing DH parameters, and accepts a certificate in place of a revocation list.
+pem_errors() {
+  look_up "$1"
+  [ -n "$value" ] && [ -r "$path" ] || return 0
+  [ "$2" != crl ] || ! grep -q 'BEGIN .*CERTIFICATE' "$path" || return 0
+  openssl "$2" -in "$path" -noout >/dev/null 2>&1
+  case $? in
+    0) ;;
+    1) report_unreadable "$1" "$path" && return 1 ;;
+    *) exit 2 ;;
+  esac
+}
+
+# In PostgreSQL 18, the name is an alias for a list of groups.
+curve_errors() {
+  look_up ssl_ecdh_curve
+  read -r version <"$data/PG_VERSION" || exit 2
+  [ "${value:-prime256v1}" != prime256v1 ] && [ "$version" -lt 18 ] || return 0
+  curves=$(openssl ecparam -list_curves) || exit 2
+  printf '%s\n' "$curves" | sed -n 's/^ *\([^ :]*\) *:.*/\1/p' | grep -qxF -e "$value" ||
+    report_setting ssl_ecdh_curve "invalid value for parameter \"ssl_ecdh_curve\": \"$value\""
+}
+
 # A reload keeps the old TLS context if the new one is invalid, so only the next start would show these.
 tls_errors() {
   is_on ssl || return 0
   for setting in ssl_ca_file ssl_crl_file ssl_cert_file ssl_key_file; do
     look_up "$setting"
-    [ -z "$value" ] || [ -r "$path" ] || { report_setting "$setting" "could not read \"$path\"" && return; }
+    [ -z "$value" ] || [ -r "$path" ] || { report_unreadable "$setting" "$path" && return; }
   done
+  pem_errors ssl_ca_file x509 && pem_errors ssl_crl_file crl && pem_errors ssl_dh_params_file dhparam || return 0
   look_up ssl_ciphers
   if [ -n "$value" ]; then
     openssl ciphers -- "$value" >/dev/null 2>&1
@@ -157,7 +187,7 @@ tls_errors() {
       report_setting ssl_max_protocol_version 'ssl_min_protocol_version cannot be higher than ssl_max_protocol_version'
       ;;
   esac
-  key_errors
+  curve_errors && key_errors
 }
 
 key_errors() {
@@ -194,7 +224,7 @@ find_hba() {
 # The word that a malformed option is quoted with might be part of a password.
 hba_errors() {
   find_hba
-  [ -r "$hba" ] || { report_setting hba_file "could not read \"$hba\"" && return; }
+  [ -r "$hba" ] || { report_unreadable hba_file "$hba" && return; }
   is_running || return 0
   query "SELECT 'error', coalesce(to_jsonb(r) ->> 'file_name', current_setting('hba_file')), line_number::text,
       regexp_replace(error, '(?<=name=value format):.*', '')
@@ -210,6 +240,7 @@ find_errors() {
   case $? in
     0) read_values && errors=$(library_errors && combination_errors && directory_errors && tls_errors && hba_errors) ;;
     1) errors=$(report_complaint "$complaint") ;;
-    *) false ;;
+    # A cluster that Futago has not built can have the file elsewhere.
+    *) [ -d "$data/futago-running" ] && [ ! -e "$data/postgresql.conf" ] && errors="error|$data/postgresql.conf|?|the file is missing" ;;
   esac || exit 2
 }

@@ -65,11 +65,31 @@ pin_certificate() {
   [ -s "$kept/server.key" ] && pin ssl_key_file "$kept/server.key" && { pin ssl_cert_file "$kept/server.crt" || :; }
 }
 
+# Argument: ssl_ca_file or ssl_crl_file. Without its revocation list, the server would admit more clients, so the last
+# resort is to accept no client certificate at all.
+pin_authority() {
+  pin_running "^$1\|" && return
+  grep -q "^$1|[a-z]*|." "$kept/settings" && [ -s "$kept/$1" ] && pin "$1" "$kept/$1" && return
+  pin ssl_crl_file '' || :
+  pin ssl_ca_file '' || :
+}
+
+# A file that is missing or has no bytes states no rules, so those that the server was running with still hold.
+restore_rules() {
+  find_hba
+  [ ! -s "$hba" ] && [ -s "$kept/pg_hba.conf" ] && [ ! -e "$kept/rules-changed" ] && touch "$hba" &&
+    rewrite "$hba" <"$kept/pg_hba.conf"
+}
+
 # Reads the first error, and fails if it has no remedy.
-mend_error() {
+correct_error() {
   IFS='|' read -r _ file line message
   case $line:$message in
-    # A file that cannot be read is never just left out: without its revocation list, the server would admit more clients.
+    *'(hba_file)') pin_running '^hba_file\|' || restore_rules ;;
+    *'(ssl_ca_file)') pin_authority ssl_ca_file ;;
+    *'(ssl_crl_file)') pin_authority ssl_crl_file ;;
+    *'(ssl_dh_params_file)') pin ssl_dh_params_file '' ;;
+    *':the file is missing') touch "$file" && pin_running . ;;
     *':private key file'* | *'is not a certificate'* | *':could not read'*) pin_running '^ssl_[a-z]*_file\|' || pin_certificate ;;
     [0-9]*) disable_line "$file" "$line" ;;
     *'parameter "'*)
@@ -81,26 +101,26 @@ mend_error() {
   esac
 }
 
-mend_settings() {
-  mended=1 previous='' is_pinned=false
-  while true; do
+correct_settings() {
+  corrected=1 previous='' is_pinned=false
+  for _ in $(seq 50); do
     if ! $is_pinned && configured port >/dev/null; then
       is_pinned=true
-      ! pin_restart_settings || mended=0
+      ! pin_restart_settings || corrected=0
     fi
     find_errors
     [ -n "$errors" ] || break
     [ "${errors#error|*|*|}" != "$previous" ] || break
     previous=${errors#error|*|*|}
-    printf '%s\n' "$errors" | mend_error || break
-    mended=0
+    printf '%s\n' "$errors" | correct_error || break
+    corrected=0
   done
-  return "$mended"
+  return "$corrected"
 }
 
 # The first matching rule decides, so leaving one out could admit more clients. After an invalid line, a rule stays
 # only if it rejects, or if it and all other rules of the running server are still there.
-mend_rules() {
+correct_rules() {
   find_hba
   invalid=$(sed -n 's/.*line \([0-9]*\) of configuration file "\(.*\)"$/\1 \2/p' "$log")
   [ -n "$invalid" ] && [ -s "$kept/pg_hba.conf" ] && ! printf '%s\n' "$invalid" | cut -d ' ' -f 2- | grep -qvxF -e "$hba" || return
@@ -131,7 +151,7 @@ case $1 in
     [ -s "$kept/settings" ] || exit 1
     [ -e "$changes" ] || printf '%s\n' "$(sed -n 's/, near token .*//; s/\(name=value format\):.*/\1/; s/^.*\(FATAL\|LOG\):  *\(.*\)/\2/p; s/^postgres: //p' "$log" |
       grep -Ev '^(starting PostgreSQL|listening on|database system|redirecting log|ending log)' | head -n 1)" >"$changes"
-    mend_settings || { [ -z "$errors" ] && mend_rules; }
+    correct_settings || { [ -z "$errors" ] && { restore_rules || correct_rules; }; }
     ;;
   undo)
     [ -e "$changes" ] || exit 0

@@ -1,14 +1,14 @@
 # shellcheck shell=sh disable=SC2154
 # Lists what a node needs in order to serve this database, apart from the data disk. unmet.sh describes the lines.
-# Needs server.sh, errors.sh, restart.sh and unmet.sh. Further argument: the mount point of the data disk.
-mount=$1
+# Needs server.sh, errors.sh, restart.sh and unmet.sh. Further arguments: the data disk's mount point, the virtual IP.
+# shellcheck disable=SC2034 # restart.sh reads the address.
+mount=$1 virtual_ip=$2
 
 LOCALE_SETTINGS='lc_messages lc_monetary lc_numeric lc_time'
 PRELOAD_SETTINGS='shared_preload_libraries session_preload_libraries local_preload_libraries'
 FILE_SETTINGS='hba_file ident_file'
 TLS_FILE_SETTINGS='ssl_cert_file ssl_ca_file ssl_crl_file ssl_dh_params_file'
-CHECKED_SETTINGS="$CHECKED_SETTINGS $LOCALE_SETTINGS timezone log_timezone ident_file ssl_dh_params_file archive_command
-  local_preload_libraries"
+CHECKED_SETTINGS="$CHECKED_SETTINGS $LOCALE_SETTINGS timezone log_timezone ident_file archive_command local_preload_libraries"
 
 # What all databases share. A setting for one role or database is checked like the server's own.
 SHARED_QUERY="

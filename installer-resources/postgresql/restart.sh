@@ -44,13 +44,13 @@ capacity_errors() {
   done
 }
 
-# Argument: a name or an address in listen_addresses.
-is_local_address() {
-  case $1 in '*' | 0.0.0.0 | ::) return 0 ;; esac
-  for address in $(getent ahosts "$1" | cut -d ' ' -f 1); do
-    case $(ip route get "$address" 2>/dev/null) in local*) return 0 ;; esac
-  done
-  return 1
+# Argument: a value of listen_addresses, which can have host names.
+covers_virtual_ip() {
+  resolved=$(printf '%s\n' "$1" | tr -s ', "' '\n' | while read -r name; do
+    printf '%s ' "$name"
+    case $name in '' | '*') ;; *) getent ahosts "$name" | cut -d ' ' -f 1 | tr '\n' ' ' ;; esac
+  done)
+  listens_on "$resolved" "$virtual_ip"
 }
 
 socket_errors() {
@@ -58,12 +58,10 @@ socket_errors() {
   if [ -n "$group" ] && ! printf '%s\n' "$groups" | tr ' ' '\n' | grep -qxF -e "$group"; then
     report_setting unix_socket_group "unix_socket_group: postgres is not in the group \"$group\""
   fi
+  running=$(query "SHOW listen_addresses") || exit 2
   look_up listen_addresses
-  [ -n "$value" ] || return 0
-  for name in $(printf '%s\n' "$value" | tr ',"' '  '); do
-    ! is_local_address "$name" || return 0
-  done
-  report_setting listen_addresses "listen_addresses: none of \"$value\" is an address of this node"
+  covers_virtual_ip "$value" || ! covers_virtual_ip "$running" ||
+    report_setting listen_addresses "listen_addresses: \"$value\" does not include the virtual IP $virtual_ip"
 }
 
 # Call it after find_errors has found nothing. Of several changed settings, the likeliest cause is named.

@@ -17,6 +17,12 @@ keep_file() {
   [ ! -f "$file" ] || keep "$2" <"$file"
 }
 
+# The server might have loaded rules that are stricter than the copy.
+note_changed_rules() {
+  file=$(query "SHOW hba_file") || exit 2
+  [ ! -s "$file" ] || cmp -s "$file" "$kept/pg_hba.conf" || touch "$kept/rules-changed"
+}
+
 is_running && mkdir -p "$kept" || exit 2
 # Lines of NAME|CONTEXT|VALUE. The settings that decide who can connect get contexts of their own.
 settings=$(query "SELECT lower(name),
@@ -27,8 +33,10 @@ settings=$(query "SELECT lower(name),
     AND name NOT IN ('config_file', 'data_directory') AND reset_val !~ '[[:cntrl:]]'
   ORDER BY 1") || exit 2
 if [ "$1" = sound ]; then
-  keep_file ssl_cert_file server.crt && keep_file ssl_key_file server.key && keep_file hba_file pg_hba.conf || exit 2
+  keep_file ssl_cert_file server.crt && keep_file ssl_key_file server.key && keep_file hba_file pg_hba.conf &&
+    keep_file ssl_ca_file ssl_ca_file && keep_file ssl_crl_file ssl_crl_file && rm -f "$kept/rules-changed" || exit 2
 else
+  note_changed_rules
   settings=$(printf '%s\n' "$settings" | grep -v '^ssl'; grep -s '^ssl' "$kept/settings")
 fi
 printf '%s\n' "$settings" | keep settings && echo end

@@ -24,7 +24,8 @@ public final class PostgresqlScripts {
   }
 
   /// Returns the script that prints the configuration's errors, or else what a node needs in order
-  /// to serve the database. Its further argument is the mount point of the data disk.
+  /// to serve the database. Its further arguments are the mount point of the data disk and the
+  /// virtual IP.
   public static String listRequirements() {
     return withRequirements("print_requirements\n");
   }
@@ -57,7 +58,7 @@ public final class PostgresqlScripts {
     return withServer(part("running"));
   }
 
-  /// Returns the script with which the resource agent mends a configuration that does not start.
+  /// Returns the script with which the resource agent corrects a configuration that does not start.
   public static String fallback() {
     return withErrorCheck(part("fallback"));
   }

@@ -49,7 +49,7 @@ public record RequirementScripts(ClusterContext cluster, String programs) {
   private Optional<List<String>> list(String active, String script)
       throws RemoteException, InterruptedException {
     String mount = cluster.spec().drbd().mount();
-    return run(active, script, "", mount + "/data", mount);
+    return run(active, script, "", mount + "/data", mount, cluster.spec().virtualIp().address());
   }
 
   /// Returns the lines before `end`.

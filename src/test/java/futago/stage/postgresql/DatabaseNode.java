@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A real PostgreSQL in its own namespaces, on which Futago's configuration steps run. A Pacemaker
 /// stub restarts the server through the real resource agent. Needs root.
@@ -170,8 +171,10 @@ final class DatabaseNode implements AutoCloseable {
   }
 
   /// Runs one of the `PostgresqlScripts`.
-  String runScript(String script, String argument) {
-    return must(Run.script(script, programs, DATA, argument).as("postgres"));
+  String runScript(String script, String... further) {
+    return must(
+        Run.script(script, Stream.concat(Stream.of(programs, DATA), Stream.of(further)).toList())
+            .as("postgres"));
   }
 
   /// Starts or restarts the real `futago-health` for these fields in `postgresql`.

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /// starts the server all the same.
 @Tag("backups")
 class FallbackTest {
+  private static final String VIRTUAL_IP = "10.20.30.1";
   private static final String CLIENT = "10.20.30.7";
   private static final String OTHER_CLIENT = "10.20.30.8";
 
@@ -29,6 +30,13 @@ class FallbackTest {
           Map.entry(setting("unix_socket_group = root"), "unix_socket_group: "),
           Map.entry(setting("listen_addresses = '192.0.2.1'"), "listen_addresses: "),
           Map.entry(setting("ssl_ciphers = none"), "cipher list"),
+          Map.entry(setting("ssl_ecdh_curve = round"), "ssl_ecdh_curve"),
+          Map.entry(setting("ssl_dh_params_file = 'PG_VERSION'"), "(ssl_dh_params_file)"),
+          Map.entry(setting("ssl_ca_file = 'PG_VERSION'"), "(ssl_ca_file)"),
+          Map.entry(setting("hba_file = '/gone'"), "(hba_file)"),
+          Map.entry("rm pg_hba.conf", "(hba_file)"),
+          Map.entry(": >pg_hba.conf", "contains no entries"),
+          Map.entry("rm postgresql.conf", "the file is missing"),
           Map.entry("echo 'ssl = on on' >>postgresql.conf", "syntax error"),
           Map.entry("echo 'wrok_mem = 1' >>postgresql.conf", "wrok_mem"),
           Map.entry(
@@ -119,8 +127,35 @@ class FallbackTest {
   }
 
   @Test
-  void theFilesStayAsTheyWereIfNothingHelps() {
-    node.asOwner(setting("shared_buffers = 64MB") + ";" + setting("ssl_crl_file = 'gone.crl'"));
+  void aListenerWithoutTheVirtualIpIsNamed() {
+    node.asOwner(setting("listen_addresses = 'localhost'"));
+    assertThat(check()).contains("does not include the virtual IP");
+
+    node.asOwner(setting("listen_addresses = 'localhost, %s'".formatted(VIRTUAL_IP)));
+    assertThat(check()).doesNotContain("error|");
+  }
+
+  @Test
+  void aLostAuthorityReturnsAndAnUnknownRevocationListAdmitsNoCertificate() {
+    node.asOwner("cp server.crt root.crt;" + setting("ssl_ca_file = 'root.crt'"));
+    assertThat(node.restarts()).isTrue();
+    check();
+    node.asOwner("rm root.crt");
+
+    assertThat(node.restartsThroughAgent()).isTrue();
+    node.asOwner("cmp server.crt " + node.sql("SHOW ssl_ca_file"));
+
+    node.asOwner(setting("ssl_crl_file = 'gone.crl'"));
+    assertThat(node.restartsThroughAgent()).isTrue();
+    assertThat(node.sql("SHOW ssl_ca_file")).isEmpty();
+    assertThat(node.admits(CLIENT, "app", "require")).isTrue();
+  }
+
+  @Test
+  void lostRulesAreNotReplacedWithOlderOnes() {
+    node.asOwner(setting("shared_buffers = 7TB") + "; sed -i '1i host all all all reject' *hba.conf");
+    check();
+    node.asOwner("rm pg_hba.conf");
     String before = node.asOwner("cat *.conf");
 
     assertThat(node.restartsThroughAgent()).isFalse();
@@ -130,7 +165,7 @@ class FallbackTest {
 
   /// Does what `futago-health` does.
   private String check() {
-    String list = node.runScript(PostgresqlScripts.listRequirements(), "/mnt/pgsql-data");
+    String list = node.runScript(PostgresqlScripts.listRequirements(), "/mnt/pgsql-data", VIRTUAL_IP);
     node.runScript(
         PostgresqlScripts.keepRunningSettings(), list.contains("error|") ? "unsound" : "sound");
     return list;
