@@ -78,6 +78,18 @@ check_backup_contents() {
   fi
 }
 
+# The cluster has taken, or will take, the backup that ends the damage. Its cause needs a person all the same.
+check_repository_damage() {
+  local kind first _ cause
+  while read -r kind first _ cause; do
+    if [[ $kind == damaged && $first =~ ^[0-9FDI_-]{16,40}$ ]]; then
+      report "backup:event-damaged-${first:0:16}" "$TODAY" "backups.damaged" "$first"
+    elif [[ $kind == gap && $cause == missed && $first =~ ^$TIME_PATTERN$ ]]; then
+      report "backup:event-hole-$first" "$TODAY" "backups.hole" "$(format_time $((10#$first)))"
+    fi
+  done <<<"$1"
+}
+
 check_restore_room() {
   if [[ $1 =~ ${LINE_START}copy-size\ ([0-9]{1,18})${LINE_START}tight\ ([0-9]{1,18}) ]]; then
     report backup:room "$THIS_WEEK" "backups.tight" "$((10#${BASH_REMATCH[1]} >> 20)) MiB" "$((10#${BASH_REMATCH[2]} >> 20)) MiB"
@@ -126,6 +138,7 @@ check_backups() {
   if [[ $state == *"${LINE_START}waiting "* ]]; then
     check_archive "$state"
     check_backup_contents "$state"
+    check_repository_damage "$state"
     check_restore_room "$state"
     [ ! -e "$DRILL_DELEGATED" ] || check_test_restore "$state"
   elif [ ! -e "$DRILL_DELEGATED" ]; then

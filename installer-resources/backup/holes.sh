@@ -74,31 +74,47 @@ print_damaged_backups() {
     index(ENVIRON["UNITS"], "\n" $1 "\n") || index(ENVIRON["UNITS"], "\n" substr($1, 1, 16) "\n") { print "damaged", $1 }'
 }
 
-# Rewrites the list of holes and damaged backups. Needs the catalog.
-check_archive() {
+# Prints the archives that a backup needs, oldest first. Each major version has its own.
+kept_archives() {
+  { catalog_field wal '' 6 && catalog_field archive '' 2; } | awk 'NF && !seen[$0]++'
+}
+
+# find_holes ARCHIVE DAMAGED_UNITS
+find_holes() {
   local -A checksums=() last_of_timeline=()
-  local newest listed damaged name sum labels index timeline limit until size segments_per_log holes=''
-  newest=$(last_archived_segment)
-  listed=$(archived_segments) && damaged=$(damaged_units) || exit
+  local prefix newest listed name sum labels index timeline limit until next
+  prefix=$(unit_prefix "$1")
+  [ -n "$prefix" ] || newest=$(last_archived_segment)
+  listed=$(archived_segments "$1") || return
   while read -r name _ sum _; do
     [ -n "$name" ] || continue
     checksums[$name]=$sum
     last_of_timeline[${name:0:8}]=$name
   done <<<"$listed"
-  for name in $damaged; do checksums[$name]=; done
-  [ -z "$newest" ] || last_of_timeline[${newest:0:8}]=$newest
-  size=$(control "$data" 'Bytes per WAL segment') || exit
-  segments_per_log=$((2 ** 32 / size))
-  mapfile -t labels < <(catalog_field backup '' 2 | grep -vxF -e "$(catalog_field earlier '' 2)")
+  for name in $2; do [[ $name != "$prefix"* ]] || checksums[${name#"$prefix"}]=; done
+  [ -z "${newest:-}" ] || last_of_timeline[${newest:0:8}]=$newest
+  mapfile -t labels < <(catalog_field backup '' 2)
   for index in "${!labels[@]}"; do
+    [ "$(catalog_field wal "${labels[index]}" 6)" = "$1" ] || continue
     timeline=$(timeline_of "${labels[index]}")
-    limit=${last_of_timeline[$timeline]:-}
-    until=$(now)
-    if ((index + 1 < ${#labels[@]})); then
-      until=$(began_by "${labels[index + 1]}")
-      [ "$(timeline_of "${labels[index + 1]}")" != "$timeline" ] || limit=$(catalog_field wal "${labels[index + 1]}" 3)
+    limit=${last_of_timeline[$timeline]:-} until=$(now) next=${labels[index + 1]:-}
+    if [ -n "$next" ]; then
+      until=$(began_by "$next")
+      [ "$(catalog_field wal "$next" 6) $(timeline_of "$next")" != "$1 $timeline" ] || limit=$(catalog_field wal "$next" 3)
     fi
-    holes+=$(find_hole "${labels[index]}" "$limit" "$until")$'\n'
+    find_hole "${labels[index]}" "$limit" "$until"
+  done
+  return 0
+}
+
+# Rewrites the list of holes and damaged backups. Needs the catalog.
+check_archive() {
+  local damaged archive size segments_per_log holes=''
+  keep_control_file
+  damaged=$(damaged_units) && size=$(control "$data" 'Bytes per WAL segment') || exit
+  segments_per_log=$((2 ** 32 / size))
+  for archive in $(kept_archives); do
+    holes+=$(find_holes "$archive" "$damaged")$'\n' || exit
   done
   holes=$(grep . <<<"$holes")
   [ -z "$holes" ] || result holes "$(wc -l <<<"$holes")"

@@ -1,9 +1,9 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # shellcheck disable=SC2154 # futago-backup.sh sets the paths.
-# Reads the backups and the WAL in the repository, and compares them with their checksums. A unit is a segment or a
-# backup. The file "read" has a line "UNIT FINGERPRINT TIME VERDICT" for each reading, and the last one counts. The
-# verdict is sound, damaged, or unreadable, which the next failure turns into damaged.
+# Reads the backups and the WAL in the repository, and compares them with their checksums. A unit is a backup, a segment,
+# or ARCHIVE/SEGMENT from before an upgrade. The file "read" has a line "UNIT FINGERPRINT TIME VERDICT" for each reading,
+# and the last one counts. The verdict is sound, damaged, or unreadable, which the next failure turns into damaged.
 
 readonly READING_ROOM_BYTES=$((128 << 20)) READING_SECONDS=1500 REREAD_SOUND_SECONDS=$((21 * 86400)) REREAD_DAMAGED_SECONDS=86400
 # The pause after each file, as a multiple of the time that it took.
@@ -13,9 +13,32 @@ damaged_units() {
   [ ! -s "$notes/read" ] || awk '{ verdict[$1] = $4 } END { for (unit in verdict) if (verdict[unit] == "damaged") print unit }' "$notes/read"
 }
 
+# unit_prefix ARCHIVE
+unit_prefix() {
+  [ "$1" = "$(catalog_field archive '' 2)" ] || echo "$1/"
+}
+
+# pgBackRest finds an archive by the control file of its data directory, which an upgrade replaces.
+keep_control_file() {
+  local copy
+  copy=$notes/archives/$(catalog_field archive '' 2)/data/global/pg_control
+  [ ! -e "$copy" ] && [[ $copy == "$notes/archives/$(<"$data/PG_VERSION")-"* ]] || return 0
+  install -D -m 600 "$data/global/pg_control" "$copy.new" && cmp -s "$data/global/pg_control" "$copy.new" &&
+    sync -d "$copy.new" && mv "$copy.new" "$copy"
+}
+
+list_segment_units() {
+  local archive prefix
+  for archive in $(kept_archives); do
+    prefix=$(unit_prefix "$archive")
+    [[ -z $prefix || -e $notes/archives/$archive/data/global/pg_control ]] || continue
+    archived_segments "$archive" | awk -v prefix="$prefix" '{ print prefix $1, $3 "-" $4 "-" $2 }' || return
+  done
+}
+
 # Prints "UNIT FINGERPRINT", oldest first. A fingerprint changes with the files' sizes and times.
 list_units() {
-  archived_segments | awk '{ print $1, $3 "-" $4 "-" $2 }' && list_files "backup/$stanza" >"$work/files" &&
+  list_segment_units && list_files "backup/$stanza" >"$work/files" &&
     awk -F '[/ ]' 'FILENAME != "-" { count[$1]++; sum[$1] += $(NF - 1) + $NF % 1e6; next }
       $1 == "backup" { printf "%s %d-%.0f\n", $2, count[$2], sum[$2] }' "$work/files" - <<<"$catalog"
 }
@@ -106,12 +129,14 @@ read_backup() {
 }
 
 read_segment() {
-  into=$mount fetch_segment "$1" "${2%%-*}" "$work" && rm "$work/$1"
+  local into=$mount
+  [[ $1 != */* ]] || into=$notes/archives/${1%/*}
+  fetch_segment "${1#*/}" "${2%%-*}" "$work" && rm "$work/${1#*/}"
 }
 
 # read_unit UNIT FINGERPRINT: returns as fetch_segment does.
 read_unit() {
-  if [[ $1 == *-* ]]; then read_backup "$1"; else paced read_segment "$@"; fi </dev/null
+  if [[ ${1#*/} == *-* ]]; then read_backup "$1"; else paced read_segment "$@"; fi </dev/null
 }
 
 # judge_unit UNIT FINGERPRINT: sets verdict. Fails if the repository as a whole is the problem, or this node's disk.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +60,27 @@ class EventAlertTest {
   void aThawIsReportedOnce() throws Exception {
     cluster.bob.write(NOTICES, "event\tthawed\t2000\tbob\t/, /data\n");
     assertThat(only(cluster.after(10, 10, 600))).contains("bob stayed frozen", "(/, /data)");
+  }
+
+  @Test
+  void damageInTheRepositoryIsReportedOnce() throws Exception {
+    AlertNode active = cluster.alice;
+    active.write(
+        "usr/local/sbin/futago-backup",
+        """
+        #!/bin/sh
+        printf '%%s\\n' 'now 1' 'waiting 0' 'backup A 1 %d 3 4' 'gap 1000 1500 restored' 'gap 2000 3000 missed' \\
+          'damaged 20270101-010000F' 'damaged 20270101-010000F_20270102-010000D' end
+        """
+            .formatted(cluster.now()));
+    assertThat(active.file("usr/local/sbin/futago-backup").toFile().setExecutable(true)).isTrue();
+
+    var sent = new ArrayList<>(cluster.round(10, "data"));
+    sent.addAll(cluster.after(600));
+    sent.addAll(cluster.round(600, "data"));
+    assertThat(only(sent))
+        .contains("Backup 20270101-010000F cannot be restored", "WAL is missing or damaged")
+        .doesNotContain("010000D");
   }
 
   @Test

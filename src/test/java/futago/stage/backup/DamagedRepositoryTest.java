@@ -3,6 +3,7 @@ package futago.stage.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.health.BackupFindings;
+import futago.cluster.model.Backups;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
@@ -107,6 +108,27 @@ class DamagedRepositoryTest {
 
     assertThat(here.state().damaged()).isEmpty();
     assertThat(here.state().gaps()).isEmpty();
+  }
+
+  /// A new data directory gets its own archive, as after a major upgrade.
+  @ParameterizedTest
+  @ValueSource(strings = {"rm $file", ROT})
+  void walFromBeforeAnUpgradeIsReadToo(String fault) throws Exception {
+    here.must(
+        """
+        futago-backup flush; $as pg_ctl stop; mv $PGDATA disk/old; install -d -o postgres $PGDATA; $as initdb -k -N -E UTF8 --locale=C
+        cp -p disk/old/*.conf $PGDATA; $as pg_ctl start -l socket/log
+        futago-backup follow_upgrade; sleep 1; futago-backup make full
+        """);
+    passReadingDays(22);
+    passReadingDays(0);
+    assertThat(here.state().gaps()).extracting(Backups.Gap::cause).containsOnly("upgraded");
+
+    here.must("file=%s; %s".formatted(segment, fault));
+    passReadingDays(22);
+
+    assertThat(here.state().gaps()).extracting(Backups.Gap::cause).contains("missed");
+    assertThat(here.run("futago-backup due").status()).isOne();
   }
 
   private void passReadingDays(int days) throws Exception {
