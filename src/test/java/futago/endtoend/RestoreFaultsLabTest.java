@@ -6,7 +6,6 @@ import static futago.endtoend.WitnessRecord.WITNESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -24,9 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(StopAtFirstFailure.class)
 class RestoreFaultsLabTest {
   private static final String PAUSE = "/usr/local/lib/futago-backup/z.sh";
-
-  /// A failover in the lab takes up to 40 s.
-  private static final Duration LONGEST_OUTAGE = Duration.ofSeconds(70);
 
   @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
 
@@ -112,7 +108,7 @@ class RestoreFaultsLabTest {
     machines.awaitOn(
         active, "has stopped the database", "rm /run/paused && rm " + PAUSE + " && sync");
 
-    cutPowerAndAwaitFailover();
+    application.assertFailoverAfterPowerCut(active);
 
     assertThat(restore.end(RECOVERY_TIMEOUT)).isNotZero();
     if (outcome.startsWith("before")) {
@@ -140,21 +136,12 @@ class RestoreFaultsLabTest {
     assertThat(switchover.output()).contains("shared_buffers", "postgresql.auto.conf");
     awaitReport("shared_buffers: PostgreSQL would need");
 
-    cutPowerAndAwaitFailover();
+    application.assertFailoverAfterPowerCut(active);
 
     CLUSTER.restorePower(active);
     awaitReport("runs with the last settings that worked");
     CLUSTER.asSuperuser("ALTER SYSTEM RESET shared_buffers");
     application.assertHealthyAndComplete();
-  }
-
-  private void cutPowerAndAwaitFailover() throws Exception {
-    Instant cut = Instant.now();
-    CLUSTER.cutPower(active);
-    Duration outage = application.timeToFirstWriteSince(cut);
-    LabCluster.log(
-        "measured: the database served %d s after the cut".formatted(outage.toSeconds()));
-    assertThat(outage).isLessThan(LONGEST_OUTAGE);
   }
 
   private static void awaitReport(String text) throws Exception {

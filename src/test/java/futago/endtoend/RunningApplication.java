@@ -19,6 +19,9 @@ final class RunningApplication implements AutoCloseable {
   /// A fenced node is back and in sync after about a minute.
   static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(6);
 
+  /// A failover in the lab takes up to 40 s, and an interrupted operation may add 30 s.
+  private static final Duration LONGEST_FAILOVER = Duration.ofSeconds(70);
+
   /// Two seconds of writing, which [ClientRun#outageSince] needs after an outage, and some more.
   private static final int ROWS_AFTER_AN_OUTAGE = 15;
 
@@ -64,6 +67,14 @@ final class RunningApplication implements AutoCloseable {
   Duration timeToFirstWriteSince(Instant moment) throws Exception {
     awaitWrites();
     return Duration.between(moment, writer.servedSince(moment).orElseThrow());
+  }
+
+  /// Cuts a node's power, and asserts that the application writes again as after any failover.
+  void assertFailoverAfterPowerCut(String node) throws Exception {
+    cluster.cutPower(node);
+    Duration outage = timeToFirstWriteSince(Instant.now());
+    log("measured: the database served %d s after the cut".formatted(outage.toSeconds()));
+    assertThat(outage).isLessThan(LONGEST_FAILOVER);
   }
 
   Set<Long> acknowledgedSince(Instant moment) throws IOException {
