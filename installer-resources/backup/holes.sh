@@ -82,9 +82,14 @@ kept_archives() {
 # find_holes ARCHIVE DAMAGED_UNITS
 find_holes() {
   local -A checksums=() last_of_timeline=()
-  local prefix newest listed name sum labels index timeline limit until next
+  local prefix newest listed name sum labels index timeline limit until next archive_home=
   prefix=$(unit_prefix "$1")
-  [ -n "$prefix" ] || newest=$(last_archived_segment)
+  if [ -z "$prefix" ]; then
+    newest=$(last_archived_segment)
+  else
+    archive_home=$notes/archives/$1
+    ! (use_programs_of "$archive_home/data") &>/dev/null || use_programs_of "$archive_home/data"
+  fi
   listed=$(archived_segments "$1") || return
   while read -r name _ sum _; do
     [ -n "$name" ] || continue

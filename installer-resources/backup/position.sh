@@ -154,7 +154,7 @@ prove_target_reached() {
 
 # last_commit_seconds SEGMENT CHECKSUM: prints nothing if that segment has no commit with a known time. Needs $size.
 last_commit_seconds() {
-  local into=$mount target_microseconds=0 target_stretch=$TIME_INDEX_LINES directory said
+  local into=${archive_home:-$mount} target_microseconds=0 target_stretch=$TIME_INDEX_LINES directory said
   directory=$(mktemp -d "$own/segment.XXXXXX") || return
   ! fetch_segment "$1" "$2" "$directory" ||
     dump_commits "$directory" "$1" | awk '$1 == "before" { time = $5 } END { if (time) printf "%.0f\n", int(time / 1e6) - 1 }'

@@ -24,7 +24,7 @@ keep_control_file() {
   copy=$notes/archives/$(catalog_field archive '' 2)/data/global/pg_control
   [ ! -e "$copy" ] && [[ $copy == "$notes/archives/$(<"$data/PG_VERSION")-"* ]] || return 0
   install -D -m 600 "$data/global/pg_control" "$copy.new" && cmp -s "$data/global/pg_control" "$copy.new" &&
-    sync -d "$copy.new" && mv "$copy.new" "$copy"
+    cp "$data/PG_VERSION" "${copy%/global/*}" && sync -f "$copy.new" && mv "$copy.new" "$copy"
 }
 
 list_segment_units() {

@@ -107,10 +107,17 @@ delete_leftover_ban() {
   ! cib_has "//rsc_location[@id='$1']" || delete_ban "$1"
 }
 
-# Argument: the node that ran the switchover. Its ban would otherwise prevent the next failover.
+# The ban of a switchover that has died would prevent the next failover.
 delete_leftover_move() {
-  cib_has "${MOVE}[starts-with(@value, '$1.')]" || return 0
-  log "Removing the constraints of a switchover that $1 has not finished"
+  local move process
+  move=$(pacemaker crm_attribute --type crm_config --name futago-move --query --quiet 2>/dev/null) || return 0
+  move=${move%.*} process=${move##*.}
+  case ${move%.*} in
+    "$NODE") [ ! -d "/proc/$process" ] ;;
+    "$PEER") ! is_connected ;;
+    *) false ;;
+  esac || return 0
+  log "Removing the constraints of a switchover that has died"
   pacemaker crm_resource --clear --resource group_pgsql >/dev/null &&
     pacemaker crm_attribute --type crm_config --name futago-move --delete >/dev/null
 }
@@ -127,6 +134,6 @@ reconcile_bans() {
   if ! is_connected; then
     delete_leftover_ban "futago-guard-$PEER"
     delete_leftover_ban "futago-room-$PEER"
-    delete_leftover_move "$PEER"
   fi
+  delete_leftover_move
 }

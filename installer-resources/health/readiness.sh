@@ -66,6 +66,7 @@ configuration_warnings() {
 list_requirements() {
   local list soundness=sound
   touch "$CONFIGURATION_CHECKED"
+  run_as_postgres keep-settings "$MOUNT/data" files
   # Each login that waits for a lock occupies a connection slot.
   [[ $(<"$STATUS") != *'server busy-'* ]] || return 1
   list=$(run_as_postgres list-requirements "$MOUNT/data" "$MOUNT" "$VIRTUAL_IP") || return 1

@@ -138,16 +138,17 @@ directory_errors() {
   [ -w "${path%/}/" ] || report_setting log_directory "could not open a log file in \"$value\""
 }
 
-# Arguments: a setting that names a file, the OpenSSL command that reads it. Fails after an error. PostgreSQL ignores
-# missing DH parameters, and accepts a certificate in place of a revocation list.
+# Arguments: a setting that names a PEM file, what it must contain, the OpenSSL command that reads all of it. Fails after
+# an error. PostgreSQL ignores missing DH parameters.
 pem_errors() {
-  look_up "$1"
+  setting=$1 label=$2
+  shift 2
+  look_up "$setting"
   [ -n "$value" ] && [ -r "$path" ] || return 0
-  [ "$2" != crl ] || ! grep -q 'BEGIN .*CERTIFICATE' "$path" || return 0
-  openssl "$2" -in "$path" -noout >/dev/null 2>&1
+  grep -Eq "BEGIN .*($label)" "$path" && openssl "$@" "$path" >/dev/null 2>&1
   case $? in
     0) ;;
-    1) report_unreadable "$1" "$path" && return 1 ;;
+    1) report_unreadable "$setting" "$path" && return 1 ;;
     *) exit 2 ;;
   esac
 }
@@ -169,7 +170,9 @@ tls_errors() {
     look_up "$setting"
     [ -z "$value" ] || [ -r "$path" ] || { report_unreadable "$setting" "$path" && return; }
   done
-  pem_errors ssl_ca_file x509 && pem_errors ssl_crl_file crl && pem_errors ssl_dh_params_file dhparam || return 0
+  pem_errors ssl_ca_file CERTIFICATE crl2pkcs7 -nocrl -certfile &&
+    pem_errors ssl_crl_file 'CERTIFICATE|CRL' crl2pkcs7 -nocrl -certfile &&
+    pem_errors ssl_dh_params_file PARAMETERS dhparam -noout -in || return 0
   look_up ssl_ciphers
   if [ -n "$value" ]; then
     openssl ciphers -- "$value" >/dev/null 2>&1

@@ -65,20 +65,22 @@ pin_certificate() {
   [ -s "$kept/server.key" ] && pin ssl_key_file "$kept/server.key" && { pin ssl_cert_file "$kept/server.crt" || :; }
 }
 
-# Argument: ssl_ca_file or ssl_crl_file. Without its revocation list, the server would admit more clients, so the last
-# resort is to accept no client certificate at all.
-pin_authority() {
-  pin_running "^$1\|" && return
-  grep -q "^$1|[a-z]*|." "$kept/settings" && [ -s "$kept/$1" ] && pin "$1" "$kept/$1" && return
-  pin ssl_crl_file '' || :
+# An earlier CA or revocation list could admit more clients, so the server accepts no client certificate at all.
+drop_authority() {
   pin ssl_ca_file '' || :
+  authority=$(configured ssl_ca_file) && [ -z "$authority" ] && { pin ssl_crl_file '' || :; }
 }
 
-# A file that is missing or has no bytes states no rules, so those that the server was running with still hold.
+# Argument: pg_hba.conf or postgresql.conf. A file that is missing or has no bytes states nothing, so what the server was
+# running with still holds.
+restore_file() {
+  [ ! -s "$data/$1" ] && [ -s "$kept/$1" ] && [ ! -e "$kept/$1.outdated" ] && : >"$data/$1.futago-failed" &&
+    echo "$data/$1" >>"$changes" && rewrite "$data/$1" <"$kept/$1"
+}
+
 restore_rules() {
   find_hba
-  [ ! -s "$hba" ] && [ -s "$kept/pg_hba.conf" ] && [ ! -e "$kept/rules-changed" ] && touch "$hba" &&
-    rewrite "$hba" <"$kept/pg_hba.conf"
+  [ "$hba" = "$data/pg_hba.conf" ] && restore_file pg_hba.conf
 }
 
 # Reads the first error, and fails if it has no remedy.
@@ -86,11 +88,10 @@ correct_error() {
   IFS='|' read -r _ file line message
   case $line:$message in
     *'(hba_file)') pin_running '^hba_file\|' || restore_rules ;;
-    *'(ssl_ca_file)') pin_authority ssl_ca_file ;;
-    *'(ssl_crl_file)') pin_authority ssl_crl_file ;;
+    *'(ssl_ca_file)' | *'(ssl_crl_file)') drop_authority ;;
     *'(ssl_dh_params_file)') pin ssl_dh_params_file '' ;;
-    *':the file is missing') touch "$file" && pin_running . ;;
-    *':private key file'* | *'is not a certificate'* | *':could not read'*) pin_running '^ssl_[a-z]*_file\|' || pin_certificate ;;
+    *':the file is missing') restore_file postgresql.conf ;;
+    *':private key file'* | *'is not a certificate'* | *':could not read'*) pin_running '^ssl_(cert|key)_file\|' || pin_certificate ;;
     [0-9]*) disable_line "$file" "$line" ;;
     *'parameter "'*)
       name=${message#*parameter \"}
@@ -155,7 +156,11 @@ case $1 in
     ;;
   undo)
     [ -e "$changes" ] || exit 0
-    tail -n +2 "$changes" | while IFS= read -r file; do mv "$file.futago-failed" "$file"; done
+    tail -n +2 "$changes" | while IFS= read -r file; do
+      # An empty postgresql.conf would start the server with its defaults.
+      [ -s "$file.futago-failed" ] || [ "$file" != "$data/postgresql.conf" ] || { rm -f "$file" "$file.futago-failed" && continue; }
+      mv "$file.futago-failed" "$file"
+    done
     rm "$changes"
     ;;
   keep) touch "$changes" && mv "$changes" "$data/futago-fallback.log" ;;

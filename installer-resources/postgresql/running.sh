@@ -1,6 +1,7 @@
 # shellcheck shell=sh disable=SC2154
 # Keeps what the server is running with, for fallback.sh. Needs server.sh. Further argument: "sound" if the
-# configuration has no error. Otherwise, the server might show TLS settings that it has failed to load.
+# configuration has no error. Otherwise, the server might show TLS settings that it has failed to load. With "files",
+# it only notes which copies are outdated, which needs no login.
 kept=$data/futago-running
 umask 077
 
@@ -14,14 +15,14 @@ keep() {
 keep_file() {
   file=$(query "SHOW $1") || exit 2
   case $file in /*) ;; *) file=$data/$file ;; esac
-  [ ! -f "$file" ] || keep "$2" <"$file"
+  [ ! -f "$file" ] || { keep "$2" <"$file" && rm -f "$kept/$2.outdated"; }
 }
 
-# The server might have loaded rules that are stricter than the copy.
-note_changed_rules() {
-  file=$(query "SHOW hba_file") || exit 2
-  [ ! -s "$file" ] || cmp -s "$file" "$kept/pg_hba.conf" || touch "$kept/rules-changed"
-}
+# The server might have loaded a file that admits fewer clients than its copy.
+for name in pg_hba.conf postgresql.conf; do
+  [ ! -e "$kept/$name" ] || [ ! -s "$data/$name" ] || cmp -s "$data/$name" "$kept/$name" || touch "$kept/$name.outdated"
+done
+[ "$1" != files ] || { echo end && exit; }
 
 is_running && mkdir -p "$kept" || exit 2
 # Lines of NAME|CONTEXT|VALUE. The settings that decide who can connect get contexts of their own.
@@ -34,9 +35,8 @@ settings=$(query "SELECT lower(name),
   ORDER BY 1") || exit 2
 if [ "$1" = sound ]; then
   keep_file ssl_cert_file server.crt && keep_file ssl_key_file server.key && keep_file hba_file pg_hba.conf &&
-    keep_file ssl_ca_file ssl_ca_file && keep_file ssl_crl_file ssl_crl_file && rm -f "$kept/rules-changed" || exit 2
+    keep_file config_file postgresql.conf || exit 2
 else
-  note_changed_rules
   settings=$(printf '%s\n' "$settings" | grep -v '^ssl'; grep -s '^ssl' "$kept/settings")
 fi
 printf '%s\n' "$settings" | keep settings && echo end

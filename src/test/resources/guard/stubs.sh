@@ -39,13 +39,13 @@ pkill() { echo "promotion ended"; }
 crmadmin() { $peer_answers && echo "Controller on alice in state S_PENDING: ok"; }
 log() { :; }
 
-# Argument: the node whose switchover has left its constraints.
+# Arguments: the node and the process whose switchover has left its constraints.
 moved_by() {
-  mover=$1
+  mover=$1.$2.1800000000
   flock() { :; }
-  cib_has() { [[ $1 == *"futago-move"*"'$mover.'"* ]]; }
+  cib_has() { false; }
   crm_resource() { :; }
-  crm_attribute() { echo 'move cleared' >&3; }
+  crm_attribute() { if [[ $* == *--query* ]]; then echo "$mover"; else echo 'move cleared' >&3; fi; }
   command exec 3>&1
   query_drbd_with_timeout
 }

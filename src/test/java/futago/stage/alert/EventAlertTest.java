@@ -76,7 +76,7 @@ class EventAlertTest {
     assertThat(active.file("usr/local/sbin/futago-backup").toFile().setExecutable(true)).isTrue();
 
     var sent = new ArrayList<>(cluster.round(10, "data"));
-    sent.addAll(cluster.after(600));
+    sent.addAll(cluster.after(10, 10, 600));
     sent.addAll(cluster.round(600, "data"));
     assertThat(only(sent))
         .contains("Backup 20270101-010000F cannot be restored", "WAL is missing or damaged")

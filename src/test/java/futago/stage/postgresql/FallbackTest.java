@@ -32,7 +32,10 @@ class FallbackTest {
           Map.entry(setting("ssl_ciphers = none"), "cipher list"),
           Map.entry(setting("ssl_ecdh_curve = round"), "ssl_ecdh_curve"),
           Map.entry(setting("ssl_dh_params_file = 'PG_VERSION'"), "(ssl_dh_params_file)"),
-          Map.entry(setting("ssl_ca_file = 'PG_VERSION'"), "(ssl_ca_file)"),
+          Map.entry(
+              "{ cat server.crt; head -n 3 server.crt; } >cut.crt;"
+                  + setting("ssl_ca_file = 'cut.crt'"),
+              "(ssl_ca_file)"),
           Map.entry(setting("hba_file = '/gone'"), "(hba_file)"),
           Map.entry("rm pg_hba.conf", "(hba_file)"),
           Map.entry(": >pg_hba.conf", "contains no entries"),
@@ -136,25 +139,26 @@ class FallbackTest {
   }
 
   @Test
-  void aLostAuthorityReturnsAndAnUnknownRevocationListAdmitsNoCertificate() {
-    node.asOwner("cp server.crt root.crt;" + setting("ssl_ca_file = 'root.crt'"));
+  void aLostRevocationListAdmitsNoCertificate() {
+    node.asOwner(
+        "cp server.crt root.crt; cp server.crt root.crl;"
+            + setting("ssl_ca_file = 'root.crt'")
+            + ";"
+            + setting("ssl_crl_file = 'root.crl'"));
     assertThat(node.restarts()).isTrue();
-    check();
-    node.asOwner("rm root.crt");
+    assertThat(check()).doesNotContain("error|");
+    node.asOwner("rm root.crl server.crt");
 
     assertThat(node.restartsThroughAgent()).isTrue();
-    node.asOwner("cmp server.crt " + node.sql("SHOW ssl_ca_file"));
 
-    node.asOwner(setting("ssl_crl_file = 'gone.crl'"));
-    assertThat(node.restartsThroughAgent()).isTrue();
     assertThat(node.sql("SHOW ssl_ca_file")).isEmpty();
     assertThat(node.admits(CLIENT, "app", "require")).isTrue();
   }
 
   @Test
   void lostRulesAreNotReplacedWithOlderOnes() {
-    node.asOwner(setting("shared_buffers = 7TB") + "; sed -i '1i host all all all reject' *hba.conf");
-    check();
+    node.asOwner("sed -i '1i host all all all reject' pg_hba.conf");
+    node.runScript(PostgresqlScripts.keepRunningSettings(), "files");
     node.asOwner("rm pg_hba.conf");
     String before = node.asOwner("cat *.conf");
 
