@@ -64,7 +64,7 @@ find_hole() {
   from=$(end_of_restorable_time "${intact[@]}")
   ((from >= began && from <= $3)) || from=$began
   cat /dev/null "$notes"/gap-* | awk -v began="$began" -v from="$((from + CLOCK_TOLERANCE_SECONDS))" '
-    $3 > began + 0 && $2 <= from + 0 && $4 != "restored" { known = 1 }
+    $3 > began + 0 && $2 <= from + 0 && $4 != "restored" && $4 != "upgraded" { known = 1 }
     END { exit !known }' || echo "gap $from $(($3 > began ? $3 : began + 1)) missed"
 }
 
