@@ -22,7 +22,7 @@ unit_prefix() {
 keep_control_file() {
   local copy
   copy=$notes/archives/$(catalog_field archive '' 2)/data/global/pg_control
-  [ ! -e "$copy" ] && [[ $copy == "$notes/archives/$(<"$data/PG_VERSION")-"* ]] || return 0
+  [ ! -e "$copy" ] && [[ $copy == "$notes/archives/$(cat "$data/PG_VERSION" 2>/dev/null)-"* ]] || return 0
   install -D -m 600 "$data/global/pg_control" "$copy.new" && cmp -s "$data/global/pg_control" "$copy.new" &&
     cp "$data/PG_VERSION" "${copy%/global/*}" && sync -f "$copy.new" && mv "$copy.new" "$copy"
 }

@@ -8,7 +8,7 @@
 #   START, SINCE   the first ones of this period
 # Positions are in bytes, and times in milliseconds. periods.sh interprets the lines.
 
-readonly OFFSET_ATTEMPTS=10 OFFSET_PRECISION_MILLISECONDS=40
+readonly SAMPLE_ATTEMPTS=3 OFFSET_ATTEMPTS=10 OFFSET_PRECISION_MILLISECONDS=40
 readonly SMALLEST_STEP_MILLISECONDS=1000 TIME_INDEX_LINES=500 RECENT_WAL_BYTES=$((16 << 20))
 
 # Prints the time minus the uptime, which changes only when the clock is set.
@@ -81,14 +81,26 @@ latest_commit_time() {
   echo $((time > $4 ? time : $4))
 }
 
+# Sets offset, time, position and timeline. The clock can be set again while a busy server answers, and a time with
+# another clock's offset would misdate every commit after it.
+sample_clock() {
+  local attempt asked answered sample later
+  for ((attempt = 0; attempt < SAMPLE_ATTEMPTS; attempt++)); do
+    offset=$(clock_offset) && read_precise_uptime asked &&
+      sample=$(server_sql "SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint, position - '0/0',
+        left(pg_walfile_name(position), 8) FROM pg_current_wal_insert_lsn() AS position" -F ' ') &&
+      read_precise_uptime answered && later=$(clock_offset) || return
+    read -r time position timeline <<<"$sample"
+    (((later - offset) / SMALLEST_STEP_MILLISECONDS == 0)) && has_offset "$offset" "$time" "$asked" "$answered" && return
+  done
+  return 1
+}
+
 # Compares the present with "clock-seen", which has BOOT SYSTEM TIMELINE OFFSET TIME POSITION. Takes the arguments of
 # note_clock.
 update_time_index() {
-  local boot system sample offset time position timeline seen=()
-  read -r boot </proc/sys/kernel/random/boot_id && system=$(identity "$data") && offset=$(clock_offset) &&
-    sample=$(server_sql "SELECT floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint, position - '0/0',
-      left(pg_walfile_name(position), 8) FROM pg_current_wal_insert_lsn() AS position" -F ' ') || return
-  read -r time position timeline <<<"$sample"
+  local boot system offset time position timeline seen=()
+  read -r boot </proc/sys/kernel/random/boot_id && system=$(identity "$data") && sample_clock || return
   timeline=$((16#$timeline))
   [ ! -s "$notes/clock-seen" ] || read -r -a seen <"$notes/clock-seen"
   if [ "${seen[*]:1:2}" != "$system $timeline" ]; then

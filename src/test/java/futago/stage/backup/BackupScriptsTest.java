@@ -120,7 +120,7 @@ class BackupScriptsTest {
     long began = NOW - daysAgo * DAY;
     backups.add(
         """
-        {"archive":{"start":"%1$s","stop":"%1$s"},"error":%2$s,"info":{"delta":9,"repository":{"delta":2,"size":2},"size":9},\
+        {"archive":{"start":"%1$s","stop":"%1$s"},"database":{"id":1},"error":%2$s,"info":{"delta":9,"repository":{"delta":2,"size":2},"size":9},\
         "label":"%3$s","lsn":{"start":"0/2000028","stop":"0/2000100"},"timestamp":{"start":%4$d,"stop":%5$d},"type":"full"}\
         """
             .formatted(segment(timeline, segment), corrupt, label, began, began + 60));
@@ -148,7 +148,9 @@ class BackupScriptsTest {
   private String run(String commands) throws Exception {
     Files.writeString(
         home.resolve("info"),
-        "[{\"backup\":[%s],\"status\":{\"code\":0,\"lock\":{}}}]"
+        """
+        [{"archive":[{"id":"15-1","max":null}],"backup":[%s],"db":[{"id":1,"system-id":7}],"status":{"code":0,"lock":{}}}]
+        """
             .formatted(String.join(",", backups)));
     Files.writeString(
         home.resolve("pgbackrest"),

@@ -55,6 +55,26 @@ class WrongClockTest {
   }
 
   @Test
+  void aClockThatIsSetBackWhileItIsBeingNotedMisdatesNothing() throws Exception {
+    clock.setUnnoticed(Duration.ofDays(3));
+    insert();
+    here.must("chmod a+w " + clock.file());
+    here.override(
+        """
+        eval "real_$(declare -f server_sql)"
+        server_sql() { [[ $1 != *clock_timestamp* ]] || echo +0 >%s; real_server_sql "$@"; }
+        """
+            .formatted(clock.file()));
+    here.must("futago-backup note_clock");
+    insert();
+    Instant after = insert();
+    here.sql("postgres", "DELETE FROM t");
+    here.must("futago-backup note_clock");
+
+    assertThat(rowsAt(after, "")).isEqualTo(3);
+  }
+
+  @Test
   void commitsFromTheFutureThatTheIndexLacksAreSkippedOrRefused() throws Exception {
     insert();
     clock.setUnnoticed(Duration.ofDays(3));
