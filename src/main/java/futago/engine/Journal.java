@@ -91,6 +91,7 @@ public final class Journal implements EventListener, AutoCloseable {
           RunEvent.Delayed _,
           RunEvent.Noticed _,
           RunEvent.Verified _,
+          RunEvent.Inspected _,
           RunEvent.Finished _ -> {}
     }
     write(event);

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /// Sanitizes text from a remote host before it is displayed or stored. Removes terminal control
 /// characters and masks every secret of the plan, in case a command prints one.
-final class Masker {
+public final class Masker {
   /// Masking a shorter secret would garble ordinary text, and the gaps would reveal the secret.
   private static final int SHORTEST = 4;
 
@@ -61,7 +61,7 @@ final class Masker {
   }
 
   /// Creates a masker for all secrets in the plan's actions, plus the given ones.
-  static Masker of(Plan plan, Set<Secret> others) {
+  public static Masker of(Plan plan, Set<Secret> others) {
     Set<Secret> secrets = new HashSet<>(others);
     for (Step step : plan.steps()) {
       for (NodeSpec node : plan.nodesOf(step)) {
@@ -95,7 +95,7 @@ final class Masker {
   }
 
   /// Sanitizes a single line.
-  String line(String line) {
+  public String line(String line) {
     // Remove escape sequences first, because one inside a secret would prevent a match.
     String masked = fenceOptions.text(TerminalText.clean(line));
     for (String secret : secrets) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
@@ -170,16 +171,24 @@ final class NodeExecutor {
   private void await(WaitFor wait)
       throws StepFailedException, StoppedException, InterruptedException {
     var shown = new AtomicReference<>("");
+    var shownQuarter = new AtomicInteger(-1);
     waiter.until(
         wait,
         step,
         remote,
         stop,
-        poll ->
-            reader
-                .pollLine(reporter.masker().result(poll))
-                .filter(line -> !line.equals(shown.getAndSet(line)))
-                .ifPresent(line -> print(OutputListener.Stream.OUT, line)));
+        poll -> {
+          CommandResult masked = reporter.masker().result(poll);
+          reader
+              .pollLine(masked)
+              .filter(line -> !line.equals(shown.getAndSet(line)))
+              .ifPresent(line -> print(OutputListener.Stream.OUT, line));
+          ProgressReader.read(masked.output())
+              .map(progress -> (int) progress.percent() / 25)
+              .filter(quarter -> quarter != shownQuarter.getAndSet(quarter))
+              .flatMap(_ -> ProgressReader.synchronization(masked.output()))
+              .ifPresent(line -> print(OutputListener.Stream.OUT, line));
+        });
   }
 
   private void reportNotices(CommandResult result) {

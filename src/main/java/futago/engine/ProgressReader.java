@@ -44,6 +44,14 @@ final class ProgressReader {
                 : Optional.empty());
   }
 
+  /// Returns the line in which DRBD shows the progress of a synchronization.
+  static Optional<String> synchronization(String text) {
+    return text.lines()
+        .filter(line -> line.contains("sync'ed:") || DRBDSETUP.matcher(line).find())
+        .map(String::strip)
+        .findFirst();
+  }
+
   private static double percent(Matcher matcher) {
     return Math.clamp(Double.parseDouble(matcher.group(1)), 0, 100);
   }

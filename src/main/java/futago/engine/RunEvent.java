@@ -91,6 +91,16 @@ public sealed interface RunEvent {
   /// A step's postconditions were verified on a node.
   record Verified(Instant at, StepId step, String node, Duration duration) implements RunEvent {}
 
+  /// A command has shown a step's result on a node; see [Step#inspections].
+  ///
+  /// @param command the command with its prompt, as a person would type it
+  record Inspected(Instant at, StepId step, String node, String command, List<String> lines)
+      implements RunEvent {
+    public Inspected {
+      lines = List.copyOf(lines);
+    }
+  }
+
   /// A step failed on a node. The peer might still be finishing its command.
   record Failed(Instant at, StepFailure failure) implements RunEvent {}
 

@@ -2,6 +2,7 @@ package futago.engine;
 
 import futago.command.Action;
 import futago.command.Facts;
+import futago.command.Inspection;
 import futago.command.Probe;
 import futago.command.WaitFor;
 import futago.spec.NodeSpec;
@@ -94,6 +95,12 @@ public interface Step {
   /// Returns the postconditions for a node. They are checked only after all nodes have finished the
   /// step's actions.
   default List<WaitFor> verification(NodeSpec node) {
+    return List.of();
+  }
+
+  /// Returns the commands that show the step's result on a node. They run after the step has been
+  /// applied, or if the run ends with it. Their failure does not affect the step.
+  default List<Inspection> inspections(NodeSpec node) {
     return List.of();
   }
 

@@ -165,6 +165,9 @@ final class StepLoop {
       return Optional.of(refused(refusals));
     }
     if (todo.isEmpty()) {
+      if (index == steps.size() - 1) {
+        new Inspector(context).show(step, plan.nodesOf(step));
+      }
       finished(step, StepOutcome.SATISFIED, start);
       return Optional.empty();
     }
@@ -245,6 +248,7 @@ final class StepLoop {
       finished(step, StepOutcome.CANCELLED, start);
       return Optional.of(cancelledAt(step));
     }
+    new Inspector(context).show(step, plan.nodesOf(step));
     finished(step, StepOutcome.APPLIED, start);
     return Optional.empty();
   }

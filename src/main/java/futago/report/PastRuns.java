@@ -168,6 +168,7 @@ record PastRuns(List<PastRun> runs, List<String> unreadable) {
             RunEvent.Progressed _,
             RunEvent.Delayed _,
             RunEvent.Noticed _,
+            RunEvent.Inspected _,
             RunEvent.Verified _ -> {}
       }
     }

@@ -25,6 +25,13 @@ public record Badge(Role role, String node) {
     return new Badge(node.name().equals(plan.act().name()) ? Role.ACT : standby, node.name());
   }
 
+  /// Returns the badge that the node has while the given node is active.
+  public Badge withActive(String active) {
+    return role == Role.ACT || role == Role.SBY
+        ? new Badge(node.equals(active) ? Role.ACT : Role.SBY, node)
+        : this;
+  }
+
   @Override
   public String toString() {
     return switch (role) {

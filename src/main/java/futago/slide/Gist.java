@@ -39,7 +39,10 @@ public record Gist(List<Part> parts, int hidden) {
 
   /// Returns the highlights of a slide. The texts must be in the slide's language.
   public static Gist of(Slide slide, Texts texts) {
-    GistRules rules = GistRules.of(slide.id());
+    return of(slide, GistRules.of(slide.id()), texts);
+  }
+
+  static Gist of(Slide slide, GistRules rules, Texts texts) {
     boolean chosen = rules.has(GistRules.Kind.SHOWS);
     List<Part> parts = parts(slide.work(), new GistPoints(rules, texts, chosen));
     List<NodeBlock> all =

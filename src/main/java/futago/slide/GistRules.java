@@ -22,14 +22,28 @@ record GistRules(List<Row> rows) {
     SAMPLES,
     QUOTES,
     DROPS,
-    WARNS
+    WARNS,
+    MARKS,
+    FOLDS
   }
 
   record Row(Pattern steps, Kind kind, Pattern pattern) {}
 
   static GistRules of(StepId step) {
-    return new GistRules(
-        ALL.stream().filter(row -> row.steps().matcher(step.value()).matches()).toList());
+    return named(step.value());
+  }
+
+  /// Returns the rules for one of a step's pages, which count from 1.
+  static GistRules of(StepId step, int page) {
+    return named(step.value() + "/" + page);
+  }
+
+  private static GistRules named(String name) {
+    return new GistRules(ALL.stream().filter(row -> row.steps().matcher(name).matches()).toList());
+  }
+
+  boolean matches(Kind kind, String line) {
+    return patterns(kind).anyMatch(pattern -> pattern.matcher(line).find());
   }
 
   /// Returns only the warning rules, as a fallback for a step whose rules select nothing.
@@ -56,7 +70,7 @@ record GistRules(List<Row> rows) {
   }
 
   boolean destroys(String command) {
-    return patterns(Kind.WARNS).anyMatch(pattern -> pattern.matcher(command).find());
+    return matches(Kind.WARNS, command);
   }
 
   private Optional<String> part(String line, Kind... kinds) {

@@ -1,6 +1,7 @@
 package futago.slide;
 
 import futago.command.Action;
+import futago.command.Inspection;
 import futago.engine.Plan;
 import futago.engine.Stage;
 import futago.engine.Step;
@@ -11,6 +12,7 @@ import futago.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Converts a plan to slides without contacting any node.
 public final class Slides {
@@ -63,7 +65,14 @@ public final class Slides {
         title(step, texts),
         why(step, texts),
         blocks(step, step::actions),
-        blocks(step, node -> List.copyOf(step.verification(node))));
+        blocks(step, node -> proof(step, node)));
+  }
+
+  private static List<Action> proof(Step step, NodeSpec node) {
+    return Stream.<Action>concat(
+            step.verification(node).stream(),
+            step.inspections(node).stream().map(Inspection::command))
+        .toList();
   }
 
   private List<NodeBlock> blocks(Step step, Function<NodeSpec, List<Action>> actionsOf) {

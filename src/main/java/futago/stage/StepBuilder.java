@@ -2,6 +2,7 @@ package futago.stage;
 
 import futago.command.Action;
 import futago.command.Facts;
+import futago.command.Inspection;
 import futago.command.Probe;
 import futago.command.WaitFor;
 import futago.engine.Guard;
@@ -47,6 +48,7 @@ public final class StepBuilder implements Step {
   private Function<NodeSpec, List<Action>> actions = _ -> List.of();
   private Function<NodeSpec, List<Action>> cleanup = _ -> List.of();
   private Function<NodeSpec, List<WaitFor>> waits = _ -> List.of();
+  private Function<NodeSpec, List<Inspection>> inspections = _ -> List.of();
 
   private StepBuilder(String id) {
     this.id = StepId.of(id);
@@ -264,6 +266,23 @@ public final class StepBuilder implements Step {
   public StepBuilder waitsFor(Function<NodeSpec, List<WaitFor>> conditions) {
     waits = conditions;
     return this;
+  }
+
+  /// Sets the command that shows the result on each of the step's nodes.
+  public StepBuilder shows(Inspection inspection) {
+    inspections = _ -> List.of(inspection);
+    return this;
+  }
+
+  /// Sets the command that shows the result, for a result that is the same on all nodes.
+  public StepBuilder showsOn(NodeSpec node, Inspection inspection) {
+    inspections = each -> each.name().equals(node.name()) ? List.of(inspection) : List.of();
+    return this;
+  }
+
+  @Override
+  public List<Inspection> inspections(NodeSpec node) {
+    return inspections.apply(node);
   }
 
   @Override

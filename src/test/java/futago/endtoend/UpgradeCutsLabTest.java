@@ -52,7 +52,8 @@ class UpgradeCutsLabTest {
         CLUSTER.nodes(),
         node -> {
           machines.run(node, "tar -xPf -", archive);
-          machines.run(node, Shell.quote(List.of("bash", "-c", TwoHosts.script("second-version.sh"))));
+          machines.run(
+              node, Shell.quote(List.of("bash", "-c", TwoHosts.script("second-version.sh"))));
           String pause = TwoHosts.script("pause-upgrade.sh");
           machines.run(node, Shell.quote(List.of("bash", "-c", pause, "pause", "18")) + " && sync");
           CLUSTER.extendDisk(node, DISK_MIB);

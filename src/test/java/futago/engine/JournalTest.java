@@ -73,6 +73,8 @@ class JournalTest {
     events.add(new RunEvent.Delayed(AT, STEP, "alice", Message.of("engine.delay.held", "alice")));
     events.add(new RunEvent.ActionFinished(AT, STEP, "alice", 2, 3, Duration.ofNanos(1), true));
     events.add(new RunEvent.Verified(AT, STEP, "alice", Duration.ofHours(2)));
+    events.add(
+        new RunEvent.Inspected(AT, STEP, "alice", "# crm_mon", List.of("Online: [ alice ]")));
     events.add(new RunEvent.Failed(AT, failure));
     events.add(new RunEvent.Finished(AT, STEP, StepOutcome.FAILED, Duration.ZERO));
     for (RunOutcome outcome :

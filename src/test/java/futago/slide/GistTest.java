@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -117,7 +118,13 @@ class GistTest {
   void everyRowIsAboutAStep() {
     assertThat(
             ALL.stream()
-                .flatMap(shown -> GistRules.of(shown.step().id()).rows().stream())
+                .map(shown -> shown.step().id())
+                .flatMap(step ->
+                    Stream.concat(
+                        Stream.of(GistRules.of(step)),
+                        IntStream.rangeClosed(1, SlidePage.count(step))
+                            .mapToObj(page -> GistRules.of(step, page))))
+                .flatMap(rules -> rules.rows().stream())
                 .distinct())
         .containsAll(GistRules.ALL);
   }

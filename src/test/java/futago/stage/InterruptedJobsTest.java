@@ -33,7 +33,8 @@ class InterruptedJobsTest {
   private String run(String commands) throws Exception {
     var program = new StorageProgram(Example.SPEC, Example.PLATFORM);
     String script = program.text("common.sh") + program.text("interrupted.sh") + DISK + commands;
-    LocalShell.Result result = new LocalShell("bash", disk).run(Run.script(script, disk.toString()));
+    LocalShell.Result result =
+        new LocalShell("bash", disk).run(Run.script(script, disk.toString()));
     assertThat(result.error()).isEmpty();
     return result.output().strip().replace('\t', ' ').replace('\n', ' ');
   }

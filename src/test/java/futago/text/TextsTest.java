@@ -34,6 +34,7 @@ class TextsTest {
       List.of(
           "step.",
           "stage.",
+          "slide.page.",
           "diagnosis.",
           "alerts.trial.fix.",
           "backups.cause.",

@@ -27,6 +27,11 @@ public final class LiveProgress implements Progress {
   private final Clock clock;
   private final StepNames names;
   private final Phrases phrases;
+  private final ResultLines results;
+
+  /// The results of the running step, which follow its final line.
+  private final List<String> pendingResults = new ArrayList<>();
+
   private final Map<String, NodeLine> nodes = new LinkedHashMap<>();
   private Optional<StepId> step = Optional.empty();
   private Instant stepBegan = Instant.EPOCH;
@@ -57,6 +62,7 @@ public final class LiveProgress implements Progress {
     this.clock = clock;
     this.names = names;
     this.phrases = new Phrases(texts, style);
+    this.results = new ResultLines(style);
   }
 
   /// Starts redrawing every second, so that the elapsed time advances while a command prints
@@ -90,7 +96,11 @@ public final class LiveProgress implements Progress {
       case RunEvent.Checked checked -> checked(checked);
       case RunEvent.ActionStarted started ->
           node(started.node(), new NodeLine(phrases.runText().action(started.action()), "", ""));
-      case RunEvent.OutputLine line -> node(line.node(), now(line.node()).withOutput(line.line()));
+      case RunEvent.OutputLine line -> {
+        pendingResults.addAll(results.of(line));
+        node(line.node(), now(line.node()).withOutput(line.line()));
+      }
+      case RunEvent.Inspected result -> pendingResults.addAll(results.of(result));
       case RunEvent.OutputOmitted _ -> {}
       case RunEvent.Progressed progressed -> {
         NodeLine now = now(progressed.node());
@@ -149,6 +159,8 @@ public final class LiveProgress implements Progress {
             + names.of(finished.step())
             + "  "
             + phrases.style().faint(phrases.duration(finished.duration())));
+    pendingResults.forEach(pane::print);
+    pendingResults.clear();
   }
 
   private NodeLine now(String node) {

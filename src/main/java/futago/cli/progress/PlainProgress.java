@@ -22,6 +22,7 @@ public final class PlainProgress implements Progress {
   private final StepNames names;
   private final boolean verbose;
   private final Phrases phrases;
+  private final ResultLines results;
   private final Set<StepId> announced = new HashSet<>();
   private final Map<String, ShownAction> running = new HashMap<>();
   private final Map<String, Instant> lastProgress = new HashMap<>();
@@ -35,6 +36,7 @@ public final class PlainProgress implements Progress {
     this.names = names;
     this.verbose = verbose;
     this.phrases = new Phrases(texts, style);
+    this.results = new ResultLines(style);
   }
 
   @Override
@@ -68,7 +70,13 @@ public final class PlainProgress implements Progress {
       case RunEvent.OutputLine line -> {
         if (verbose) {
           node(line.node(), "| " + line.line());
+        } else {
+          results.of(line).forEach(out::println);
         }
+      }
+      case RunEvent.Inspected result -> {
+        announce(result.step());
+        results.of(result).forEach(out::println);
       }
       case RunEvent.OutputOmitted omitted -> {
         if (verbose) {

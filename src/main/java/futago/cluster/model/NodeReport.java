@@ -22,6 +22,7 @@ import java.util.Optional;
 /// @param health what `futago-health` reports, if the node has it
 /// @param drbdSurvey suspended I/O and further DRBD devices
 /// @param resources what runs on the node according to its own Pacemaker
+/// @param crmMon what `crm_mon -1 -r` prints on the node, if its Pacemaker answers
 /// @param system its operating system, if it could be detected
 /// @param futagoVersion the Futago that has configured it, if that is known
 public record NodeReport(
@@ -38,6 +39,7 @@ public record NodeReport(
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<HealthReport> health,
     DrbdSurvey drbdSurvey,
     @JsonIgnore List<ClusterResource.Primitive> resources,
+    @JsonIgnore Optional<String> crmMon,
     @JsonIgnore Optional<OsRelease> system,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FutagoVersion> futagoVersion) {
   public NodeReport {
@@ -122,6 +124,7 @@ public record NodeReport(
         Optional.empty(),
         DrbdSurvey.NONE,
         List.of(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }

@@ -225,6 +225,7 @@ final class StatusQueries {
                 .flatMap(PacemakerView::primitives)
                 .filter(resource -> resource.nodes().contains(facts.node()))
                 .toList(),
+            view.map(PacemakerView::text),
             known.flatMap(Capabilities::system).or(() -> system(facts)),
             VersionRecord.of(facts)),
         view,

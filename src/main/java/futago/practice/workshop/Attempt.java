@@ -60,6 +60,19 @@ public record Attempt(
     return exercise.outcome(milestones.getFirst(), milestones.getLast());
   }
 
+  /// Whether the prediction came true. The exercise must be finished.
+  public boolean wasPredicted() {
+    return prediction == outcome();
+  }
+
+  /// Compares the prediction with the outcome. The exercise must be finished.
+  public Message verdict() {
+    Message outcome = exercise.choice(outcome());
+    return wasPredicted()
+        ? Message.of("workshop.right", outcome)
+        : Message.of("workshop.wrong", exercise.choice(prediction), outcome);
+  }
+
   /// What happened. The exercise must be finished.
   public Message explanation() {
     return exercise.explanation(milestones.getFirst(), milestones.getLast());

@@ -50,6 +50,11 @@ public enum Exercise {
     return text("goal");
   }
 
+  /// One sentence to remember.
+  public Message lesson() {
+    return text("lesson");
+  }
+
   public Message question() {
     return text("question");
   }

@@ -18,6 +18,7 @@ import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.stage.CommonProbes;
 import futago.stage.InitialSync;
+import futago.stage.Inspections;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import futago.text.Message;
@@ -244,6 +245,7 @@ public final class DrbdSteps {
     Probe isMounted =
         Probe.yesOrNo("mounted", "grep -q '^%s %s ' /proc/mounts".formatted(device, mount));
     return StepBuilder.of("drbd.mount")
+        .shows(Inspections.fileSystems(input))
         .on(Target.ACT)
         .probing(isMounted, CommonProbes.resources())
         .doneWhen(context -> context.managed() || context.yes(isMounted))

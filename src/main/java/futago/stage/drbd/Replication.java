@@ -14,6 +14,7 @@ import futago.spec.NodeSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
 import futago.stage.InitialSync;
+import futago.stage.Inspections;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -70,6 +71,7 @@ final class Replication {
   /// resync direction.
   StepBuilder start() {
     return StepBuilder.of("drbd.start")
+        .shows(Inspections.replication(input))
         .probing(this::probes)
         .rule(this::isStarted)
         // On the discarded side, fresh metadata triggers a full sync from the peer.
@@ -188,6 +190,7 @@ final class Replication {
             "--resync-rate=" + initialRate(),
             resource);
     return StepBuilder.of("drbd.initial-sync")
+        .shows(Inspections.replication(input))
         .on(Target.ACT)
         .probing(this::probes)
         .rule(this::isSynchronous)

@@ -13,6 +13,7 @@ import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
 import futago.stage.DatabaseSoftware;
 import futago.stage.FenceDevice;
+import futago.stage.Inspections;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import futago.text.Message;
@@ -199,6 +200,7 @@ public final class InstallSteps {
             input.platform().packages().startsServices()
                 ? "install.services-off"
                 : "install.services-not-at-boot")
+        .shows(Inspections.drbdAtBoot(input))
         .probing(OURS, hasOwnServer, CommonProbes.services(input))
         .rule(context ->
             Stream.of(

@@ -11,6 +11,7 @@ import futago.platform.Yum;
 import futago.spec.Source;
 import futago.spec.SourcesSpec;
 import futago.stage.CommonProbes;
+import futago.stage.Inspections;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import futago.text.Message;
@@ -199,10 +200,11 @@ public final class TalkPackages {
   /// "DRBDはPacemakerによって起動されるので、OSの起動時に自動的に起動されないように設定を変更").
   private StepBuilder keepDrbdFromBoot() {
     return StepBuilder.of("install.drbd-off")
+        .shows(Inspections.drbdAtBoot(input))
         .probing(CommonProbes.services(input))
         .doneWhen(
             context -> CommonProbes.stateOf(input, context.facts(), "drbd").endsWith(" disabled"))
         .orMissing("stage.missing.services-on", "drbd")
-        .runs(Run.asRoot("chkconfig", "drbd", "off"), Run.asRoot("chkconfig", "--list", "drbd"));
+        .runs(Run.asRoot("chkconfig", "drbd", "off"));
   }
 }

@@ -17,6 +17,7 @@ import futago.spec.ReplicationSpec;
 import futago.spec.WatchdogUse;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
+import futago.stage.Inspections;
 import futago.stage.PlanInput;
 import futago.stage.SharedKey;
 import futago.stage.StepBuilder;
@@ -163,6 +164,7 @@ public final class CorosyncSteps {
     Probe unread = Probe.yesOrNo("corosync-unread", mayHaveChanged);
     Services services = input.platform().services();
     return StepBuilder.of("messaging.start")
+        .showsOn(input.act(), Inspections.CRM_MON)
         .probing(
             SecondLink.STARTED.probe(),
             unread,

@@ -10,6 +10,7 @@ import futago.platform.MembershipLayer;
 import futago.spec.HeartbeatSpec;
 import futago.spec.NodeSpec;
 import futago.stage.CommonProbes;
+import futago.stage.Inspections;
 import futago.stage.PlanInput;
 import futago.stage.ServiceConfigDigest;
 import futago.stage.SharedKey;
@@ -120,6 +121,7 @@ public final class HeartbeatSteps {
   private StepBuilder start() {
     var started = new ServiceConfigDigest(SERVICE, List.of(file, key));
     return StepBuilder.of("heartbeat.start")
+        .showsOn(input.act(), Inspections.CRM_MON)
         .probing(started.probe(), CommonProbes.services(input))
         .missingIf(
             context ->

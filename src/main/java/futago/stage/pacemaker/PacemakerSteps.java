@@ -17,6 +17,7 @@ import futago.stage.Change;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
 import futago.stage.FenceDevice;
+import futago.stage.Inspections;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.Replacement;
@@ -214,6 +215,7 @@ public final class PacemakerSteps {
             Run.script(GROUP_STATUS).withBrief(Message.of("stage.brief.group"), "crm_mon -1 -r"),
             START_TIMEOUT));
     return StepBuilder.of("pacemaker.running")
+        .shows(Inspections.CRM_MON)
         .on(Target.ACT)
         .probing(RUNS)
         .doneWhen(context -> context.anyYes(RUNS))

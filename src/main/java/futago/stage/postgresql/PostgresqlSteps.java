@@ -4,6 +4,7 @@ import futago.command.Action;
 import futago.command.Content;
 import futago.command.EditFile;
 import futago.command.FileScripts;
+import futago.command.Inspection;
 import futago.command.OnlyIf;
 import futago.command.Probe;
 import futago.command.Run;
@@ -14,6 +15,7 @@ import futago.engine.Target;
 import futago.spec.PlatformName;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
+import futago.stage.Inspections;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -94,6 +96,7 @@ public final class PostgresqlSteps {
   /// is passed to initdb on standard input.
   private StepBuilder initialize() {
     return StepBuilder.of("postgresql.initdb")
+        .shows(Inspections.dataDirectory(input))
         .on(Target.ACT)
         .probing(cluster, CommonProbes.resources())
         .doneWhen(context ->
@@ -289,6 +292,7 @@ public final class PostgresqlSteps {
     Run start =
         Run.as("postgres", program, "start", "-w", "-t", "120", "-D", data, "-l", "/dev/null");
     return testStep("postgresql.start")
+        .shows(Inspections.query(input))
         .on(Target.ACT)
         .runs(
             new OnlyIf(
@@ -326,13 +330,15 @@ public final class PostgresqlSteps {
   /// wrong `pg_hba.conf` is found before the first failover. pg_isready(1) needs no password.
   private StepBuilder reach() {
     String address = input.act().address();
+    Inspection isReady = Inspection.of(input.postgresql("pg_isready"), "-h", address, "-p", port);
     return testStep("postgresql.reach")
+        .shows(isReady)
         .on(Target.SBY)
         .maySkip()
         .runs(
             WaitFor.until(
                 Message.of("stage.wait.database-answers", address),
-                Run.asRoot(input.postgresql("pg_isready"), "-h", address, "-p", port),
+                isReady.command(),
                 Duration.ofMinutes(2)));
   }
 

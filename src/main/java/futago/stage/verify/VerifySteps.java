@@ -19,6 +19,7 @@ import futago.spec.NodeSpec;
 import futago.stage.AppliedSpec;
 import futago.stage.CommonProbes;
 import futago.stage.InitialSync;
+import futago.stage.Inspections;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -69,8 +70,12 @@ public final class VerifySteps {
 
   public List<Step> inOrder() {
     return List.of(
-        verificationStep("verify.online").maySkip().runs(Waits.bothOnline(input)),
+        verificationStep("verify.online")
+            .showsOn(input.act(), Inspections.CRM_MON)
+            .maySkip()
+            .runs(Waits.bothOnline(input)),
         needingRedundancy("verify.replication", List.of(verified))
+            .showsOn(input.act(), Inspections.replication(input))
             .maySkip()
             .runs(Waits.upToDateOnBoth(input)),
         write(),
@@ -148,7 +153,11 @@ public final class VerifySteps {
             psql("INSERT INTO public.futago_verify (by_host) VALUES ('" + node.name() + "')"),
             Duration.ofMinutes(4),
             Duration.ofSeconds(2)),
-        psql("SELECT written, by_host FROM public.futago_verify ORDER BY written"));
+        readRow());
+  }
+
+  private Run readRow() {
+    return psql("SELECT written, by_host FROM public.futago_verify ORDER BY written");
   }
 
   /// Switches over to the target node, then reads the previously written row through the virtual
@@ -156,6 +165,7 @@ public final class VerifySteps {
   /// setting does not justify disconnecting them twice.
   private StepBuilder switchOver(String id, NodeSpec target) {
     return needingRedundancy(id, List.of(verified, BEFORE))
+        .shows(Inspections.CRM_MON)
         .on(target.equals(input.act()) ? Target.SBY : Target.ACT)
         .runs(
             // Never switch over to a node whose disk is not UpToDate.
@@ -169,7 +179,8 @@ public final class VerifySteps {
                 Message.of("stage.wait.row-readable", input.spec().virtualIp().address()),
                 psql(ROW_IS_THERE),
                 Duration.ofMinutes(2),
-                Duration.ofSeconds(1)));
+                Duration.ofSeconds(1)),
+            readRow());
   }
 
   /// Removes the test role, table and password file, and marks both nodes as verified.

@@ -1,7 +1,6 @@
 package futago.ui.build;
 
 import futago.engine.RunEvent;
-import futago.slide.Badge;
 import futago.spec.NodeSpec;
 import futago.ui.theme.Value;
 import java.time.Duration;
@@ -35,23 +34,16 @@ public final class NodePaneModel {
       new Activity(Activity.Kind.IDLE, Optional.empty(), Optional.empty(), Optional.empty());
 
   private final NodeSpec node;
-  private final Badge.Role role;
   private final LineRing lines = new LineRing(CAPACITY);
   private final ReadOnlyLongWrapper end = new ReadOnlyLongWrapper(this, "end");
   private final Value<Activity> activity = new Value<>(IDLE);
 
-  NodePaneModel(NodeSpec node, Badge.Role role) {
+  NodePaneModel(NodeSpec node) {
     this.node = node;
-    this.role = role;
   }
 
   public NodeSpec node() {
     return node;
-  }
-
-  /// Whether the node is ACT or SBY.
-  public Badge.Role role() {
-    return role;
   }
 
   /// The output, which can grow on any thread. Observe {@link #end} for updates.

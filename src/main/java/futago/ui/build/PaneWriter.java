@@ -2,26 +2,22 @@ package futago.ui.build;
 
 import futago.engine.RunEvent;
 import futago.engine.ShownAction;
+import futago.engine.StepFailure;
 import futago.engine.StepId;
 import futago.engine.StepState;
 import futago.remote.OutputListener;
 import futago.text.Message;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
-/// Converts run events to lines in the node panes. Runs on the emitting thread, so that a flood of
-/// output never reaches the JavaFX thread.
+/// Converts run events to the lines of each node's full log and of each step's output. Runs on the
+/// emitting thread, so that a flood of output never reaches the JavaFX thread.
 final class PaneWriter {
-  private static final String GOOD = "line-good";
-  private static final String BAD = "line-bad";
-  private static final String FAINT = "line-faint";
-
   private final Map<String, NodePaneModel> panes;
   private final Map<String, StepId> headings = new HashMap<>();
   private final Map<String, Map<Integer, ShownAction>> actions = new HashMap<>();
-
   private final StepOutputs outputs = new StepOutputs();
   private volatile boolean quiet;
 
@@ -49,34 +45,26 @@ final class PaneWriter {
       }
       case RunEvent.Started started -> heading(started.node(), started.step());
       case RunEvent.Checked checked -> checked(checked);
-      case RunEvent.ActionStarted started -> {
-        ShownAction action = started.action();
-        actions.computeIfAbsent(started.node(), _ -> new HashMap<>()).put(started.index(), action);
-        add(started.node(), "line-begun", text -> text.runs().action(action));
-      }
+      case RunEvent.ActionStarted started -> started(started);
       case RunEvent.OutputLine line -> {
-        outputs.add(line);
-        // Capture only the text, not the event, to save memory on large output.
-        String content = line.line();
-        boolean out = line.stream() == OutputListener.Stream.OUT;
-        add(line.node(), out ? "line-out" : "line-err", _ -> content);
+        String style = line.stream() == OutputListener.Stream.OUT ? PaneLine.OUT : PaneLine.ERROR;
+        outputs.at(line.step(), line.node()).print(line.line(), style);
+        log(line.node(), PaneLine.of(style, line.line()));
       }
-      case RunEvent.OutputOmitted omitted ->
-          add(omitted.node(), FAINT, text -> text.format("ui.pane.omitted", omitted.lines()));
+      case RunEvent.OutputOmitted omitted -> log(omitted.node(), PaneLine.omitted(omitted.lines()));
       case RunEvent.ActionFinished finished -> finished(finished);
-      case RunEvent.Verified verified ->
-          add(
-              verified.node(),
-              GOOD,
-              text ->
-                  "✓ "
-                      + text.format(
-                          "ui.pane.verified", text.language().format(verified.duration())));
-      case RunEvent.Failed failed -> addError(failed.failure().node(), failed.failure().what());
+      case RunEvent.Verified verified -> verified(verified);
+      case RunEvent.Inspected result -> {
+        outputs.at(result.step(), result.node()).add(result);
+        log(result.node(), PaneLine.of(PaneLine.COMMAND, result.command()));
+        result.lines().forEach(line -> log(result.node(), PaneLine.of(PaneLine.OUT, line)));
+      }
+      case RunEvent.Failed(_, StepFailure failure) ->
+          remark(failure.step(), failure.node(), PaneLine.BAD, "✗ ", failure.what());
       case RunEvent.Delayed delayed ->
-          add(delayed.node(), FAINT, text -> "… " + text.format(delayed.why()));
+          remark(delayed.step(), delayed.node(), PaneLine.FAINT, "… ", delayed.why());
       case RunEvent.Noticed noticed ->
-          add(noticed.node(), FAINT, text -> text.format(noticed.what()));
+          remark(noticed.step(), noticed.node(), PaneLine.FAINT, "", noticed.what());
       case RunEvent.Progressed _, RunEvent.Finished _ -> {}
     }
   }
@@ -84,43 +72,76 @@ final class PaneWriter {
   private void heading(String node, StepId step) {
     if (!step.equals(headings.put(node, step))) {
       actions.remove(node);
-      add(node, "line-heading", text -> "── " + text.titles().apply(step));
+      outputs.at(step, node).beginRun();
+      log(node, new PaneLine("line-heading", text -> "── " + text.titles().apply(step)));
     }
   }
 
   private void checked(RunEvent.Checked checked) {
+    StepId step = checked.step();
+    String node = checked.node();
     switch (checked.state()) {
       case StepState.Satisfied(Optional<Message> found) ->
-          add(
-              checked.node(),
-              GOOD,
-              text -> "✓ " + text.format(found.orElse(Message.of("ui.pane.already-done"))));
-      case StepState.Missing missing ->
-          add(checked.node(), FAINT, text -> "· " + text.format(missing.why()));
-      case StepState.Conflict conflict -> addError(checked.node(), conflict.found());
+          remark(step, node, PaneLine.GOOD, "✓ ", found.orElse(Message.of("ui.pane.already-done")));
+      case StepState.Missing missing -> remark(step, node, PaneLine.FAINT, "· ", missing.why());
+      case StepState.Conflict conflict -> remark(step, node, PaneLine.BAD, "✗ ", conflict.found());
     }
   }
 
+  private void started(RunEvent.ActionStarted started) {
+    ShownAction action = started.action();
+    actions.computeIfAbsent(started.node(), _ -> new HashMap<>()).put(started.index(), action);
+    var line = new PaneLine(PaneLine.COMMAND, text -> text.runs().action(action));
+    outputs
+        .at(started.step(), started.node())
+        .beginAction(
+            Optional.of(line).filter(_ -> !isScript(action)),
+            action instanceof ShownAction.Write || action instanceof ShownAction.Edit);
+    log(started.node(), line);
+  }
+
+  /// The slide has the readable part of a script.
+  private static boolean isScript(ShownAction action) {
+    return action instanceof ShownAction.Command command
+        && command.shown().matches("(?s)((ba)?sh -c|env) .*");
+  }
+
   private void finished(RunEvent.ActionFinished finished) {
+    outputs.at(finished.step(), finished.node()).endAction();
     ShownAction action = actions.getOrDefault(finished.node(), Map.of()).get(finished.index());
     if (action != null) {
       // A false condition is not a failure.
       boolean good = finished.status() == 0 || action instanceof ShownAction.Condition;
-      add(
+      log(
           finished.node(),
-          good ? GOOD : BAD,
-          text -> (good ? "✓ " : "✗ ") + text.runs().result(action, finished));
+          new PaneLine(
+              good ? PaneLine.GOOD : PaneLine.BAD,
+              text -> (good ? "✓ " : "✗ ") + text.runs().result(action, finished)));
     }
   }
 
-  private void addError(String node, Message what) {
-    add(node, BAD, text -> "✗ " + text.format(what));
+  private void verified(RunEvent.Verified verified) {
+    outputs
+        .at(verified.step(), verified.node())
+        .remark(new PaneLine(PaneLine.GOOD, text -> "✓ " + text.format("ui.pane.done")));
+    Duration took = verified.duration();
+    log(
+        verified.node(),
+        new PaneLine(
+            PaneLine.GOOD,
+            text -> "✓ " + text.format("ui.pane.verified", text.language().format(took))));
   }
 
-  private void add(String node, String style, Function<PaneFormatter, String> content) {
+  private void remark(StepId step, String node, String style, String sign, Message what) {
+    var line = new PaneLine(style, text -> sign + text.format(what));
+    outputs.at(step, node).remark(line);
+    log(node, line);
+  }
+
+  private void log(String node, PaneLine line) {
     NodePaneModel pane = panes.get(node);
     if (pane != null) {
-      pane.lines().add(new PaneLine(style, content));
+      pane.lines().add(line);
     }
   }
 }

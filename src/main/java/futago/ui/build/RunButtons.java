@@ -6,6 +6,7 @@ import futago.ui.theme.Widgets;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -14,43 +15,70 @@ import javafx.scene.layout.HBox;
 
 /// The buttons that run a step, a stage or everything, and the Stop button.
 final class RunButtons extends HBox {
-  private final Button main;
+  /// Fixed widths keep the buttons in place when a label changes.
+  private static final double STEP_WIDTH = 230;
 
+  private static final double ALL_WIDTH = 170;
+
+  private final Button step;
+  private final Button all;
+
+  /// The window outlives the page, so it must hold this only weakly.
+  private final BooleanBinding prefersSteps;
+
+  /// A user who goes step by step must not find the focus on the button that builds everything.
+  private boolean isStepping;
+
+  /// @param prefersSteps whether the user goes step by step, and does not build everything at once
   /// @param form opens the cluster's form, if it has one
-  RunButtons(WorkModel model, Language language, Optional<Runnable> form) {
+  RunButtons(
+      WorkModel model,
+      Language language,
+      ObservableValue<Boolean> prefersSteps,
+      Optional<Runnable> form) {
     super(10);
+    this.prefersSteps = Bindings.createBooleanBinding(prefersSteps::getValue, prefersSteps);
     RunModel run = model.run();
     BooleanBinding busy = run.phase().isNotEqualTo(RunModel.Phase.IDLE);
     BooleanBinding over =
         Bindings.createBooleanBinding(() -> run.next().isEmpty(), run.completedCount());
-    main =
+    step =
         Widgets.button(
-            Icon.RETURN.of(16),
-            language.bindKey(
-                () ->
-                    switch (model.choice().get()) {
-                      case THIS_STEP, NOTHING -> "ui.run.step";
-                      case UP_TO_HERE -> "ui.run.up-to-here";
-                      case GO_ON -> "ui.run.go-on";
-                      case RETRY -> "ui.run.retry";
-                    },
-                model.choice()),
-            model::runChoice,
-            "#run-step",
-            "primary");
+            language.bindText(
+                () -> language.format(label(model.choice().get()), model.additions().get()),
+                model.choice(),
+                model.additions()),
+            () -> {
+              isStepping = true;
+              model.runChoice();
+            },
+            "#run-step");
     model
         .choice()
         .addListener(
-            (_, _, now) -> main.setId(now == WorkModel.Choice.RETRY ? "retry" : "run-step"));
-    // A fixed width keeps the next button in place when the label changes.
-    main.setPrefWidth(190);
-    main.setContentDisplay(ContentDisplay.RIGHT);
-    main.setDefaultButton(true);
-    main.disableProperty().bind(busy);
+            (_, _, now) -> step.setId(now == WorkModel.Choice.RETRY ? "retry" : "run-step"));
+    step.setPrefWidth(STEP_WIDTH);
+    step.disableProperty().bind(busy);
     Button stage = Widgets.button(language.bind("ui.run.stage"), model::runStage, "#run-stage");
     stage.disableProperty().bind(busy.or(over));
-    Button all = Widgets.button(language.bind("ui.run.all"), model::runAll, "#run-all");
+    all =
+        Widgets.button(
+            language.bindKey(
+                () -> model.isNewCluster() ? "ui.run.everything" : "ui.run.all", run.changes()),
+            model::runAll,
+            "#run-all");
+    all.setPrefWidth(ALL_WIDTH);
     all.disableProperty().bind(busy.or(over));
+    Runnable chooseMain =
+        () -> {
+          WorkModel.Choice choice = model.choice().get();
+          boolean resumes = choice == WorkModel.Choice.RETRY || choice == WorkModel.Choice.GO_ON;
+          boolean isStepMain = prefersSteps.getValue() || isStepping || resumes || over.get();
+          setMain(isStepMain ? all : step, false);
+          setMain(isStepMain ? step : all, true);
+        };
+    model.choice().subscribe(_ -> chooseMain.run());
+    this.prefersSteps.subscribe(_ -> chooseMain.run());
     Button stop =
         Widgets.button(
             language.bindKey(
@@ -66,7 +94,7 @@ final class RunButtons extends HBox {
     Label checkingLabel = Widgets.label(language.bind("ui.run.looking"), "faint", "running-words");
     Widgets.setChildren(
         this,
-        main,
+        step,
         stage,
         all,
         Widgets.spacer(),
@@ -81,7 +109,25 @@ final class RunButtons extends HBox {
     setMinHeight(USE_PREF_SIZE);
   }
 
+  private static String label(WorkModel.Choice choice) {
+    return switch (choice) {
+      case NEXT -> "ui.run.next";
+      case ADDITIONS -> "ui.run.additions";
+      case THIS_STEP, NOTHING -> "ui.run.step";
+      case UP_TO_HERE -> "ui.run.up-to-here";
+      case GO_ON -> "ui.run.go-on";
+      case RETRY -> "ui.run.retry";
+    };
+  }
+
+  private static void setMain(Button button, boolean isMain) {
+    Widgets.toggleStyle(button, "primary", isMain);
+    button.setDefaultButton(isMain);
+    button.setGraphic(isMain ? Icon.RETURN.of(16) : null);
+    button.setContentDisplay(ContentDisplay.RIGHT);
+  }
+
   void focus() {
-    main.requestFocus();
+    (isStepping || step.isDefaultButton() ? step : all).requestFocus();
   }
 }

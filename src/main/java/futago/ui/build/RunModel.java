@@ -6,8 +6,8 @@ import futago.engine.RunOutcome;
 import futago.engine.Step;
 import futago.engine.StepFailure;
 import futago.engine.StepId;
+import futago.engine.StepOutcome;
 import futago.engine.StepState;
-import futago.slide.Badge;
 import futago.spec.NodeSpec;
 import futago.ui.build.NodePaneModel.Activity.Kind;
 import futago.ui.theme.Value;
@@ -34,12 +34,18 @@ public final class RunModel {
   private final Map<StepId, Value<StepStatus>> statuses = new LinkedHashMap<>();
   private final Map<String, NodePaneModel> panes = new LinkedHashMap<>();
   private final PaneWriter writer;
+  private final Roles roles;
+
+  /// The steps that a run has completed. A dry run only predicts that a step has nothing to do.
+  private final Set<StepId> visited = new HashSet<>();
+
   private final Value<Phase> phase = new Value<>(Phase.IDLE);
   private final Value<Optional<StepId>> active = new Value<>(Optional.empty());
   private final Value<Optional<RunOutcome>> outcome = new Value<>(Optional.empty());
   private final ReadOnlyIntegerWrapper completedCount = new ReadOnlyIntegerWrapper(this, "past");
   private final ReadOnlyIntegerWrapper changes = new ReadOnlyIntegerWrapper(this, "changes");
   private final Set<StepId> checkedSteps = new HashSet<>();
+  private boolean isRepeating;
   private Duration took = Duration.ZERO;
   private Optional<Instant> started = Optional.empty();
 
@@ -61,9 +67,10 @@ public final class RunModel {
       latest.put(step.id(), StepStatus.WAITING);
       statuses.put(step.id(), new Value<>(StepStatus.WAITING));
     }
-    // ACT is on the left, whichever node it is.
+    roles = new Roles(plan.act().name());
+    // The node that is active at first is on the left.
     for (NodeSpec node : List.of(plan.act(), plan.sby())) {
-      panes.put(node.name(), new NodePaneModel(node, Badge.of(plan, node).role()));
+      panes.put(node.name(), new NodePaneModel(node));
     }
     writer = new PaneWriter(Map.copyOf(panes));
   }
@@ -129,6 +136,21 @@ public final class RunModel {
     return writer.outputs();
   }
 
+  /// Whether all steps were done before the last run, which has only shown one of them again.
+  public boolean isRepeating() {
+    return isRepeating;
+  }
+
+  /// Which node is active.
+  public Roles roles() {
+    return roles;
+  }
+
+  /// Whether a run has completed the step, or the user has skipped it.
+  boolean isVisited(StepId step) {
+    return visited.contains(step) || latest.get(step) == StepStatus.SKIPPED;
+  }
+
   /// Whether the step has nothing to do although an earlier step is still to run.
   public boolean isNotNeeded(StepId step) {
     return latest.get(step) == StepStatus.ALREADY_DONE && steps().indexOf(step) > position();
@@ -157,6 +179,7 @@ public final class RunModel {
 
   /// Prepares for a run or a dry run.
   public void begin(boolean dryRun) {
+    isRepeating = !dryRun && next().isEmpty();
     outcome.set(Optional.empty());
     phase.set(dryRun ? Phase.LOOKING : Phase.RUNNING);
     checkedSteps.clear();
@@ -192,6 +215,7 @@ public final class RunModel {
       case RunEvent.Progressed progressed ->
           pane(progressed.node()).ifPresent(pane -> pane.progressed(progressed));
       case RunEvent.Verified verified -> pane(verified.node()).ifPresent(NodePaneModel::idle);
+      case RunEvent.Inspected result -> roles.read(result.lines());
       case RunEvent.Failed failed -> failed(failed.at(), failed.failure());
       case RunEvent.Finished finished -> finished(finished);
       case RunEvent.RunFinished finished -> {
@@ -268,6 +292,10 @@ public final class RunModel {
           case REFUSED -> StepStatus.REFUSED;
           case CANCELLED -> StepStatus.STOPPED;
         });
+    if (finished.outcome() == StepOutcome.SATISFIED || finished.outcome() == StepOutcome.APPLIED) {
+      visited.add(finished.step());
+      roles.finished(finished.step());
+    }
     panes.values().forEach(NodePaneModel::idle);
   }
 

@@ -1,7 +1,7 @@
 package futago.ui.build;
 
-import futago.engine.Plan;
 import futago.ui.slide.Layer;
+import futago.ui.slide.SlideModel;
 import futago.ui.slide.StackDrawing;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
@@ -12,7 +12,7 @@ import javafx.scene.layout.StackPane;
 final class StackView extends StackPane {
   private List<Object> drawn = List.of();
 
-  StackView(Plan plan, RunModel run, Language language) {
+  StackView(SlideModel slides, RunModel run, Language language) {
     Widgets.styled(this, "#stack").setMinSize(0, 0);
     language.observe(
         () -> {
@@ -20,12 +20,15 @@ final class StackView extends StackPane {
           boolean isBuilt =
               top == Layer.PACEMAKER
                   && run.next().filter(step -> step.stage().equals("pacemaker")).isEmpty();
-          List<Object> wanted = List.of(top, isBuilt, language.locale().get());
+          String active = slides.activeNode().get();
+          List<Object> wanted = List.of(top, isBuilt, active, language.locale().get());
           if (!wanted.equals(drawn)) {
             drawn = wanted;
-            Widgets.setChildren(this, new StackDrawing(plan, language).upTo(top, isBuilt));
+            Widgets.setChildren(
+                this, new StackDrawing(slides.plan(), active, language).upTo(top, isBuilt));
           }
         },
-        run.changes());
+        run.changes(),
+        slides.activeNode());
   }
 }

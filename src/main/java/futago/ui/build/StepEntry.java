@@ -1,6 +1,7 @@
 package futago.ui.build;
 
 import futago.engine.StepId;
+import futago.slide.StepOrigins;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
@@ -37,6 +38,7 @@ final class StepEntry extends Button {
     setWrapText(true);
     setMinHeight(USE_PREF_SIZE);
     Widgets.styled(this, "#step-" + step.value().replace('.', '-'), "step");
+    Widgets.toggleStyle(this, "addition", !StepOrigins.isFromTalk(step));
     setTooltip(tip);
     setOnAction(_ -> select.run());
     run.status(step).addListener((_, _, _) -> update());

@@ -1,32 +1,24 @@
 package futago.ui.build;
 
-import futago.engine.RunEvent;
 import futago.engine.StepId;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
+import futago.slide.OutputRules;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
-/// The last lines that each step printed on each node. Thread-safe.
+/// What each step has printed on each node. Thread-safe.
 public final class StepOutputs {
-  private static final int KEPT = 14;
+  private final Map<Place, StepOutput> outputs = new ConcurrentHashMap<>();
 
-  private final Map<List<Object>, Deque<String>> lines = new HashMap<>();
+  private record Place(StepId step, String node) {}
 
-  synchronized void add(RunEvent.OutputLine line) {
-    if (line.line().isBlank()) {
-      return;
-    }
-    Deque<String> tail =
-        lines.computeIfAbsent(List.of(line.step(), line.node()), _ -> new ArrayDeque<>());
-    tail.addLast(line.line());
-    if (tail.size() > KEPT) {
-      tail.removeFirst();
-    }
+  StepOutput at(StepId step, String node) {
+    return outputs.computeIfAbsent(
+        new Place(step, node), _ -> new StepOutput(OutputRules.of(step)));
   }
 
-  public synchronized List<String> of(StepId step, String node) {
-    return List.copyOf(lines.getOrDefault(List.of(step, node), new ArrayDeque<>()));
+  /// Returns the last lines of each of the step's actions.
+  public List<String> of(StepId step, String node) {
+    return at(step, node).text();
   }
 }

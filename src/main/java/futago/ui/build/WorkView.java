@@ -1,7 +1,6 @@
 package futago.ui.build;
 
 import futago.engine.RunOutcome;
-import futago.engine.StepId;
 import futago.text.Message;
 import futago.ui.slide.SlideView;
 import futago.ui.theme.FileDialogs;
@@ -11,6 +10,7 @@ import futago.ui.theme.Widgets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.value.ObservableValue;
@@ -18,7 +18,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The Build page: all stages at the top; the steps and the growing stack on the left; and the
@@ -26,11 +26,17 @@ import javafx.scene.layout.VBox;
 public final class WorkView extends BorderPane {
   private static final double STACK_SHARE = 0.4;
 
-  /// The slide's share of the height during a run. It is fixed, so that the panes do not jump.
+  /// The slide's share of the height during a run of several steps. It is fixed, so that the panes
+  /// do not jump.
   private static final double RUNNING_SHARE = 0.4;
 
   /// The most that the slide takes between runs.
   private static final double SLIDE_SHARE = 0.56;
+
+  /// The most that it takes above a long result, such as that of `crm_mon`.
+  private static final double RESULT_SHARE = 0.44;
+
+  private static final int SHORT_RESULT_LINES = 9;
 
   /// The most that it takes in presentation mode, and after a failure or conflict.
   private static final double LARGE_SHARE = 0.66;
@@ -48,6 +54,8 @@ public final class WorkView extends BorderPane {
   /// @param saveBundle saves the diagnostics for a bug report
   /// @param clock the nodes' clock
   /// @param introNote a note to show once, on the first slide
+  /// @param introduction draws a page of the talk's introduction
+  /// @param shells present on a practice cluster
   public record Context(
       FileDialogs files,
       ObservableValue<Boolean> presenting,
@@ -55,7 +63,9 @@ public final class WorkView extends BorderPane {
       Optional<FormOpener> form,
       Runnable saveBundle,
       InstantSource clock,
-      Optional<Message> introNote) {}
+      Optional<Message> introNote,
+      IntFunction<Region> introduction,
+      Optional<Shells> shells) {}
 
   public WorkView(WorkModel model, Language language, Context context) {
     this.model = model;
@@ -63,28 +73,45 @@ public final class WorkView extends BorderPane {
     ObservableValue<Boolean> presenting = context.presenting();
     ObservableValue<Boolean> notPresenting = presenting.map(shown -> !shown);
     var slide = new SlideView(model.slides(), language, model::turn, context.explain());
-    new Notices(model, language, slide, this::title, context);
+    new Notices(model, language, slide, model.slides()::titleOf, context);
+    boolean isPractice = context.shells().isPresent();
     buttons =
-        new RunButtons(model, language, context.form().map(form -> () -> form.open("", List.of())));
+        new RunButtons(
+            model,
+            language,
+            presenting.map(shown -> shown || isPractice),
+            context.form().map(form -> () -> form.open("", List.of())));
     run.phase().addListener((_, _, phase) -> focus(phase, slide));
-    var panes = new HBox(12);
-    for (NodePaneModel pane : run.panes()) {
-      var view =
-          Widgets.growWidth(
-              new NodePaneView(pane, language, context.files(), notPresenting, this::title));
-      view.setPrefSize(100, 0);
-      panes.getChildren().add(view);
-    }
+    model
+        .introduction()
+        .addListener((_, _, page) -> {
+          if (page.isEmpty()) {
+            buttons.focus();
+          }
+        });
+    ObservableValue<Boolean> showsStep = model.introduction().map(Optional::isEmpty);
     outdated =
         Widgets.wrappingLabel(
             language.bind("ui.run.outdated"), "#outdated", "fencing", "fencing-text");
     outdated(false);
     VBox centre =
-        Widgets.styled(new VBox(10, outdated, slide, Widgets.growHeight(panes), buttons), "work");
+        Widgets.styled(
+            new VBox(
+                10,
+                outdated,
+                Widgets.showWhen(
+                    Widgets.growHeight(
+                        new IntroductionView(model, language, context.introduction())),
+                    model.introduction().map(Optional::isPresent)),
+                Widgets.showWhen(slide, showsStep),
+                Widgets.showWhen(
+                    Widgets.growHeight(new NodePanes(model, language, context)), showsStep),
+                buttons),
+            "work");
     centre.setMinSize(0, 0);
     sizeSlide(slide, centre.heightProperty(), presenting);
     setCenter(centre);
-    var stack = new StackView(model.slides().plan(), run, language);
+    var stack = new StackView(model.slides(), run, language);
     stack.prefHeightProperty().bind(heightProperty().multiply(STACK_SHARE));
     var steps = new StepListView(model.slides(), run, language, model::select);
     setLeft(
@@ -93,6 +120,7 @@ public final class WorkView extends BorderPane {
                 new VBox(
                     new ProgressView(run, language, context.clock()),
                     Widgets.growHeight(steps),
+                    Widgets.wrappingLabel(language.bind("ui.rail.legend"), "faint", "rail-legend"),
                     stack),
                 "rail-side"),
             notPresenting));
@@ -107,7 +135,7 @@ public final class WorkView extends BorderPane {
     slide
         .prefHeightProperty()
         .bind(
-            Bindings.when(run.phase().isEqualTo(RunModel.Phase.RUNNING))
+            Bindings.when(model.isTouring().isEqualTo(true))
                 .then(height.multiply(RUNNING_SHARE))
                 .otherwise(USE_COMPUTED_SIZE));
     slide
@@ -117,12 +145,14 @@ public final class WorkView extends BorderPane {
                 () -> height.get() * share(presenting.getValue()),
                 height,
                 run.outcome(),
+                model.slides().index(),
                 presenting));
   }
 
   private double share(boolean presented) {
     return switch (model.run().outcome().get().orElse(null)) {
       case RunOutcome.Failed _, RunOutcome.Refused _ -> LARGE_SHARE;
+      case RunOutcome.Done _ when model.outputLines() > SHORT_RESULT_LINES -> RESULT_SHARE;
       case null, default -> presented ? LARGE_SHARE : SLIDE_SHARE;
     };
   }
@@ -141,12 +171,18 @@ public final class WorkView extends BorderPane {
   ///
   /// @return whether there was more to show
   public boolean pageDown() {
-    return lookup(".slide-scroll") instanceof ScrollPane pane && Scrolling.down(pane);
+    return model.introduction().get().isEmpty()
+        && lookup(".slide-scroll") instanceof ScrollPane pane
+        && Scrolling.down(pane);
   }
 
   /// Moves the focus explicitly, because a disabled button loses it to an arbitrary control. It
-  /// goes to the slide during a run, and afterward to the control that continues.
+  /// goes to the slide during a run, and afterward to the control that continues. A user who is
+  /// typing on a node keeps it.
   private void focus(RunModel.Phase phase, SlideView slide) {
+    if (lookupAll(".pane-prompt").stream().anyMatch(Node::isFocusWithin)) {
+      return;
+    }
     switch (phase) {
       case RUNNING -> slide.focus();
       case IDLE ->
@@ -154,9 +190,5 @@ public final class WorkView extends BorderPane {
               .ifPresentOrElse(Node::requestFocus, buttons::focus);
       case LOOKING, STOPPING -> {}
     }
-  }
-
-  private String title(StepId step) {
-    return model.slides().slides().get(model.slides().indexOf(step)).title();
   }
 }

@@ -1,56 +1,65 @@
 package futago.ui.cluster;
 
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.NodeReport;
 import futago.cluster.model.PacemakerView;
-import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
-import javafx.beans.property.SimpleStringProperty;
-import javafx.geometry.Insets;
-import javafx.geometry.Pos;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.StackPane;
-import javafx.scene.layout.VBox;
+import javafx.scene.layout.HBox;
 
-/// The live output of `crm_mon -r`, as large as the page allows.
-final class CrmMonView extends VBox {
-  private final ClusterModel model;
+/// The live output of `crm_mon -r`, as large as the page allows: from one node, or from both while
+/// they disagree.
+final class CrmMonView extends HBox {
+  private final Map<String, CrmMonColumn> columns = new LinkedHashMap<>();
+  private final Label absence = Widgets.wrappingLabel("", "faint");
+
+  /// The nodes are read one after the other, so a single poll can differ by chance.
+  private boolean hasDiffered;
 
   CrmMonView(ClusterModel model, Language language) {
-    this.model = model;
-    Label text = Widgets.wrappingLabel("", "#crm-mon", "crm-text");
-    Button copy =
-        Widgets.button(
-            Icon.COPY.of(14),
-            language.bind("ui.copy"),
-            () -> output().ifPresent(Widgets::copy),
-            "#crm-copy",
-            "small");
-    ScrollPane pane = Widgets.readingPane(text, new SimpleStringProperty("crm_mon -r"));
-    var layers = new StackPane(Widgets.styled(pane, "action-log"), copy);
-    layers.setAlignment(Pos.TOP_RIGHT);
-    layers.setMinHeight(0);
-    StackPane.setMargin(copy, new Insets(8, 28, 0, 0));
-    getChildren().add(Widgets.growHeight(layers));
-    setMinSize(0, 0);
+    super(8);
+    model
+        .spec()
+        .nodes()
+        .forEach(node ->
+            columns.put(node.name(), Widgets.growWidth(new CrmMonColumn(node.name(), language))));
+    getChildren().addAll(columns.values());
+    getChildren().add(absence);
+    Widgets.styled(this, "#crm-mon").setMinSize(0, 0);
     setPrefHeight(0);
-    language.observe(
-        () -> {
-          String absence =
-              model.latest().get().isPresent() ? "ui.cluster.text.none" : "ui.cluster.text.waiting";
-          text.setText(
-              output()
-                  .map(lines -> "# crm_mon -r\n" + lines.strip())
-                  .orElse(language.format(absence)));
-          copy.setDisable(output().isEmpty());
-        },
-        model.latest());
+    absence
+        .textProperty()
+        .bind(
+            language.bindKey(
+                () ->
+                    model.latest().get().isPresent()
+                        ? "ui.cluster.text.none"
+                        : "ui.cluster.text.waiting",
+                model.latest()));
+    model.latest().subscribe(_ -> update(model.status()));
+    Widgets.everySecond(this, () -> columns.values().forEach(CrmMonColumn::tick));
   }
 
-  private Optional<String> output() {
-    return model.status().flatMap(ClusterStatus::pacemaker).map(PacemakerView::text);
+  private void update(Optional<ClusterStatus> status) {
+    columns.forEach((node, column) ->
+        column.update(status.flatMap(now -> now.report(node)).flatMap(NodeReport::crmMon)));
+    boolean differs =
+        columns.values().stream()
+                .flatMap(column -> column.lines().stream())
+                .map(CrmMonLines::state)
+                .distinct()
+                .count()
+            > 1;
+    boolean showsBoth =
+        differs && (hasDiffered || status.filter(ClusterStatus::partitioned).isPresent());
+    hasDiffered = differs;
+    Optional<String> best = status.flatMap(ClusterStatus::pacemaker).map(PacemakerView::seenFrom);
+    columns.forEach(
+        (node, column) -> Widgets.setShown(column, showsBoth || best.equals(Optional.of(node))));
+    Widgets.setShown(absence, best.isEmpty());
   }
 }

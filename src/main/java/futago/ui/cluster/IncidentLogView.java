@@ -35,11 +35,6 @@ final class IncidentLogView extends VBox {
     this.language = logs.language();
     this.time = time;
     node = new Value<>(first);
-    if (logs.simulated()) {
-      getChildren()
-          .add(Widgets.wrappingLabel(language.format("ui.cluster.log.simulated"), "faint"));
-      return;
-    }
     lines.setMinHeight(LOG_HEIGHT);
     List<String> names = logs.spec().nodes().stream().map(NodeSpec::name).toList();
     getChildren()

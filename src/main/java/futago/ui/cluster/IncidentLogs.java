@@ -19,13 +19,11 @@ import javafx.scene.layout.VBox;
 
 /// Shows the nodes' log lines around an incident.
 ///
-/// @param simulated whether the nodes are simulated, and so have no log
 /// @param dialog shows a view under a title
 /// @param fxExecutor schedules a task on the JavaFX thread
 public record IncidentLogs(
     ClusterSpec spec,
     ClusterNodes nodes,
-    boolean simulated,
     BiConsumer<String, Region> dialog,
     Language language,
     Executor fxExecutor) {

@@ -134,18 +134,17 @@ final class SideColumn extends VBox {
       guest.getChildren().setAll(hosted);
     }
     boolean hosting = !hosted.isEmpty();
-    Widgets.setShown(
-        tabRow, !tabRow.getChildren().isEmpty() && embedded.isEmpty() && !panel.isOpen());
-    Widgets.setShown(reminder, panel.isOpen() && !reminder.getText().isEmpty());
+    boolean panelFills = panel.isOpen() && !panel.isBrief().getValue();
+    Widgets.setShown(tabRow, !tabRow.getChildren().isEmpty() && embedded.isEmpty() && !panelFills);
+    Widgets.setShown(reminder, panelFills && !reminder.getText().isEmpty());
     List<Finding> rest = model.headline().get().map(Headline::rest).orElse(List.of());
     attention.show(rest);
     Widgets.setShown(attention, !rest.isEmpty() && !panel.isOpen());
     boolean any = attention.isVisible() || probe.isVisible() || notice.isVisible();
     Widgets.setShown(cards, any && !hosting && !panel.needsFullHeight());
-    boolean panelFills = panel.isOpen() && !panel.isBrief().getValue();
     setVgrow(panel, panelFills ? Priority.ALWAYS : Priority.NEVER);
-    Widgets.setShown(guest, hosting && !panel.isOpen());
-    Widgets.setShown(events, !panelFills && (!hosting || panel.isOpen()));
+    Widgets.setShown(guest, hosting && !panelFills);
+    Widgets.setShown(events, !panelFills && !hosting);
     events.crowded(any || panel.isOpen());
   }
 }

@@ -167,7 +167,7 @@ final class ClusterController {
                                     building || drill instanceof DrillModel.State.Running)),
                     clock,
                     fxExecutor)),
-            new IncidentLogs(spec, nodes, environment.simulated(), dialog, language, fxExecutor));
+            new IncidentLogs(spec, nodes, dialog, language, fxExecutor));
     this.diagram = new DiagramModel(model, probe, callbacks.practiceControls(), clock, speed);
     this.checklist = new ChecklistModel(spec);
     this.usage = new UsagePoller(model, nodes, fxExecutor);

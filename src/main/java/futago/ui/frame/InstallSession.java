@@ -8,9 +8,11 @@ import futago.ui.build.FormOpener;
 import futago.ui.build.RunControl;
 import futago.ui.build.RunModel;
 import futago.ui.build.Runs;
+import futago.ui.build.Shells;
 import futago.ui.build.WorkModel;
 import futago.ui.build.WorkView;
 import futago.ui.home.ClusterSummary;
+import futago.ui.talk.Introduction;
 import futago.ui.theme.Language;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +27,8 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
   /// Creates the model and the view. No step runs yet.
   ///
   /// @param form opens the cluster's form; empty for a simulation
-  /// @param onComplete called when a run ends with no step left to do
+  /// @param shells present on a practice cluster
+  /// @param onComplete called when a run has done the last step, or a dry run finds none to do
   static InstallSession start(
       OpenCluster.Context shared,
       PlannedCluster opened,
@@ -34,6 +37,7 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
       NodeTime time,
       Optional<FormOpener> form,
       Runnable saveBundle,
+      Optional<Shells> shells,
       Consumer<RunModel> onComplete) {
     Plan shown = withoutCleanup(opened.plan());
     var run = new RunModel(shown);
@@ -52,11 +56,14 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
                 form,
                 saveBundle,
                 time.clock(),
-                time.explanation()));
+                time.explanation(),
+                new Introduction(shown.spec(), language)::page,
+                shells));
     run.outcome()
         .addListener((_, _, outcome) ->
             outcome
-                .filter(each -> each instanceof RunOutcome.Done && run.next().isEmpty())
+                .filter(each ->
+                    each instanceof RunOutcome.Done && run.next().isEmpty() && !run.isRepeating())
                 .ifPresent(_ -> onComplete.accept(run)));
     run.phase()
         .addListener(

@@ -2,6 +2,7 @@ package futago.ui.frame;
 
 import futago.cluster.reading.ClusterNodes;
 import futago.command.Secret;
+import futago.engine.Masker;
 import futago.engine.StepId;
 import futago.operation.build.PostgresPassword;
 import futago.operation.drill.DrillEnvironment;
@@ -9,8 +10,10 @@ import futago.practice.workshop.Protection;
 import futago.spec.ClusterSpec;
 import futago.ui.ask.Logins;
 import futago.ui.build.FormOpener;
+import futago.ui.build.Roles;
 import futago.ui.build.RunModel;
 import futago.ui.build.Runs;
+import futago.ui.build.Shells;
 import futago.ui.build.StepStatus;
 import futago.ui.build.WorkModel;
 import futago.ui.build.WorkView;
@@ -87,7 +90,17 @@ final class OpenCluster {
     session =
         Optional.of(
             InstallSession.start(
-                shared, opened, runs, language, time, form(), this::saveBundle, this::installed));
+                shared,
+                opened,
+                runs,
+                language,
+                time,
+                form(),
+                this::saveBundle,
+                shells(opened),
+                this::installed));
+    Roles roles = session.get().work().run().roles();
+    controller.addStatusListener(status -> status.groupOn().ifPresent(roles::observe));
     buildWatcher =
         session.map(
             each -> new BuildWatcher(each, controller.model(), practice.map(Practice::state)));
@@ -135,6 +148,15 @@ final class OpenCluster {
             shared.connectTask().connector().secrets().resolver(),
             shared.frame().dialogs()::showContent);
     controller.onUpgradeClosed(this::reopenIfUpgraded);
+  }
+
+  private Optional<Shells> shells(PlannedCluster opened) {
+    return practice.map(_ ->
+        new Shells(
+            environment.nodes(),
+            isSimulated(),
+            Masker.of(opened.plan(), opened.secrets()),
+            shared.fxExecutor()));
   }
 
   /// Every other operation would use the programs of the wrong version.

@@ -24,6 +24,9 @@ record Shortcuts(Frame frame) {
       frame.presentation().startTalk();
     } else if (Keys.EXPLAIN.match(event)) {
       frame.explain();
+    } else if (event.getCode() == KeyCode.R && event.getTarget() instanceof TextInputControl) {
+      // At a prompt, Ctrl+R is the habit of searching the shell's history.
+      return false;
     } else {
       // AltGr, which types characters, is reported as Ctrl+Alt on Windows.
       return (event.isShortcutDown() && !event.isAltDown())

@@ -115,7 +115,7 @@ final class TalkController {
       case HOME -> model.restart();
       case N -> toggleNotes();
       default -> {
-        return false;
+        return view.improvise(event.getCode());
       }
     }
     return true;

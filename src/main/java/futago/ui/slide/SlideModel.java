@@ -3,6 +3,7 @@ package futago.ui.slide;
 import futago.engine.Plan;
 import futago.engine.StepId;
 import futago.slide.Slide;
+import futago.slide.SlidePage;
 import futago.slide.Slides;
 import futago.ui.theme.Language;
 import futago.ui.theme.Value;
@@ -16,7 +17,9 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 public final class SlideModel {
   private final Plan plan;
   private final ReadOnlyIntegerWrapper index = new ReadOnlyIntegerWrapper(this, "index");
+  private final ReadOnlyIntegerWrapper page = new ReadOnlyIntegerWrapper(this, "page", 1);
   private final Value<Slide> current;
+  private final Value<String> activeNode;
   private final SyntaxHighlighter highlighter;
   private List<Slide> slides;
 
@@ -25,6 +28,7 @@ public final class SlideModel {
     this.plan = plan;
     this.highlighter = new SyntaxHighlighter(SpecValues.of(plan.spec()));
     this.slides = Slides.of(plan, language.texts());
+    this.activeNode = new Value<>(plan.act().name());
     this.current = new Value<>(slides.getFirst());
     language
         .locale()
@@ -59,6 +63,25 @@ public final class SlideModel {
     return current;
   }
 
+  /// The current slide's page, from 1.
+  public ReadOnlyIntegerProperty page() {
+    return page.getReadOnlyProperty();
+  }
+
+  /// The number of the current slide's pages.
+  public int pageCount() {
+    return SlidePage.count(slides.get(index.get()).id());
+  }
+
+  /// The node that the current slide labels ACT.
+  public Value<String> activeNode() {
+    return activeNode;
+  }
+
+  public String titleOf(StepId step) {
+    return slides.get(indexOf(step)).title();
+  }
+
   /// The syntax highlighter for this plan.
   public SyntaxHighlighter highlighter() {
     return highlighter;
@@ -67,6 +90,9 @@ public final class SlideModel {
   /// Selects a slide by index, clamped to the valid range.
   public void show(int position) {
     int wanted = Math.clamp(position, 0, slides.size() - 1);
+    if (wanted != index.get()) {
+      page.set(1);
+    }
     index.set(wanted);
     current.set(slides.get(wanted));
   }
@@ -76,9 +102,15 @@ public final class SlideModel {
     show(indexOf(step));
   }
 
-  /// Selects the next or previous slide.
+  /// Selects the next or previous page.
   public void turn(boolean forward) {
-    show(index.get() + (forward ? 1 : -1));
+    int step = forward ? 1 : -1;
+    if (page.get() != (forward ? pageCount() : 1)) {
+      page.set(page.get() + step);
+    } else if (forward || index.get() > 0) {
+      show(index.get() + step);
+      page.set(forward ? 1 : pageCount());
+    }
   }
 
   /// Returns the zero-based index of a step.

@@ -1,6 +1,7 @@
 package futago.ui.talk;
 
 import futago.cluster.reading.ClusterNodes;
+import futago.command.Inspection;
 import futago.engine.Plan;
 import futago.engine.RunOutcome;
 import futago.engine.StepId;
@@ -10,7 +11,6 @@ import futago.text.Message;
 import futago.ui.build.StepStatus;
 import futago.ui.build.WorkModel;
 import futago.ui.talk.TalkPage.Build;
-import futago.ui.talk.TalkPage.Inspection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;

@@ -64,7 +64,7 @@ record ClosingSlide(TalkProgress progress, Credits credits, boolean simulated, L
             first,
             language.format("talk.closing.split-brain"),
             language.format("talk.closing.backups"))) {
-      all.getChildren().add(Widgets.styled(Widgets.bullet(point), "talk-point"));
+      all.getChildren().add(Widgets.styled(Widgets.bullet(Phrases.unbroken(point)), "talk-point"));
     }
     String link = credits.link().get().strip();
     all.getChildren()

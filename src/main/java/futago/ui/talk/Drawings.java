@@ -31,7 +31,7 @@ record Drawings(ClusterSpec spec, Language language) {
         language.format("talk.drawing.before", active),
         Part.SERVING,
         new Part(Optional.of(language.format("talk.drawing.standby")), true));
-    drawing.line(170, 392, 220, 392);
+    drawing.line(170, 315, 220, 315);
     drawing.arrow(SCENE_WIDTH + 20, 290, WIDTH - SCENE_WIDTH - 20, 290);
     scene(
         drawing,
@@ -53,7 +53,7 @@ record Drawings(ClusterSpec spec, Language language) {
         language.format("talk.drawing.fenced"),
         Part.SERVING,
         new Part(Optional.of(language.format("talk.drawing.off", spec.act().name())), false));
-    drawing.arrow(left + 170, 392, left + 290, 392);
+    drawing.arrow(left + 170, 315, left + 290, 315);
     return drawing.scaled();
   }
 
@@ -67,14 +67,14 @@ record Drawings(ClusterSpec spec, Language language) {
   private void node(Drawing drawing, double x, double clientsX, String name, Part part) {
     drawing.box(x, 156, 180, HEIGHT - 156, name, part.isOn() ? "alive" : "dead", "host");
     if (part.remark().isPresent()) {
-      drawing.box(x + 10, 226, 160, 100, part.remark().get(), "remark");
+      drawing.box(x + 4, 350, 172, 86, Phrases.unbroken(part.remark().get()), "remark");
     } else {
       drawing.arrow(clientsX, 102, x + 90, 150);
       drawing.box(x + 10, 212, 160, 62, language.format("diagram.address"), "new");
-      drawing.box(x + 10, 284, 160, 62, "PostgreSQL", "new");
+      drawing.box(x + 10, 356, 160, 62, "PostgreSQL", "new");
     }
     if (part.isOn()) {
-      drawing.box(x + 10, 360, 160, 64, "Pacemaker", "part");
+      drawing.box(x + 10, 284, 160, 62, "Pacemaker", "part");
     }
   }
 

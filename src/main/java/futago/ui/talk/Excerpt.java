@@ -2,6 +2,7 @@ package futago.ui.talk;
 
 import futago.slide.Gist;
 import futago.slide.Slide;
+import futago.text.Message;
 import futago.text.Texts;
 import futago.ui.slide.Layer;
 import futago.ui.talk.TalkPage.Build;
@@ -26,7 +27,7 @@ record Excerpt(List<String> lines, OptionalInt marked, int omitted) {
   /// A row of a wrapped line. A Pacemaker constraint breaks before its score, as in its file. An
   /// option stays with its value, and the last row can be longer.
   private static final Pattern ROW =
-      Pattern.compile(".{1,46} (?=inf:|Mandatory:)|.{1,45}$|.{1,40}(?<! -\\w) |.{40}");
+      Pattern.compile(".{1,46} (?=inf:|Mandatory:|# )|.{1,45}$|.{1,40}(?<! -\\w) |.{40}");
 
   /// Which lines a chapter shows.
   ///
@@ -38,7 +39,7 @@ record Excerpt(List<String> lines, OptionalInt marked, int omitted) {
       case HOSTS, MEMBERSHIP ->
           new Rule(
               "(messaging|heartbeat)\\.start",
-              "^systemctl enable|^service ",
+              "^systemctl restart|^service ",
               "(?i)(nodes|resource.*) configured|Online:|No resources",
               "Online:");
       case DRBD ->
@@ -65,25 +66,43 @@ record Excerpt(List<String> lines, OptionalInt marked, int omitted) {
   /// Returns the key commands of a slide, from its steps.
   static Excerpt ofCommands(Build slide, List<Slide> steps, Texts texts) {
     Rule rule = ruleOf(slide.layer());
-    Stream<Gist.Point> points =
+    List<Gist.Part> parts =
         steps.stream()
             .filter(step ->
                 slide.chapter()
                     ? step.id().value().matches(rule.steps())
                     : step.id().equals(slide.shown()))
-            .flatMap(step -> Gist.of(step, texts).points());
+            .flatMap(step -> Gist.of(step, texts).parts().stream())
+            .toList();
+    boolean isMixed = parts.stream().map(Gist.Part::badges).distinct().count() > 1;
+    List<String> lines =
+        parts.stream()
+            .flatMap(part ->
+                commands(slide, part).map(line -> isMixed ? placed(line, part, texts) : line))
+            .distinct()
+            .toList();
+    List<String> shown = lines.stream().limit(MOST_COMMANDS).toList();
+    return new Excerpt(shown, OptionalInt.empty(), lines.size() - shown.size());
+  }
+
+  private static Stream<String> commands(Build slide, Gist.Part part) {
     // Only the clipboard text has a file's continuation lines.
     Function<Gist.Point, String> text =
         slide.chapter() && slide.layer() == Layer.PACEMAKER
             ? Gist.Point::clipboardText
             : Gist.Point::text;
-    List<String> lines =
-        tidy(points.map(text).flatMap(each -> each.replace("\\\n", " ").lines()))
-            .filter(slide.chapter() ? Pattern.compile(rule.commands()).asPredicate() : _ -> true)
-            .distinct()
-            .toList();
-    List<String> shown = lines.stream().limit(MOST_COMMANDS).toList();
-    return new Excerpt(shown, OptionalInt.empty(), lines.size() - shown.size());
+    Predicate<String> isKey = Pattern.compile(ruleOf(slide.layer()).commands()).asPredicate();
+    return tidy(part.points().stream().map(text).flatMap(each -> each.replace("\\\n", " ").lines()))
+        .filter(line -> !slide.chapter() || isKey.test(line));
+  }
+
+  /// Names the node of a command that must not run on both.
+  private static String placed(String command, Gist.Part part, Texts texts) {
+    return part.badges().size() == 1
+        ? command
+            + " # "
+            + texts.format(Message.of("talk.only-on", part.badges().getFirst().node()))
+        : command;
   }
 
   /// Returns the output lines that matter. If none is recognized, it returns the last ones.
@@ -113,6 +132,8 @@ record Excerpt(List<String> lines, OptionalInt marked, int omitted) {
   private static Stream<String> tidy(Stream<String> lines) {
     return lines
         .map(line -> line.strip().replaceFirst("^\\* ", "").replaceAll("\\s+", " "))
+        // The rest of that sentence announces a command that the slide does not show.
+        .map(line -> line.startsWith("Success.") ? "Success." : line)
         .filter(line -> !line.isEmpty())
         .map(
             line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + " ..." : line);

@@ -24,8 +24,10 @@ public final class LiveDemo {
   private final ProbeModel probe;
   private final DiagramModel diagram;
   private final LiveScript script;
+  private final Improvisation improvisation;
   private final Value<Message> waitingFor = new Value<>(Message.of("workshop.recovery.checking"));
   private Optional<Run> current = Optional.empty();
+  private Consumer<Message> failedOutsideScript = _ -> {};
 
   /// The moves are chosen at the first observation after the click.
   private static final class Run {
@@ -48,6 +50,7 @@ public final class LiveDemo {
     this.workshop = workshop;
     this.probe = probe;
     this.diagram = diagram;
+    improvisation = new Improvisation(workshop);
     script = new LiveScript(workshop, probe, language);
     workshop
         .situation()
@@ -71,6 +74,14 @@ public final class LiveDemo {
 
   boolean isChangingProtection() {
     return workshop.isChangingProtection();
+  }
+
+  void onFailureOutsideScript(Consumer<Message> listener) {
+    failedOutsideScript = listener;
+  }
+
+  Improvisation improvisation() {
+    return improvisation;
   }
 
   DiagramModel diagram() {
@@ -118,6 +129,7 @@ public final class LiveDemo {
 
   /// Begins to restore a clean, healthy cluster in the background.
   void reset() {
+    improvisation.end();
     workshop.recovery().requestReset();
   }
 
@@ -129,6 +141,7 @@ public final class LiveDemo {
 
   /// Undoes the last fault in the background.
   void heal() {
+    improvisation.end();
     if (!workshop.recovery().awaitsReset()) {
       workshop.recovery().request(Recovery.Goal.HEALTHY);
     }
@@ -152,6 +165,7 @@ public final class LiveDemo {
   }
 
   private void start(Run run) {
+    improvisation.end();
     waitingFor.set(Message.of("workshop.recovery.checking"));
     current = Optional.of(run);
   }
@@ -174,6 +188,7 @@ public final class LiveDemo {
   private void fail(Message why) {
     Optional<Run> failed = current;
     current = Optional.empty();
-    failed.ifPresent(run -> run.failed.accept(List.of(why)));
+    failed.ifPresentOrElse(
+        run -> run.failed.accept(List.of(why)), () -> failedOutsideScript.accept(why));
   }
 }

@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 
 /// The position in the talk, and what a click does there. Use on the JavaFX thread only.
@@ -70,6 +71,7 @@ public final class TalkModel {
     });
     progress.page = script.equivalentOf(progress.page, brief.get());
     live.ifPresent(demo -> demo.waitingFor().addListener((_, _, _) -> changed()));
+    live.ifPresent(demo -> demo.onFailureOutsideScript(this::improvisationFailed));
   }
 
   /// A slide of the ten-minute version runs more steps than it shows, which must not happen on the
@@ -156,6 +158,7 @@ public final class TalkModel {
     if (progress.runningSince.isEmpty() && !(page() instanceof Concept)) {
       progress.forget(page());
       progress.failure = List.of();
+      progress.improvised = Optional.empty();
       progress.runningSince = Optional.of(clock.instant());
       continueRunning(mayApply);
     }
@@ -188,6 +191,25 @@ public final class TalkModel {
             .ifPresentOrElse(demo -> demo.prepare(steps, this::fail), steps);
       }
     }
+    changed();
+  }
+
+  /// Whether the speaker can act on the cluster outside the script.
+  boolean canImprovise() {
+    return page() instanceof Live && isBuilt() && !work.isBusy() && !progress.awaitsHosts;
+  }
+
+  /// Interrupts the script, which would undo the fault, and shows the cluster as it is now.
+  void improvise(Function<Improvisation, Message> action) {
+    LiveDemo demo = live.orElseThrow();
+    demo.release();
+    progress.pictures.remove(page());
+    progress.failure = List.of();
+    finish(() -> progress.improvised = Optional.of(action.apply(demo.improvisation())));
+  }
+
+  private void improvisationFailed(Message why) {
+    progress.improvised = progress.improvised.map(_ -> why);
     changed();
   }
 
@@ -244,6 +266,7 @@ public final class TalkModel {
   public void leave() {
     leaveSlide(false);
     live.ifPresent(LiveDemo::release);
+    live.map(LiveDemo::improvisation).ifPresent(Improvisation::end);
   }
 
   private void enterSlide() {
@@ -258,7 +281,9 @@ public final class TalkModel {
   private void leaveSlide(boolean keepClient) {
     build.abandon();
     live.ifPresent(demo -> {
-      if (page() instanceof Live slide && progress.isFinished(slide)) {
+      if (page() instanceof Live slide
+          && progress.isFinished(slide)
+          && progress.improvised.isEmpty()) {
         demo.picture()
             .ifPresent(picture ->
                 progress.pictures.putIfAbsent(
@@ -271,6 +296,7 @@ public final class TalkModel {
     });
     progress.runningSince = Optional.empty();
     progress.failure = List.of();
+    progress.improvised = Optional.empty();
   }
 
   private boolean isBuilt() {

@@ -1,6 +1,6 @@
 package futago.ui.talk;
 
-import futago.command.Run;
+import futago.command.Inspection;
 import futago.engine.StepId;
 import futago.ui.slide.Layer;
 import java.util.Optional;
@@ -40,9 +40,4 @@ sealed interface TalkPage {
     PROTECT,
     CUT_PROTECTED
   }
-
-  /// A command that shows the state of the cluster.
-  ///
-  /// @param display the command as a person would type it
-  record Inspection(String display, Run command) {}
 }

@@ -25,6 +25,9 @@ public final class TalkProgress {
   /// Why the current slide has stopped running, if it has failed.
   List<Message> failure = List.of();
 
+  /// What the speaker has last done outside the script on the current slide.
+  Optional<Message> improvised = Optional.empty();
+
   final Map<TalkPage.Build, BuildDemo.Output> outputs = new HashMap<>();
   final Map<TalkPage.Live, LiveScript.Outcome> outcomes = new EnumMap<>(TalkPage.Live.class);
 

@@ -1,14 +1,12 @@
 package futago.ui.talk;
 
-import futago.command.Run;
+import futago.command.Inspection;
 import futago.engine.Plan;
 import futago.engine.Step;
 import futago.engine.StepId;
-import futago.spec.PlatformName;
 import futago.ui.slide.Layer;
 import futago.ui.talk.TalkPage.Build;
 import futago.ui.talk.TalkPage.Concept;
-import futago.ui.talk.TalkPage.Inspection;
 import futago.ui.talk.TalkPage.Live;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -73,21 +71,8 @@ record TalkScript(Plan plan, boolean live, boolean protectable) {
   }
 
   private List<Build> steps() {
-    Set<StepId> inspected =
-        Set.of(
-            StepId.of("messaging.start"),
-            StepId.of("heartbeat.start"),
-            StepId.of("drbd.initial-sync"),
-            StepId.of("pacemaker.running"),
-            StepId.of("verify.switchover"));
-    return ids()
-        .map(step ->
-            new Build(
-                step,
-                step,
-                Layer.of(step),
-                false,
-                inspection(Layer.of(step)).filter(_ -> inspected.contains(step))))
+    return plan.steps().stream()
+        .map(step -> new Build(step.id(), step.id(), Layer.of(step.id()), false, resultOf(step)))
         .toList();
   }
 
@@ -95,20 +80,18 @@ record TalkScript(Plan plan, boolean live, boolean protectable) {
     return plan.steps().stream().map(Step::id);
   }
 
-  /// The 2014 talk shows `crm_mon` after starting Heartbeat and after loading the configuration.
+  /// A chapter ends with the state of its layer.
   private Optional<Inspection> inspection(Layer layer) {
-    return switch (layer) {
-      case HOSTS, POSTGRESQL -> Optional.empty();
-      case MEMBERSHIP, PACEMAKER -> Optional.of(inspection("crm_mon", "-1", "-r"));
-      case DRBD ->
-          Optional.of(
-              plan.spec().platform().equals(Optional.of(PlatformName.EL_COROSYNC))
-                  ? inspection("drbdadm", "status", plan.spec().drbd().resource())
-                  : inspection("cat", "/proc/drbd"));
-    };
+    return plan.steps().stream()
+        .filter(step -> Layer.of(step.id()) == layer)
+        .flatMap(step -> resultOf(step).stream())
+        .findFirst();
   }
 
-  private static Inspection inspection(String... argv) {
-    return new Inspection(String.join(" ", argv), Run.asRoot(argv));
+  /// The steps of the hosts and of PostgreSQL show their own output.
+  private Optional<Inspection> resultOf(Step step) {
+    return step.inspections(plan.act()).stream()
+        .findFirst()
+        .filter(_ -> Layer.of(step.id()) != Layer.POSTGRESQL && Layer.of(step.id()) != Layer.HOSTS);
   }
 }

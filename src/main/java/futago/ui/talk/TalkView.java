@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -26,6 +27,7 @@ public final class TalkView extends VBox {
   private final ConceptSlides concepts;
   private final BuildSlide builds;
   private final Optional<DiagramView> diagram;
+  private final ImprovisationKeys keys;
   private final Label title = Widgets.wrappingLabel("", "#talk-title", "talk-title");
   private final Label lead = Widgets.label("", "#talk-lead", "talk-lead");
   private final Label hint = Widgets.label("", "#talk-hint", "talk-note");
@@ -51,6 +53,7 @@ public final class TalkView extends VBox {
     diagram =
         model.live().map(demo -> new DiagramView(language, demo.diagram().clock(), reducedMotion));
     model.live().map(LiveDemo::diagram).ifPresent(this::follow);
+    keys = new ImprovisationKeys(model, language);
     lead.setWrapText(true);
     content.setMinSize(0, 0);
     content.setPrefHeight(0);
@@ -59,10 +62,16 @@ public final class TalkView extends VBox {
         title,
         lead,
         content,
+        keys,
         Widgets.row(12, hint, Widgets.spacer(), number));
     setMinSize(0, 0);
     Widgets.everySecond(this, this::drawFooter);
     language.observe(this::draw, model.changes(), model.work().run().completedCount());
+  }
+
+  /// Runs the action of a key with which the speaker improvises, and returns whether it has one.
+  public boolean improvise(KeyCode key) {
+    return keys.handle(key);
   }
 
   private void follow(DiagramModel live) {
@@ -74,7 +83,7 @@ public final class TalkView extends VBox {
 
   private void draw() {
     TalkPage page = model.page();
-    title.setText(texts.title(page));
+    title.setText(Phrases.unbroken(texts.title(page)));
     drawLead(page);
     Widgets.toggleStyle(this, "opening-slide", page == Concept.TITLE);
     List<Object> concept =
@@ -100,13 +109,18 @@ public final class TalkView extends VBox {
     List<Message> failure = model.progress().failure;
     Optional<Message> result =
         page instanceof Live slide
-            ? Optional.ofNullable(model.progress().outcomes.get(slide))
-                .map(LiveScript.Outcome::sentence)
+            ? model
+                .progress()
+                .improvised
+                .or(() ->
+                    Optional.ofNullable(model.progress().outcomes.get(slide))
+                        .map(LiveScript.Outcome::sentence))
             : Optional.empty();
     lead.setText(
-        failure.isEmpty()
-            ? result.map(language::format).orElseGet(() -> texts.lead(page))
-            : failure.stream().map(language::format).collect(Collectors.joining(" ")));
+        Phrases.unbroken(
+            failure.isEmpty()
+                ? result.map(language::format).orElseGet(() -> texts.lead(page))
+                : failure.stream().map(language::format).collect(Collectors.joining(" "))));
     Widgets.toggleStyle(lead, "result", result.isPresent());
     Widgets.toggleStyle(lead, "failed", !failure.isEmpty());
   }

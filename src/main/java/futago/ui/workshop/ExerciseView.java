@@ -55,6 +55,7 @@ public final class ExerciseView extends VBox {
     setMinSize(0, 0);
     workshop.state().exercise.addListener(new WeakChangeListener<>(onChange));
     workshop.state().attempt.addListener(new WeakChangeListener<>(onChange));
+    workshop.state().showsRecap.addListener(new WeakChangeListener<>(onChange));
     workshop.state().goal.addListener(new WeakChangeListener<>(onChange));
     wayBack = workshop.situation().map(now -> now.flatMap(WrongMoves::wayBack));
     language.observe(
@@ -76,6 +77,11 @@ public final class ExerciseView extends VBox {
       // Otherwise the focus would jump to the top bar when its button is removed.
       card.requestFocus();
     }
+    if (workshop.state().showsRecap.get()) {
+      instruction.set("");
+      Widgets.setChildren(card, new RecapView(workshop, language));
+      return;
+    }
     Widgets.setChildren(
         card, header(exercise), text(exercise.title(), "#exercise-title", "section-title"));
     Optional<Attempt> attempt = workshop.state().attempt.get();
@@ -83,7 +89,15 @@ public final class ExerciseView extends VBox {
     instruction.set("");
     if (obstacle.isPresent()) {
       add(text(obstacle.get(), "#exercise-obstacle"));
-      if (exercise != Exercise.PROTECTION) {
+      if (exercise == Exercise.PROTECTION) {
+        add(
+            Widgets.button(
+                language.bind("workshop.todays-stack"),
+                () -> workshop.host().openOnTodaysStack(exercise, workshop.finished()),
+                "#exercise-todays-stack",
+                "small"),
+            recapButton());
+      } else {
         offer(Recovery.Goal.UNPROTECTED, "workshop.remove", "#exercise-unprotect");
       }
     } else if (attempt.isEmpty()) {
@@ -205,17 +219,12 @@ public final class ExerciseView extends VBox {
   }
 
   private void result(Attempt attempt) {
-    boolean right = attempt.prediction() == attempt.outcome();
-    Message outcome = attempt.exercise().choice(attempt.outcome());
     add(
         text(
-            right
-                ? Message.of("workshop.right", outcome)
-                : Message.of(
-                    "workshop.wrong", attempt.exercise().choice(attempt.prediction()), outcome),
+            attempt.verdict(),
             "#exercise-result",
             "finding-what",
-            right ? "good" : "check-warn"),
+            attempt.wasPredicted() ? "good" : "check-warn"),
         text(attempt.explanation(), "#exercise-explanation"));
     int next = ALL.indexOf(attempt.exercise()) + 1;
     add(
@@ -225,7 +234,15 @@ public final class ExerciseView extends VBox {
                 () -> workshop.select(ALL.get(next)),
                 "#exercise-next",
                 "small")
-            : text(Message.of("workshop.finished"), "#exercise-finished", "remedy"));
+            : recapButton());
+  }
+
+  private Button recapButton() {
+    return Widgets.button(
+        language.bind("workshop.recap.show"),
+        () -> workshop.state().showsRecap.set(true),
+        "#exercise-finished",
+        "small");
   }
 
   private Label text(Message message, String... names) {

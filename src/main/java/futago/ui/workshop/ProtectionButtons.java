@@ -1,6 +1,7 @@
 package futago.ui.workshop;
 
 import futago.practice.workshop.Protection;
+import futago.text.Message;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
@@ -36,9 +37,10 @@ public final class ProtectionButtons extends VBox {
     buttons.disableProperty().bind(blocked);
     Label reason =
         Widgets.wrappingLabel(
-            language.bindKey(
-                () -> workshop.built().get() ? "workshop.add.blocked" : "workshop.add.unfinished",
-                workshop.built()),
+            language.bindText(
+                () -> language.format(reason(workshop)),
+                workshop.built(),
+                workshop.state().change()),
             "faint");
     Widgets.setChildren(
         this,
@@ -49,5 +51,16 @@ public final class ProtectionButtons extends VBox {
       getChildren()
           .add(Widgets.wrappingLabel(language.bind("workshop.add.no-fence-devices"), "faint"));
     }
+  }
+
+  private static Message reason(Workshop workshop) {
+    return workshop
+        .state()
+        .change()
+        .get()
+        .map(Protection.Change::doing)
+        .orElse(
+            Message.of(
+                workshop.built().get() ? "workshop.add.blocked" : "workshop.add.unfinished"));
   }
 }

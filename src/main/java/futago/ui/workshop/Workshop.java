@@ -49,6 +49,12 @@ public final class Workshop {
 
     UnattendedActions actions();
 
+    /// Replaces this cluster with a simulation of today's stack, on which the exercises continue.
+    void openOnTodaysStack(Exercise exercise, List<Attempt> finished);
+
+    /// Saves a page about the finished exercises, and opens it.
+    void saveHandout(List<Attempt> finished);
+
     /// Clears the events, the outages, the last measurement and the result of the last action.
     void forgetHistory();
   }
@@ -91,7 +97,11 @@ public final class Workshop {
             host.isBuilt());
     built.set(now.built());
     canProtect.set(now.built() && now.isHealthy() && !isBusy());
-    state.attempt.set(state.attempt.get().map(attempt -> attempt.after(now)));
+    Optional<Attempt> attempt = state.attempt.get().map(each -> each.after(now));
+    attempt
+        .filter(each -> each.task().isEmpty())
+        .ifPresent(each -> state.finished.put(each.exercise(), each));
+    state.attempt.set(attempt);
     recovery.observe(now);
     situation.set(Optional.of(now));
   }
@@ -121,7 +131,7 @@ public final class Workshop {
     return controls;
   }
 
-  ClusterSpec spec() {
+  public ClusterSpec spec() {
     return spec;
   }
 
@@ -129,7 +139,22 @@ public final class Workshop {
     return state;
   }
 
+  Host host() {
+    return host;
+  }
+
+  /// Continues the exercises of another cluster.
+  public void resume(Exercise exercise, List<Attempt> finished) {
+    finished.forEach(attempt -> state.finished.put(attempt.exercise(), attempt));
+    select(exercise);
+  }
+
+  List<Attempt> finished() {
+    return List.copyOf(state.finished.values());
+  }
+
   void select(Exercise exercise) {
+    state.showsRecap.set(false);
     guestBook.forgetLost();
     state.attempt.set(Optional.empty());
     state.exercise.set(exercise);

@@ -5,6 +5,8 @@ import futago.practice.workshop.Exercise;
 import futago.practice.workshop.GuestBookState;
 import futago.practice.workshop.Protection;
 import futago.ui.theme.Value;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 
 /// What the user has done on a practice cluster. It outlives the cluster's views, which are
@@ -14,6 +16,12 @@ public final class WorkshopState {
 
   /// The progress in the selected exercise; empty until the user has made a prediction.
   final Value<Optional<Attempt>> attempt = new Value<>(Optional.empty());
+
+  /// The last finished attempt of each exercise.
+  final Map<Exercise, Attempt> finished = new EnumMap<>(Exercise.class);
+
+  /// Whether the recap replaces the exercise.
+  final Value<Boolean> showsRecap = new Value<>(false);
 
   /// The state to which the cluster is being restored.
   final Value<Optional<Recovery.Goal>> goal = new Value<>(Optional.empty());

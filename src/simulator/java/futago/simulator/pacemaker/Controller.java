@@ -99,6 +99,7 @@ final class Controller {
     Situation situation = node.situation(true);
     clear();
     steps = Transition.of(situation);
+    steps.forEach(node.log::decided);
     if (steps.isEmpty()) {
       rest(situation);
     } else {

@@ -144,6 +144,7 @@ public final class Fencing {
   private void over(String target, AgentCalls.Answer answer) {
     busy = false;
     boolean successful = answer.status() == Outcome.OK;
+    node.log.fenced(target, successful);
     events.add(new Event(target, successful, timeline.now(), answer.reason()));
     if (successful) {
       down.add(target);

@@ -127,6 +127,7 @@ final class LocalManager {
           }
           Outcome outcome = outcome(operation, Duration.ZERO, call, began, answer);
           histories.put(resource, history(resource).after().plus(outcome));
+          node.log.finished(resource, outcome);
           if (!operation.equals("monitor")) {
             watch(primitive);
           }
@@ -202,6 +203,7 @@ final class LocalManager {
   private void saw(Watch watch, Outcome outcome) {
     String resource = watch.primitive.id();
     histories.put(resource, history(resource).plus(outcome));
+    node.log.finished(resource, outcome);
     if (outcome.failed()) {
       node.failures.monitorFailed(watch.primitive, watch.operation);
     }

@@ -35,6 +35,7 @@ public final class Pacemaker implements Membership.Follower {
   public final Timeline timeline;
 
   public final Machine machine;
+  final ClusterLog log;
   public final PacemakerVersion version;
 
   /// This node's copy of the CIB.
@@ -60,6 +61,7 @@ public final class Pacemaker implements Membership.Follower {
   Pacemaker(
       Machine machine, PacemakerWorld world, Membership membership, PacemakerVersion version) {
     this.machine = machine;
+    this.log = new ClusterLog(machine, version);
     this.world = world;
     this.timeline = world.timeline();
     this.membership = membership;
@@ -77,6 +79,7 @@ public final class Pacemaker implements Membership.Follower {
   /// Starts with Heartbeat. On Corosync, Pacemaker has its own service instead.
   @Override
   public void started() {
+    log.open();
     if (version.old()) {
       begin();
     }
@@ -220,6 +223,7 @@ public final class Pacemaker implements Membership.Follower {
       controller.end();
     }
     controllerName = chosen;
+    log.members(online, names);
     fencing.sees(online, names, world.leftInGoodOrder());
     online = new TreeSet<>(names);
     keptCib.adopt(common, chosen);

@@ -8,7 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/// The three awk(1) programs with which Futago reads and rewrites a `known_hosts` file.
+/// The three awk(1) programs with which Futago reads and rewrites a `known_hosts` file, and the one
+/// that leaves PostgreSQL's statements out of a log.
 final class Awk {
   private static final String VARIABLE = "name=";
 
@@ -16,6 +17,11 @@ final class Awk {
 
   static int run(Call call) throws IOException {
     Options options = Options.of(call, "v:");
+    if (options.words(1).getFirst().contains("(FATAL|PANIC)")) {
+      // A simulated PostgreSQL logs nothing.
+      call.in().transferTo(call.out());
+      return 0;
+    }
     String name =
         options
             .value('v')

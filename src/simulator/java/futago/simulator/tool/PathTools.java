@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Tools that inspect files and path names.
 final class PathTools {
@@ -29,7 +31,7 @@ final class PathTools {
   private PathTools() {}
 
   private static int ls(Call call) {
-    Options options = Options.of(call, "d");
+    Options options = Options.of(call, "dC");
     List<String> words = options.words().isEmpty() ? List.of(".") : options.words();
     var disk = new Disk(call);
     int status =
@@ -43,12 +45,25 @@ final class PathTools {
               } else if (words.size() > 1) {
                 throw new NotModelledException();
               } else {
-                disk.list(path).stream()
-                    .filter(name -> !name.startsWith("."))
-                    .forEach(call.out()::println);
+                List<String> names =
+                    disk.list(path).stream().filter(name -> !name.startsWith(".")).toList();
+                (options.has('C') ? inColumns(names) : names).forEach(call.out()::println);
               }
             });
     return status == 0 ? 0 : 2;
+  }
+
+  /// Fills the columns of an 80-character terminal from top to bottom.
+  private static List<String> inColumns(List<String> names) {
+    int width = names.stream().mapToInt(String::length).max().orElse(0) + 2;
+    int rows = Math.ceilDiv(names.size(), Math.max(1, 80 / width));
+    return IntStream.range(0, rows)
+        .mapToObj(row ->
+            IntStream.iterate(row, at -> at < names.size(), at -> at + rows)
+                .mapToObj(at -> names.get(at) + " ".repeat(width - names.get(at).length()))
+                .collect(Collectors.joining())
+                .stripTrailing())
+        .toList();
   }
 
   private static int stat(Call call) {

@@ -85,7 +85,12 @@ class TalkTest {
   void theCommandsComeInTheTalksOrder() {
     int at = 0;
     for (Line line : slides) {
-      if (line.isCommand() && !differences.containsKey(line.text()) && line.edited().isEmpty()) {
+      // The talk repeats this to watch the synchronization, for which a wait does the same.
+      boolean watches = line.text().equals("# drbd-overview");
+      if (line.isCommand()
+          && !watches
+          && !differences.containsKey(line.text())
+          && line.edited().isEmpty()) {
         List<String> rest = plan.subList(at, plan.size());
         int found = rest.indexOf(plain(line.content()));
         assertThat(found).as("%s comes after what is before it", line.text()).isNotNegative();

@@ -169,7 +169,8 @@ class FallbackTest {
 
   /// Does what `futago-health` does.
   private String check() {
-    String list = node.runScript(PostgresqlScripts.listRequirements(), "/mnt/pgsql-data", VIRTUAL_IP);
+    String list =
+        node.runScript(PostgresqlScripts.listRequirements(), "/mnt/pgsql-data", VIRTUAL_IP);
     node.runScript(
         PostgresqlScripts.keepRunningSettings(), list.contains("error|") ? "unsound" : "sound");
     return list;

@@ -2,11 +2,15 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.model.Tone;
+import futago.text.Message;
+import futago.ui.cluster.ClusterModel;
 import futago.ui.theme.Language;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.AccessibleAttribute;
@@ -88,7 +92,8 @@ class AccessibilityTest extends WindowFixture {
     named(
         this::begin,
         () -> {
-          window.on(window.part(Node.class, "#log-alice")::requestFocus);
+          window.fire("#introduction-skip");
+          window.on(window.part(Node.class, "#full-log-alice")::requestFocus);
           window.press(KeyCode.CONTROL, KeyCode.F);
         },
         () -> window.on(window.frame()::explain));
@@ -163,7 +168,8 @@ class AccessibilityTest extends WindowFixture {
     window.runAll();
     window.await(() -> !window.work().isBusy());
     window.turnTo(ClusterPage.BUILD);
-    window.settle();
+    window.click("#full-log-alice");
+    window.draw();
     Node log = window.part(Node.class, "#log-alice");
 
     assertThat(log.getAccessibleText()).isEqualTo("Output from alice");
@@ -222,17 +228,19 @@ class AccessibilityTest extends WindowFixture {
   @Test
   void whatDoesNotFitIsScrolledByKeyboard() {
     watchUntil("#action-switchover");
-    window.click("#show-crm-mon");
-    window.layOut(1024, 480);
-    ScrollPane text = window.ask(() -> paneOf("#crm-mon"));
+    assertThat(window.ask(() -> paneOf("#cluster-events")).isFocusTraversable())
+        .as("there is nothing to scroll")
+        .isFalse();
+
+    ClusterModel model = window.frame().cluster().orElseThrow().model();
+    window.on(() ->
+        IntStream.range(0, 40)
+            .forEach(n -> model.addEvent(Message.of("ui.power.went-off", "node" + n), Tone.WARN)));
+    ScrollPane text = window.ask(() -> paneOf("#cluster-events"));
     // The pane becomes focusable only after layout shows that its content overflows.
     window.await(text::isFocusTraversable);
     window.on(text::requestFocus);
     window.press(KeyCode.DOWN);
     assertThat(text.getVvalue()).isPositive();
-
-    assertThat(window.ask(() -> paneOf("#cluster-events")).isFocusTraversable())
-        .as("there is nothing to scroll")
-        .isFalse();
   }
 }

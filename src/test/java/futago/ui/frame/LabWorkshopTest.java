@@ -19,7 +19,9 @@ import futago.spec.SpecReader;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
@@ -48,9 +50,7 @@ class LabWorkshopTest extends WindowFixture {
     }
   }
 
-  @Test
-  void fromHomeThroughAllExercises() throws Exception {
-    var pictures = new PictureSeries(window, "lab");
+  private void startLab(PictureSeries pictures) {
     window.click("#enter-lab");
     window.await(START, () -> window.has("#lab-failure") || window.says("#lab", "powered on"));
     pictures.accept("starting");
@@ -58,6 +58,34 @@ class LabWorkshopTest extends WindowFixture {
         START, () -> window.has("#lab-failure") || window.has("#dialog") || window.isReady());
     assertThat(window.has("#run-all")).as(() -> window.words(".futago").toString()).isTrue();
     report("the lab is up");
+  }
+
+  @Test
+  void eachStepShowsItsResultAndThePromptIsARealShell() {
+    var pictures = new PictureSeries(window, "lab-step");
+    startLab(pictures);
+    var walk = new BuildWalk(window, START);
+    var unreadable = new ArrayList<String>();
+
+    Map<String, String> results =
+        walk.toTheEnd(screen -> {
+          pictures.accept(screen);
+          unreadable.addAll(walk.unreadable(_ -> {}, ".slide-scroll", ".terminal"));
+        });
+
+    window.turnTo(ClusterPage.BUILD);
+    walk.type("alice", "cd /etc/drbd.d; crm_mon | grep Online", "Online: [ alice bob ]");
+    walk.type("alice", "ls | cat", "pgsql.res");
+    walk.type("alice", "yes", "Stopped.");
+    walk.type("alice", "su - postgres -c \"psql -Atc 'SELECT 6 * 7'\"", "42");
+    BuildWalk.assertTodaysResults(results);
+    assertThat(unreadable).isEmpty();
+  }
+
+  @Test
+  void fromHomeThroughAllExercises() throws Exception {
+    var pictures = new PictureSeries(window, "lab");
+    startLab(pictures);
     aNewKeyReplacesThePassword();
     new WorkshopSteps(window, START, pictures).build();
     report("the cluster is built");

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.engine.StepId;
 import futago.operation.drill.Drill;
+import futago.slide.SlidePage;
 import futago.ui.build.StepStatus;
+import futago.ui.build.WorkModel;
 import java.util.ArrayList;
 import java.util.HashSet;
 import javafx.scene.input.KeyCode;
@@ -28,8 +30,13 @@ class ProjectorTest extends WindowFixture {
   void aClickerTurnsThroughAllSlidesAndBack() {
     begin();
     present();
+    for (int page = 0; page < WorkModel.INTRODUCTION_PAGES; page++) {
+      assertThat(window.has("#introduction")).isTrue();
+      window.press(KeyCode.PAGE_DOWN);
+    }
+    int pages = plan.steps().stream().mapToInt(step -> SlidePage.count(step.id())).sum();
     var forth = new ArrayList<String>();
-    for (int i = 0; i < plan.steps().size(); i++) {
+    for (int i = 0; i < pages; i++) {
       forth.add(title());
       String left = title();
       // A long slide is scrolled to its end first.

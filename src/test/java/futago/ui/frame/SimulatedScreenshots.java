@@ -39,9 +39,7 @@ class SimulatedScreenshots extends WindowFixture {
     SimulatedPair.open(window, PlatformName.DEBIAN_COROSYNC, SPEED);
     window.select("drbd.initial-sync");
     window.fire("#run-step");
-
     window.await(LONG, window::isReady);
-    window.select("drbd.initial-sync");
     picture("real-running", Locale.ENGLISH, Theme.LIGHT);
     window.fire("#run-all");
     window.await(LONG, () -> window.has("#node-alice") || window.has("#failure-card"));

@@ -93,6 +93,36 @@ class TalkTest extends WindowFixture {
     giveTheTalk(PlatformName.EL6_HEARTBEAT);
   }
 
+  @Test
+  @Tag("slow")
+  void theSpeakerImprovisesWithSingleKeys() throws Exception {
+    startTalk(PlatformName.DEBIAN_COROSYNC);
+    var steps = new TalkSteps(window, TIMEOUT, () -> {});
+    while (!steps.screen().contains("The row is on both disks")) {
+      click();
+    }
+
+    window.press(KeyCode.R);
+    window.write("#talk-row", "O'Brien says 双子");
+    inspect(new PictureSeries(window, "improvised"));
+    window.speak(Locale.ENGLISH);
+    window.press(KeyCode.ENTER);
+    window.await(TIMEOUT, () -> steps.screen().contains("O'Brien says 双子"));
+
+    window.press(KeyCode.DIGIT1);
+    assertThat(window.text("#talk-lead")).isEqualTo("We have cut the power of alice.");
+    window.await(TIMEOUT, () -> steps.screen().contains("bob\nActive"));
+    assertThat(steps.screen()).contains("Powered off", "O'Brien says 双子");
+    window.press(KeyCode.DIGIT1);
+    window.await(TIMEOUT, () -> steps.screen().contains("alice\nStandby"));
+    window.press(KeyCode.C);
+    assertThat(window.text("#talk-lead")).contains("cut the network");
+
+    click();
+    click();
+    assertThat(window.text("#talk-lead")).as("the script goes on").contains("took over");
+  }
+
   private void giveTheTalk(PlatformName platform) throws Exception {
     startTalk(platform);
     var pictures = new PictureSeries(window, "talk-" + platform);
@@ -103,6 +133,7 @@ class TalkTest extends WindowFixture {
     assertThat(screens)
         .anySatisfy(screen ->
             assertThat(screen).contains("1. Let the nodes", "alice# crm_mon", "Online: ["))
+        .anySatisfy(screen -> assertThat(screen).contains("primary --force", "# only on alice"))
         .anySatisfy(screen ->
             assertThat(screen).contains("alice# crm_mon -1 -r", "colocation", "Started alice"));
     assertThat(screens.get(TalkSteps.indexOf(screens, "We cut the power")))

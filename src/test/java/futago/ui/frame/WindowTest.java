@@ -15,7 +15,6 @@ import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
-import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Tag;
@@ -38,8 +37,10 @@ class WindowTest extends WindowFixture {
   @Test
   void theOutputOfANodeIsSavedAsItStands() throws Exception {
     begin();
-    window.press(KeyCode.ENTER);
+    window.click("#introduction-skip");
+    window.click("#run-step");
     awaitDone("install.rehearsal");
+    window.click("#full-log-alice");
     window.click("#save-alice");
 
     Path saved = home.resolve("futago-alice.log");

@@ -2,6 +2,7 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -50,15 +51,29 @@ record WorkshopSteps(TestWindow window, Duration timeout, Consumer<String> pictu
     repair();
     next();
     protectedCut("#add-fencing");
-    assertThat(window.has("#exercise-finished")).isTrue();
+    recap();
+  }
+
+  private void recap() {
+    window.fire("#exercise-finished");
+    picture.accept("recap");
+    assertThat(window.says("#exercise-recap", "Exercises done: 6 of 6")).isTrue();
+    window.fire("#exercise-handout");
+    assertThat(window.frame().context().home().resolve("futago-workshop.html"))
+        .content(StandardCharsets.UTF_8)
+        .contains("Your prediction was right", "# only on alice")
+        .containsPattern("drbdadm (up|adjust) pgsql")
+        .doesNotContain("Not done");
   }
 
   void switchover() {
     predict(0);
     String active = insertWhenAsked("before the switchover");
     awaitTask("Switch over to " + peerOf(active));
-    runAction("#action-switchover");
+    window.clickPossible("#action-switchover");
+    confirm();
     finish("Your prediction was right: The row is there immediately.");
+    closeAfterSuccess();
     assertThat(reads(peerOf(active), "before the switchover")).isTrue();
   }
 

@@ -92,10 +92,9 @@ class WorkshopTest extends WindowFixture {
     for (int skipped = 1; skipped < Exercise.values().length; skipped++) {
       window.fire("#exercise-skip");
     }
-    assertThat(window.text("#exercise-obstacle")).contains("Today's stack");
+    assertThat(window.text("#exercise-obstacle")).contains("needs today's stack");
 
-    window.press(KeyCode.ALT, KeyCode.HOME);
-    window.click("#enter-today");
+    window.fire("#exercise-todays-stack");
     assertThat(window.says("#dialog", "Discard the simulation?")).isTrue();
   }
 

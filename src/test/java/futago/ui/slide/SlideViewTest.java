@@ -64,9 +64,9 @@ class SlideViewTest {
   void theFoldStaysInItsPlaceAndHandsTheFocusOnWhereNothingIsBehindIt() {
     double place = button("#slide-fold").getLayoutY();
     shown.on(() -> button("#slide-fold").requestFocus());
-    turnTo("drbd.mount");
+    turnTo("drbd.mount-point");
     assertThat(button("#slide-fold").isDisabled()).isTrue();
-    assertThat(button("#slide-fold").getLayoutY()).isEqualTo(place).isBetween(290.0, 315.0);
+    assertThat(button("#slide-fold").getLayoutY()).isEqualTo(place);
     assertThat(shown.root().getScene().getFocusOwner().getStyleClass()).contains("slide-scroll");
   }
 

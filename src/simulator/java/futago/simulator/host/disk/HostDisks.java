@@ -54,14 +54,7 @@ public final class HostDisks {
     Request.install(machine, "mkfs.ext4", "", request -> FileSystems.make(request, release));
     Request.install(machine, "mount", "t:", FileSystems::mount);
     Request.install(machine, "umount", "", FileSystems::unmount);
-    Request.install(
-        machine,
-        "df",
-        "Pm",
-        request ->
-            request.say(
-                "Filesystem     1048576-blocks  Used Available Capacity Mounted on\n"
-                    + "/dev/sda1                29000  2100     25400       8% /"));
+    Request.install(machine, "df", "Pm", DiskFree::df);
     Request.install(machine, "mountpoint", "q", FileSystems::mountpoint);
   }
 

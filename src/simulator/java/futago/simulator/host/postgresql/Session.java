@@ -55,7 +55,8 @@ record Session(Server server, String role) {
       }
       try {
         String now = TIME.format(server.cluster.machine().clock().instant());
-        return new Statements(server.store, role, now).answer(statement);
+        return new Statements(server.store, role, now, server.cluster.version().major())
+            .answer(statement);
       } catch (FileSystemException e) {
         server.panic();
         throw PostgresException.noConnection(

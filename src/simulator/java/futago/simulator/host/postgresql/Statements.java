@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 /// @param store the cluster's contents
 /// @param role the current role
 /// @param now the current time, as text
-record Statements(Store store, String role, String now) {
+/// @param version the server's major version
+record Statements(Store store, String role, String now, String version) {
   /// The result of a statement.
   ///
   /// @param tag the command tag, such as `INSERT 0 1`; empty for a query
@@ -52,6 +53,9 @@ record Statements(Store store, String role, String now) {
   static {
     know("CHECKPOINT", (_, _) -> Answer.done("CHECKPOINT"));
     know("SELECT now\\(\\)", (asked, _) -> Answer.value(asked.now()));
+    know(
+        "SELECT version\\(\\)",
+        (asked, _) -> Answer.value("PostgreSQL " + asked.version() + " (simulated)"));
     know("SELECT CASE WHEN pg_is_in_recovery.* ELSE 'ok' END", (_, _) -> Answer.value("ok"));
     know("BEGIN|COMMIT", (_, words) -> Answer.done(words.group()));
     know(

@@ -17,7 +17,7 @@ record CrmMon(Pacemaker pacemaker) implements Tool {
     }
     Options options = Options.of(call, "1rAX:", "output-as=X");
     boolean xml = options.value('X').filter("xml"::equals).isPresent();
-    if (!options.has('1') || (!old && !options.has('r'))) {
+    if (!options.has('1')) {
       throw new NotModelledException();
     }
     synchronized (pacemaker.timeline) {
