@@ -8,7 +8,7 @@ gap() {
   [ "$1" = missed ] && [ -e "$notes/gap-$from" ] || note "$notes/gap-$from" gap "$from" "$(now)" "$1"
 }
 
-# Whether what waits uncompressed has taken a third of the room that there was. pgBackRest's own limit is a fixed size,
+# Whether what waits uncompressed has taken a third of the free space. pgBackRest's own limit is a fixed size,
 # tells nobody, and is not looked at while a repository hangs.
 is_crowded() { has_backlog && takes_a_third $(($(ready_count) * size)); }
 
@@ -17,7 +17,7 @@ is_of_earlier_timeline() { ((16#${1:0:8} < $(control "$data" "Latest checkpoint'
 number() { echo $((16#${1:8:8} * (2 ** 32 / size) + 16#${1:16:8})); }
 
 # push PATH: leaves pgBackRest's error in $said. A server that stops waits for the archive command, and a switchover for
-# the server: so it gives up then, with a status at which PostgreSQL does not try again.
+# the server: so it exits then, with a status at which PostgreSQL does not try again.
 push() {
   local name=${1##*/} written piece= last line pusher
   written=$(stat -c %Y "$1") || exit

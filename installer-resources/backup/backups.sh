@@ -159,5 +159,5 @@ note_unlogged_tables() {
 
 do_check_archive() {
   need_write_access
-  do_list && check_archive && mend_stored_time_index
+  do_list && check_archive && repair_stored_time_index
 }

@@ -4,7 +4,7 @@
 
 readonly WAL_ALLOWANCE_BYTES=$((192 * 1024 * 1024))
 
-# copy_bytes BYTES: the room that the copy of a backup of that size needs.
+# copy_bytes BYTES: the space that the copy of a backup of that size needs.
 copy_bytes() {
   echo $(($1 * 11 / 10 + WAL_ALLOWANCE_BYTES))
 }

@@ -17,7 +17,7 @@ has_backlog() {
   (($(ready_count) > UNSPOOLED_SEGMENTS))
 }
 
-# takes_a_third BYTES: of the room that the data disk had without them.
+# takes_a_third BYTES: of the space that the data disk had free without them.
 takes_a_third() {
   local free
   free=$(stat -f -c '%a*%S' "$data") && (($1 * 2 > free))
@@ -47,7 +47,7 @@ trim_spool() {
   done
 }
 
-# unspool_file FILE COMMAND: gives up only a file that is damaged. On a full disk, gzip fails too.
+# unspool_file FILE COMMAND: discards only a file that is damaged. On a full disk, gzip fails too.
 unspool_file() {
   local plain=$spool/plain/${1##*/}
   plain=${plain%.gz}

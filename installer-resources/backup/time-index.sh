@@ -61,7 +61,7 @@ store_time_index() {
 }
 
 # The repository's copy can get lost or damaged like any other file.
-mend_stored_time_index() {
+repair_stored_time_index() {
   [ ! -s "$notes/time-index" ] || { fetch_time_index "$notes/time-index.stored" && store_time_index; }
 }
 

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034,SC2317
 # Stands in for the programs that futago-guard runs on the standby bob. A test sets these variables, runs rounds, and
 # reads what the guard did from the output.
 readonly NODE=bob PEER=alice ROUND_SECONDS=2 SLOW_ROUNDS=5
