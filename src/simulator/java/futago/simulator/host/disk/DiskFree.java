@@ -35,7 +35,7 @@ final class DiskFree {
         long size = device.get().bytes() / unit;
         request.say(ROW, device.get().path(), size, size / 50, size * 93 / 100, "2%", path);
       } else {
-        long mib = (1 << 20) / unit;
+        long mib = (1L << 20) / unit;
         request.say(ROW, "/dev/sda1", 29000 * mib, 2100 * mib, 25400 * mib, "8%", "/");
       }
     }
