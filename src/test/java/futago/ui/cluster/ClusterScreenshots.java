@@ -64,7 +64,6 @@ class ClusterScreenshots {
                   new IncidentLogs(
                       CapturedCluster.spec(),
                       cluster.connections(),
-                      true,
                       (_, _) -> {},
                       language,
                       Platform::runLater)),
