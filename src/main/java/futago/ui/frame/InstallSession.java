@@ -57,7 +57,7 @@ record InstallSession(PlannedCluster opened, WorkModel work, WorkView slides) {
                 saveBundle,
                 time.clock(),
                 time.explanation(),
-                new Introduction(shown.spec(), language)::page,
+                new Introduction(work.slides(), language)::page,
                 shells));
     run.outcome()
         .addListener((_, _, outcome) ->

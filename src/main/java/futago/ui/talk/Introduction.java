@@ -1,6 +1,6 @@
 package futago.ui.talk;
 
-import futago.spec.ClusterSpec;
+import futago.ui.slide.SlideModel;
 import futago.ui.talk.TalkPage.Concept;
 import futago.ui.theme.Language;
 import futago.ui.theme.ShrinkToFit;
@@ -10,14 +10,15 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The talk's first three slides, for the Build page.
-public record Introduction(ClusterSpec spec, Language language) {
+public record Introduction(SlideModel slides, Language language) {
   private static final List<Concept> PAGES =
       List.of(Concept.AVAILABILITY, Concept.PACEMAKER, Concept.DRBD);
 
   /// Draws a page, from 0.
   public Region page(int number) {
     Concept page = PAGES.get(number);
-    var drawings = new Drawings(spec, language);
+    var texts = new TalkTexts(slides, language);
+    var drawings = new Drawings(slides.plan().spec(), language);
     Region content =
         switch (page) {
           case PACEMAKER -> drawings.failover();
@@ -27,11 +28,8 @@ public record Introduction(ClusterSpec spec, Language language) {
     var all =
         new VBox(
             8,
-            Widgets.wrappingLabel(
-                language.format(TalkTexts.key(page, "title")),
-                "#introduction-title",
-                "slide-title"),
-            Widgets.wrappingLabel(language.format(TalkTexts.key(page, "lead")), "slide-why"),
+            Widgets.wrappingLabel(texts.title(page), "#introduction-title", "slide-title"),
+            Widgets.wrappingLabel(texts.lead(page), "slide-why"),
             Widgets.growHeight(content));
     all.setMinSize(0, 0);
     content.setPrefHeight(0);
