@@ -98,7 +98,7 @@ refuse_multiline_names() {
   [ -z "$names" ] || fail_with database-name "$(comma_separated <<<"$names")"
 }
 
-# take_backup DAMAGED [full]: a full one each week, else what differs from that.
+# take_backup DAMAGED [full|diff [scheduled]]: a full one each week, else what differs from that.
 take_backup() {
   local type=${2:-diff} said gaps exclusions blocks=
   need_login
@@ -113,7 +113,8 @@ take_backup() {
   is_sound "$1" && ((full_began > $(now) - 7 * 86400 + 43200 && full_began <= $(now))) || type=full
   # A differential backup would build on the other cluster's full one.
   [[ ! $(catalog_field foreign '' 2 | tail -n 1) > ${label%_*} ]] || type=full
-  renice -n 10 "$BASHPID" >/dev/null
+  # On a busy node, a low priority makes a backup many times slower, so it is only for one that nobody waits for.
+  [ "${3-}" != scheduled ] || renice -n 10 "$BASHPID" >/dev/null
   gaps=$(known_gaps) || exit
   exclude_unusable_files
   ! uses_block_increments || blocks=--repo1-block
@@ -128,7 +129,7 @@ take_backup() {
   untroubled backup
 }
 
-# make DAMAGED [full]
+# make DAMAGED [full|diff [scheduled]]
 do_make() {
   need_database
   need_write_access

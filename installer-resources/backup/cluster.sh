@@ -73,6 +73,6 @@ root_tick() {
   ! cmp -s "$mount/futago-upgrade/unfinished" "$data/PG_VERSION" || "$self" follow_upgrade
   inspect_if_due
   if "$self" due && [ -z "$(find "$tried" -mmin -30 ! -newermt now 2>/dev/null)" ]; then
-    touch "$tried" && root_backup && rm "$tried"
+    touch "$tried" && root_backup diff scheduled && rm "$tried"
   fi
 }
