@@ -264,14 +264,15 @@ public final class WorkModel {
 
   /// A finished step stays selected. After a stop, the main button continues with the next one.
   private void ended(RunOutcome outcome) {
-    if (!(outcome instanceof RunOutcome.Done) || !isNewCluster()) {
-      introduction.set(Optional.empty());
-    }
     boolean wasDryRun = run.phase().get() == RunModel.Phase.LOOKING;
     if (follows && outcome instanceof RunOutcome.Cancelled) {
       run.next().ifPresent(slides::show);
     } else if (follows && outcome instanceof RunOutcome.Done) {
       (wasDryRun ? run.next() : nextStop).ifPresent(slides::show);
+    }
+    boolean isResumed = !isNewCluster() || slides.current().get().stageNumber() > 1;
+    if (!(outcome instanceof RunOutcome.Done) || isResumed) {
+      introduction.set(Optional.empty());
     }
     update();
   }

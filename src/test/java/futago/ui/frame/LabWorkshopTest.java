@@ -73,6 +73,8 @@ class LabWorkshopTest extends WindowFixture {
           unreadable.addAll(walk.unreadable(_ -> {}, ".slide-scroll", ".terminal"));
         });
 
+    report("the steps showed " + results);
+    report("unreadable: " + unreadable);
     window.turnTo(ClusterPage.BUILD);
     walk.type("alice", "cd /etc/drbd.d; crm_mon | grep Online", "Online: [ alice bob ]");
     walk.type("alice", "ls | cat", "pgsql.res");
