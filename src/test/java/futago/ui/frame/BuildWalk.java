@@ -30,7 +30,7 @@ record BuildWalk(TestWindow window, Duration timeout) {
   Map<String, String> toTheEnd(Consumer<String> look) {
     var results = new LinkedHashMap<String, String>();
     window.await(timeout, window::isReady);
-    while (!window.has("#node-alice")) {
+    while (window.ask(() -> window.work().run().next().isPresent())) {
       assertThat(window.has(".notice.failure"))
           .as(() -> window.words(".slide").toString())
           .isFalse();
@@ -49,6 +49,7 @@ record BuildWalk(TestWindow window, Duration timeout) {
         look.accept(step);
       }
     }
+    window.await(timeout, () -> window.has("#node-alice"));
     return results;
   }
 
