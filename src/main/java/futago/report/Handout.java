@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The page that an attendee takes home: the lessons, their own predictions, the talk's commands,
-/// and how to go on.
+/// and how to continue.
 public final class Handout {
   private final Plan plan;
   private final List<Attempt> finished;

@@ -68,7 +68,7 @@ final class Improvisation {
     return now.status().groupOn().filter(_ -> now.hasTwoServers());
   }
 
-  /// The script restores the nodes and the network by itself, but expects the witness to be on.
+  /// The script restores the nodes and the network, but expects the witness to be on.
   void end() {
     if (isWitnessOff) {
       toggleWitness();
