@@ -4,7 +4,7 @@
 
 # How many rounds pass between two runs of a check: while something is happening, and otherwise. Pacemaker forgets a
 # failure after a minute, so "cluster" must run more often than that.
-declare -grA ROUNDS_WHILE_EVENTFUL=([cluster]=1 [data]=1 [repository]=3 [others]=6 [system]=360)
+declare -grA ROUNDS_WHILE_EVENTFUL=([cluster]=1 [data]=3 [repository]=9 [others]=6 [system]=360)
 declare -grA ROUNDS_WHILE_QUIET=([cluster]=4 [data]=8 [repository]=32 [others]=8 [system]=360)
 # After a change, Pacemaker needs some time to react.
 readonly EVENTFUL_ROUNDS=12
