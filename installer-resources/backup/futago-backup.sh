@@ -41,15 +41,16 @@ do_pgbackrest() {
   if [[ " $* " =~ \ (backup|expire)\  ]] && has_host; then at_host "$@"; else "${backrest[@]}" "$@"; fi
 }
 
-for part in {{parts}}/*.sh; do . "$part"; done
 cd / || exit
 verb=${1:-state}
 shift
-if [ "$EUID" != 0 ]; then
-  [ "$verb" != serve ] || use_programs_of "$1/data"
-  "do_$verb" "$@"
-elif declare -F "root_$verb" >/dev/null; then
+if [ "$EUID" = 0 ] && ! grep -q "^root_$verb()" {{parts}}/*.sh; then
+  HOME=$own exec setpriv --reuid postgres --regid postgres --init-groups "$self" "$verb" "$@"
+fi
+for part in {{parts}}/*.sh; do . "$part"; done
+if [ "$EUID" = 0 ]; then
   "root_$verb" "$@"
 else
-  HOME=$own exec setpriv --reuid postgres --regid postgres --init-groups "$self" "$verb" "$@"
+  [ "$verb" != serve ] || use_programs_of "$1/data"
+  "do_$verb" "$@"
 fi

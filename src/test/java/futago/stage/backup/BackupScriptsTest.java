@@ -161,7 +161,7 @@ class BackupScriptsTest {
         new BackupFiles(BackupExample.spec("{\"to\": \"/nas\"}")).files("/none")) {
       String text = file.content().shown();
       if (file.path().equals(BackupProgram.PATH)) {
-        functions.insert(0, text.substring(0, text.indexOf("for part in")));
+        functions.insert(0, text.substring(0, text.indexOf("cd / || exit")));
       } else if (file.path().endsWith(".sh")) {
         functions.append(text);
       }
