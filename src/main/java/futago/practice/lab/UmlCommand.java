@@ -22,7 +22,7 @@ final class UmlCommand {
                 "ubd0t=" + files.umlDisk(node) + "," + image.disk(),
                 "ubd1t=" + files.dataDisk(node),
                 "ubd2r=" + files.firstBoot(node),
-                "futago.node=" + node.index(),
+                "futago.node=" + processorOf(node, settings),
                 "rw",
                 "net.ifnames=0",
                 // Large, unsegmented TCP packets pass between the nodes and would be dropped
@@ -60,6 +60,13 @@ final class UmlCommand {
         "ssl=null",
         "quiet",
         "root=/dev/ubda");
+  }
+
+  /// With two processors, the witness shares the second node's, because the first node is usually
+  /// the active one and needs all of its own.
+  private static int processorOf(LabNode node, LabSettings settings) {
+    boolean isWitness = node.index() == LabNode.witness(settings).index();
+    return isWitness && Runtime.getRuntime().availableProcessors() == 2 ? 1 : node.index();
   }
 
   private static String card(int number, LabNode node, String transport, String tap) {
