@@ -105,12 +105,13 @@ final class NodeShell {
   private void execute(Run run, Printout printout) {
     Optional<Message> remark;
     Optional<String> confirmedUser = Optional.empty();
+    Thread runner = Thread.currentThread();
     try {
       CommandResult result =
           shells
               .nodes()
               .get(pane.node().name())
-              .run(run, (stream, line) -> print(printout, stream, line));
+              .run(run, (stream, line) -> print(runner, printout, stream, line));
       confirmedUser = Optional.of(run.user()).filter(_ -> result.succeeded());
       remark = remarkOn(result);
     } catch (RemoteException e) {
@@ -140,7 +141,11 @@ final class NodeShell {
         .filter(_ -> !result.succeeded());
   }
 
-  private void print(Printout printout, OutputListener.Stream stream, String raw) {
+  /// Lines of a stopped command can still arrive while the next one runs, and are dropped.
+  private void print(Thread runner, Printout printout, OutputListener.Stream stream, String raw) {
+    if (!runner.isAlive()) {
+      return;
+    }
     int mark = raw.lastIndexOf(DIRECTORY_MARK);
     if (mark >= 0) {
       directory = raw.substring(mark + DIRECTORY_MARK.length());
@@ -153,13 +158,13 @@ final class NodeShell {
       pane.lines().add(PaneLine.of(style, line));
     }
     if (isRefreshPending.compareAndSet(false, true)) {
-      shells.fxExecutor().execute(() -> refresh(printout));
+      shells.fxExecutor().execute(() -> refresh(runner, printout));
     }
   }
 
-  private void refresh(Printout printout) {
+  private void refresh(Thread runner, Printout printout) {
     isRefreshPending.set(false);
-    if (isRunning()) {
+    if (running.get().equals(Optional.of(runner))) {
       show(printout, List.of());
       if (printout.count() >= MOST_LINES) {
         stop();

@@ -131,17 +131,16 @@ record BuildWalk(TestWindow window, Duration timeout) {
     return Stream.iterate(part, each -> each != null, Node::getParent).allMatch(Node::isVisible);
   }
 
-  /// Types a command on a node, and returns what its pane shows once that has the given text.
+  /// Types a command on a node, and returns what its pane then shows, which must have that text.
   String type(String node, String command, String expected) {
     window.on(() -> window.part(Node.class, "#prompt-" + node).requestFocus());
     window.write("#prompt-" + node, command);
     window.press(KeyCode.ENTER);
-    window.await(() ->
-        !window.has("#prompt-" + node + ".running")
-            && window.words("#output-" + node).stream()
-                .skip(1)
-                .anyMatch(line -> line.contains(expected)));
-    return String.join("\n", window.words("#output-" + node));
+    window.await(timeout, () -> !window.has("#prompt-" + node + ".running"));
+    window.settle();
+    List<String> shown = window.words("#output-" + node);
+    assertThat(shown.stream().skip(1)).anyMatch(line -> line.contains(expected));
+    return String.join("\n", shown);
   }
 
   /// Asserts the results of the seed's slides, as today's stack shows them.
