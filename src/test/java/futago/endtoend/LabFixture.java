@@ -67,7 +67,9 @@ class LabFixture implements BeforeAllCallback, AfterAllCallback {
       if (UbuntuParts.WANTED) {
         UbuntuParts.assertUsed(cluster);
       }
-      lab().saveSnapshot(snapshot);
+      if (LabSnapshot.IS_SAVED) {
+        lab().saveSnapshot(snapshot);
+      }
     }
   }
 

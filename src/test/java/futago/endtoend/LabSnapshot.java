@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /// never starts from what other sources have built. `-Dfutago.lab.snapshot=NAME` keeps the
 /// snapshots of that name across changes instead.
 final class LabSnapshot {
+  /// Saving takes a shutdown and a boot, which a run of one class can do without.
+  static final boolean IS_SAVED = !Boolean.getBoolean("futago.lab.once");
+
   private static final String PREFIX = "test-";
 
   private LabSnapshot() {}
