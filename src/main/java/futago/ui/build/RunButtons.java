@@ -78,7 +78,12 @@ final class RunButtons extends HBox {
           setMain(isStepMain ? step : all, true);
         };
     model.choice().subscribe(_ -> chooseMain.run());
-    this.prefersSteps.subscribe(_ -> chooseMain.run());
+    this.prefersSteps.subscribe(stepsFirst -> {
+      chooseMain.run();
+      if (stepsFirst && all.isFocused()) {
+        step.requestFocus();
+      }
+    });
     Button stop =
         Widgets.button(
             language.bindKey(
