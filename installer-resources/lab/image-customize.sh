@@ -33,6 +33,11 @@ DefaultTimeoutStartSec=300s
 DefaultDeviceTimeoutSec=300s
 END
 
+# Starting a process costs over ten times as much as on a real host, so the cluster's checks alone take most of a node's
+# processor. Commands from outside go first.
+mkdir -p "$root/etc/systemd/system/ssh.service.d"
+printf '[Service]\nNice=-8\n' >"$root/etc/systemd/system/ssh.service.d/lab.conf"
+
 # Users to try sudo with. Nobody outside the lab's own network can reach a node.
 chroot "$root" useradd -m -s /bin/bash -G sudo futago
 chroot "$root" useradd -m -s /bin/bash nopass
