@@ -59,6 +59,21 @@ class UpgradeCutsLabTest {
           CLUSTER.extendDisk(node, DISK_MIB);
         });
     CLUSTER.succeeds("grow", "--yes");
+    forgetColumnVersions();
+  }
+
+  /// Debian's 17.12 gives each column the option `pg_attver`, which conda-forge's 18.6 rejects.
+  private static void forgetColumnVersions() throws Exception {
+    CLUSTER
+        .machines()
+        .run(
+            CLUSTER.client().servingHost(),
+            """
+            cd /; for database in app crm postgres; do
+              runuser -u postgres -- /usr/lib/postgresql/17/bin/psql -Xq -d $database \
+                -c 'UPDATE pg_attribute SET attoptions = NULL WHERE attrelid >= 16384' || exit
+            done
+            """);
   }
 
   @BeforeEach
