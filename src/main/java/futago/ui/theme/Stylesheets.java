@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.scene.Parent;
+import javafx.scene.text.Font;
 
 /// The stylesheets, one per topic. A later one can override an earlier one.
 public final class Stylesheets {
@@ -28,7 +29,9 @@ public final class Stylesheets {
   /// to a proportional font if that is missing.
   private static final Optional<String> FONTS =
       switch (OperatingSystem.CURRENT) {
-        case LINUX -> Optional.empty();
+        case LINUX ->
+            Optional.of("fonts-without-noto")
+                .filter(_ -> !Font.getFamilies().contains("Noto Sans Mono CJK JP"));
         case MACOS -> Optional.of("fonts-macos");
         case WINDOWS -> Optional.of("fonts-windows");
       };
