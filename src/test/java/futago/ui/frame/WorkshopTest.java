@@ -31,10 +31,11 @@ class WorkshopTest extends WindowFixture {
     window.click("#start-exercises");
     steps.allExercises();
 
-    window.click("#exercise-previous");
+    window.fire("#exercise-again");
+    new Participant(window, TIMEOUT).select(Exercise.REPAIR);
     assertThat(window.text("#exercise-obstacle")).contains("cannot have a split brain");
     window.fire("#cluster-report");
-    window.await(() -> Files.exists(home.resolve("shown")));
+    window.await(() -> Files.exists(home.resolve("pgha.html")));
     assertThat(home.resolve("pgha.html"))
         .content()
         .contains("(simulation)", "You cut the network", "1 guest book row was lost", " fenced ");
