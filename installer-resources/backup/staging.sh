@@ -38,14 +38,16 @@ stage() {
 }
 
 # A rows-only table has no keys or triggers, which would tie it to tables in use. Only its owner can read it, because
-# it has no row-level security either. A column whose type is gone becomes text. Prints the new tables' OIDs.
+# it has no row-level security either. A column whose type is gone becomes text. RestoredTable finds the table by its
+# comment. Prints the new tables' OIDs.
 stage_beside_tables() {
   stage "CREATE TEMPORARY TABLE beside AS
-      SELECT oid, relowner, $(beside_name) AS name FROM pg_class WHERE oid = ANY ($(oid_array "${beside_tables[@]}"));
+      SELECT oid, relowner, relname, $(beside_name) AS name FROM pg_class WHERE oid = ANY ($(oid_array "${beside_tables[@]}"));
     SELECT format('DROP TABLE IF EXISTS %s CASCADE', name),
       format('CREATE TABLE %s AS SELECT %s FROM %s', name, (
         SELECT string_agg(format('%I%s', attname, CASE WHEN atttypid::regtype::text <> ALL (:'types') THEN '::text' END),
           ', ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = oid AND attnum > 0 AND NOT attisdropped), oid::regclass),
+      format('COMMENT ON TABLE %s IS %L', name, 'Rows that Futago restored from table ' || relname),
       CASE WHEN relowner::regrole::text = ANY (:'roles') THEN format('ALTER TABLE %s OWNER TO %s', name, relowner::regrole) END
     FROM beside \\gexec
     UPDATE pg_class SET relacl = NULL WHERE oid IN (SELECT name::regclass FROM beside);

@@ -20,7 +20,7 @@ printf '<resources>\n<group id="group_pgsql">\n</group>\n</resources>\n'
 SCRIPT
 chmod 755 /usr/local/bin/cibadmin
 cd /
-runuser -u postgres -- "$1/initdb" --no-sync --locale=C --auth-local=peer --auth-host=scram-sha-256 \
+runuser -u postgres -- "$1/initdb" --no-sync -E UTF8 --locale=C --auth-local=peer --auth-host=scram-sha-256 \
   -D /mnt/pgsql-data/data >/dev/null
 echo "unix_socket_directories = '/run/postgresql'" >>/mnt/pgsql-data/data/postgresql.conf
 echo ready

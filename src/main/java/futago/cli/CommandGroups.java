@@ -16,6 +16,7 @@ final class CommandGroups {
       List.of(
           new Group(
               Message.of("cli.group.start"), List.of("demo", "init", "check", "apply", "status")),
+          new Group(Message.of("cli.group.use"), List.of("database", "login", "activity")),
           new Group(
               Message.of("cli.group.data"), List.of("import", "backup", "backups", "restore")),
           new Group(

@@ -61,7 +61,7 @@ public record EditFile(String path, List<Edit> edits, boolean create, String use
   /// commented out.
   public record Setting(String key, String separator, String value) implements Edit {
     public Setting {
-      if (!key.matches("[A-Za-z0-9_-]+") || value.contains("\n")) {
+      if (!key.matches("[A-Za-z0-9_.-]+") || value.contains("\n")) {
         throw new IllegalArgumentException("not a setting: " + key);
       }
     }

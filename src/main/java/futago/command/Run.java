@@ -1,6 +1,7 @@
 package futago.command;
 
 import futago.text.Message;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 /// @param timeout the timeout after which the command is killed and reported as hung
 /// @param attempts the maximum number of tries if a download fails transiently; normally 1
 /// @param brief a short equivalent of a long script; empty if the command is readable as is
+/// @param output the new file on the control machine that receives the standard output, if any
 public record Run(
     List<String> argv,
     String user,
@@ -26,7 +28,8 @@ public record Run(
     Set<Integer> succeedsWith,
     Duration timeout,
     int attempts,
-    Optional<Brief> brief)
+    Optional<Brief> brief,
+    Optional<Path> output)
     implements Action {
   /// The timeout of work that grows with the data.
   public static final Duration NO_DEADLINE = Duration.ofDays(365);
@@ -47,7 +50,7 @@ public record Run(
   }
 
   public static Run asRoot(List<String> argv) {
-    return new Run(argv, "root", Content.none(), Set.of(0), DEFAULT_TIMEOUT, 1, Optional.empty());
+    return new Run(argv, "root", Content.none(), Set.of(0), DEFAULT_TIMEOUT, 1, Optional.empty(), Optional.empty());
   }
 
   public static Run as(String user, String... argv) {
@@ -71,29 +74,34 @@ public record Run(
 
   /// Returns a copy that runs as another user.
   public Run as(String otherUser) {
-    return new Run(argv, otherUser, input, succeedsWith, timeout, attempts, brief);
+    return new Run(argv, otherUser, input, succeedsWith, timeout, attempts, brief, output);
   }
 
   public Run withInput(Content content) {
-    return new Run(argv, user, content, succeedsWith, timeout, attempts, brief);
+    return new Run(argv, user, content, succeedsWith, timeout, attempts, brief, output);
+  }
+
+  /// Returns a copy whose standard output becomes a file, once the command has succeeded.
+  public Run writingTo(Path file) {
+    return new Run(argv, user, input, succeedsWith, timeout, attempts, brief, Optional.of(file));
   }
 
   /// Returns a copy with this timeout.
   public Run within(Duration longest) {
-    return new Run(argv, user, input, succeedsWith, longest, attempts, brief);
+    return new Run(argv, user, input, succeedsWith, longest, attempts, brief, output);
   }
 
   /// Returns a copy that also treats these exit statuses as success.
   public Run alsoSucceedingWith(int... statuses) {
     var all = new HashSet<>(succeedsWith);
     IntStream.of(statuses).forEach(all::add);
-    return new Run(argv, user, input, all, timeout, attempts, brief);
+    return new Run(argv, user, input, all, timeout, attempts, brief, output);
   }
 
   /// Returns a copy that is retried a few times if a download fails transiently. The command must
   /// be idempotent.
   public Run withRetries() {
-    return new Run(argv, user, input, succeedsWith, timeout, FETCH_ATTEMPTS, brief);
+    return new Run(argv, user, input, succeedsWith, timeout, FETCH_ATTEMPTS, brief, output);
   }
 
   /// Returns a copy with a short equivalent for display.
@@ -108,7 +116,8 @@ public record Run(
         succeedsWith,
         timeout,
         attempts,
-        Optional.of(new Brief(List.of(commands), note)));
+        Optional.of(new Brief(List.of(commands), note)),
+        output);
   }
 
   /// Whether this is a shell script created by {@link #script}.

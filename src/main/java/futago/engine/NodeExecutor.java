@@ -12,7 +12,10 @@ import futago.command.WriteFile;
 import futago.remote.CommandResult;
 import futago.remote.OutputListener;
 import futago.remote.RemoteException;
+import futago.text.FileErrors;
 import futago.text.Message;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -138,7 +141,10 @@ final class NodeExecutor {
     int number = index;
     switch (action) {
       case Run run -> {
-        CommandResult result = runWithRetries(files.resolveInput(run), action);
+        CommandResult result =
+            run.output().isPresent()
+                ? download(run, run.output().get())
+                : runWithRetries(files.resolveInput(run), action);
         finished(number, start, result.status(), true);
         reportNotices(result);
         check(run, action, result);
@@ -225,6 +231,35 @@ final class NodeExecutor {
     }
   }
 
+  private CommandResult download(Run run, Path file)
+      throws StepFailedException, InterruptedException {
+    OutputListener errors = this::show;
+    try (var output = new OutputFile(file, this::reportWritten)) {
+      CommandResult result;
+      try {
+        result = run(run, run, errors.withRawOutput(output));
+      } catch (StepFailedException e) {
+        output.requireWritten();
+        throw e;
+      }
+      if (result.succeeded()) {
+        output.keep();
+      }
+      return result;
+    } catch (IOException e) {
+      throw failures.explained(
+          step,
+          node,
+          Optional.of(run),
+          Message.of("engine.failure.output", file.toString(), FileErrors.reason(e)),
+          Message.of("engine.failure.output-remedy"));
+    }
+  }
+
+  private void reportWritten(long bytes) {
+    waiter.reportDelay(step, node, Message.of("engine.delay.written", bytes >> 20));
+  }
+
   private void file(Run run, Action action, int number, Instant start)
       throws StepFailedException, InterruptedException {
     CommandResult result = run(run, action, OutputListener.NONE);
@@ -241,14 +276,14 @@ final class NodeExecutor {
   private CommandResult run(Run run, Action action, OutputListener output)
       throws StepFailedException, InterruptedException {
     var last = new LastLines();
+    OutputListener masked =
+        (stream, raw) -> {
+          String line = reporter.masker().line(raw);
+          last.add(line);
+          output.line(stream, line);
+        };
     try {
-      return remote.run(
-          run,
-          (stream, raw) -> {
-            String line = reporter.masker().line(raw);
-            last.add(line);
-            output.line(stream, line);
-          });
+      return remote.run(run, output.rawOutput().map(masked::withRawOutput).orElse(masked));
     } catch (RemoteException e) {
       throw failures.remote(step, node, Optional.of(action), last.text(), e);
     }

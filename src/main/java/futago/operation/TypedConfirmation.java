@@ -18,6 +18,8 @@ public record TypedConfirmation(
   public enum Subject {
     CLUSTER,
     NODE,
+    /// A database, a login or a table, which can have any name.
+    OBJECT,
     DISK_DIFFERENCES,
     CORRUPT_COPY,
     /// An address that another machine might have.
@@ -30,6 +32,7 @@ public record TypedConfirmation(
       return switch (this) {
         case CLUSTER -> !CORRUPT_COPY.fits(text) && !VIRTUAL_IP.fits(text);
         case NODE -> !CONFLICT.fits(text) && !VIRTUAL_IP.fits(text);
+        case OBJECT -> true;
         case DISK_DIFFERENCES -> text.matches("\\d+");
         case CORRUPT_COPY -> text.matches("(?i)corrupt-\\p{XDigit}{8}");
         case VIRTUAL_IP -> text.matches(TAKE + "(\\d+(\\.\\d+){3}|\\p{XDigit}*:.*:.*)");
@@ -54,6 +57,12 @@ public record TypedConfirmation(
         spec.name(),
         Message.of("operation.type-name", spec.name()),
         List.of(nameWithAddress(spec)));
+  }
+
+  /// Asks for the name of a database, a login or a table.
+  public static TypedConfirmation ofObject(String name, Message question) {
+    return new TypedConfirmation(
+        Subject.OBJECT, name, question, List.of(AsciiNormalizer.text(name).strip()));
   }
 
   /// Asks for a text that tells a restored copy from the original cluster, which has the same name.

@@ -32,6 +32,17 @@ public final class Superuser {
         .collect(Collectors.joining("\n", "", "\n"));
   }
 
+  /// Returns a command that runs a client program of the running server, such as `pg_dump`. No
+  /// login script can add to its output, and without a terminal it reads passwords from its input.
+  public static Run client(ClusterSpec spec, List<String> command) {
+    var arguments = new ArrayList<>(command);
+    arguments.addFirst(spec.drbd().mount() + "/data");
+    return Run.script(
+        "exec setsid --wait setpriv --reuid=postgres --regid=postgres --init-groups sh -c %s futago \"$@\""
+            .formatted(Shell.quote(functions() + PostgresqlScripts.part("client"))),
+        arguments);
+  }
+
   /// Returns a command that runs `psql` on the node that has the database.
   ///
   /// @param program the name or path of `psql`

@@ -107,7 +107,8 @@ public record SlideText(Texts texts, boolean fullScripts) {
     Optional<SlideLine.Brief> brief = command.brief().filter(_ -> !fullScripts);
     if (brief.isPresent()) {
       for (String line : brief.get().text().lines().toList()) {
-        out.add(indent + prompt + line);
+        // An indented line continues the command above it.
+        out.add(indent + (line.startsWith(" ") ? "" : prompt) + line);
       }
       TerminalLines.wrap(brief.get().note(), WIDTH - indent.length() - DEEPER.length())
           .forEach(line -> out.add(indent + DEEPER + line));

@@ -54,7 +54,8 @@ public record FenceSecretMask(List<FencingSpec> devices) {
         run.succeedsWith(),
         run.timeout(),
         run.attempts(),
-        run.brief());
+        run.brief(),
+        run.output());
   }
 
   private Content content(Content content) {

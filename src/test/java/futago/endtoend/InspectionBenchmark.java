@@ -31,7 +31,7 @@ class InspectionBenchmark {
       var cluster = new futago.endtoend.Futago(hosts);
       cluster.build();
       cluster.awaitHealthy();
-      openToSsh(hosts);
+      hosts.openToSsh(home);
       Path spec = home.resolve("cluster.json");
       Files.writeString(
           spec, SpecWriter.write(ExampleSpec.of(Optional.of(PlatformName.DEBIAN_COROSYNC))));
@@ -45,28 +45,6 @@ class InspectionBenchmark {
             "%s: %d ms (%d to %d)"
                 .formatted(look, times.get(RUNS / 2), times.getFirst(), times.getLast()));
       }
-    }
-  }
-
-  private void openToSsh(TwoHosts hosts) throws Exception {
-    Path key = Files.createDirectory(home.resolve(".ssh")).resolve("id_ed25519");
-    assertThat(
-            new ProcessBuilder("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key.toString())
-                .start()
-                .waitFor())
-        .isZero();
-    String known = Files.readString(Path.of(key + ".pub")).strip();
-    for (String host : hosts.on()) {
-      hosts
-          .host(host)
-          .sh(
-              """
-              ssh-keygen -A
-              mkdir -p /run/sshd
-              echo '%s' >/etc/ssh/futago
-              /usr/sbin/sshd -o AuthorizedKeysFile=/etc/ssh/futago -o PermitRootLogin=yes
-              """
-                  .formatted(known));
     }
   }
 

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,28 @@ final class TwoHosts implements AutoCloseable {
   /// Returns the names of the hosts that are powered on.
   List<String> on() {
     return List.copyOf(hosts.keySet());
+  }
+
+  /// Starts sshd on the hosts, for a new key in this home directory.
+  void openToSsh(Path home) throws Exception {
+    Path key = Files.createDirectory(home.resolve(".ssh")).resolve("id_ed25519");
+    assertThat(
+            new ProcessBuilder("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key.toString())
+                .start()
+                .waitFor())
+        .isZero();
+    String known = Files.readString(Path.of(key + ".pub")).strip();
+    for (String host : on()) {
+      host(host)
+          .sh(
+              """
+              ssh-keygen -A
+              mkdir -p /run/sshd
+              echo '%s' >/etc/ssh/futago
+              /usr/sbin/sshd -o AuthorizedKeysFile=/etc/ssh/futago -o PermitRootLogin=yes
+              """
+                  .formatted(known));
+    }
   }
 
   static String peerOf(String name) {

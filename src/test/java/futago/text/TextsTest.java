@@ -75,7 +75,7 @@ class TextsTest {
 
   /// The remedy for a finding or a node error uses the same key with the suffix `.cure`.
   private static final String REMEDY =
-      "((?:alerts|backups|cluster|growth|health|import|offsite|operation|power|release|remote|replacement|storage|updates|upgrade)\\..*)\\.cure";
+      "((?:activity|alerts|backups|cluster|databases|growth|health|import|offsite|operation|power|release|remote|replacement|storage|updates|upgrade)\\..*)\\.cure";
 
   private static final Pattern TROUBLE =
       Pattern.compile(

@@ -3,11 +3,13 @@ package futago.cli.build;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
+import futago.cli.database.ConnectCommand;
 import futago.cli.plan.CliConnections;
 import futago.cli.plan.Consent;
 import futago.cli.plan.DryRunResult;
 import futago.cli.plan.OperationRunner;
 import futago.cli.plan.PlanOptions;
+import futago.cluster.client.ConnectionTarget;
 import futago.cluster.health.AlertMessages;
 import futago.engine.Confirmations;
 import futago.engine.RunOptions;
@@ -74,6 +76,8 @@ public final class ApplyCommand implements Callable<Integer> {
       Optional<RecoverySecrets> earlierSheet = sheet.contents(site);
       int status = apply(runner, site);
       if (status == ExitStatus.DONE && !options.dryRun() && from.or(() -> until).isEmpty()) {
+        ConnectCommand.lines(cli, ConnectionTarget.of(cluster.spec()), options.file().typed(), false)
+            .forEach(runner::print);
         sheet.after(site, earlierSheet);
       }
       if (status == ExitStatus.FAILED) {

@@ -3,16 +3,14 @@ package futago.cli.drill;
 import futago.cli.context.Cli;
 import futago.operation.drill.DrillResult;
 import futago.operation.drill.DrillSeries;
-import futago.slide.TerminalLines;
+import futago.slide.TerminalTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /// Formats a drill series as two terminal tables, one row per run and one row per kind of drill.
 /// Downtimes are in milliseconds, and times until full redundancy are in seconds.
 record DrillTable(Cli cli) {
-  private static final String GAP = "  ";
 
   private static final List<String> DRILLS =
       List.of(
@@ -87,26 +85,6 @@ record DrillTable(Cli cli) {
 
   private List<String> table(List<String> columns, List<List<String>> rows) {
     List<String> heads = columns.stream().map(column -> cli.text(column)).toList();
-    int[] widths =
-        IntStream.range(0, columns.size())
-            .map(column ->
-                rows.stream()
-                    .mapToInt(row -> TerminalLines.width(row.get(column)))
-                    .reduce(TerminalLines.width(heads.get(column)), Math::max))
-            .toArray();
-    var lines = new ArrayList<String>();
-    lines.add(line(heads, widths));
-    rows.forEach(row -> lines.add(line(row, widths)));
-    return lines;
-  }
-
-  private static String line(List<String> cells, int[] widths) {
-    var line = new StringBuilder();
-    for (int column = 0; column < cells.size(); column++) {
-      String cell = cells.get(column);
-      String blank = " ".repeat(widths[column] - TerminalLines.width(cell));
-      line.append(column == 0 ? "" : GAP).append(column < 1 ? cell + blank : blank + cell);
-    }
-    return line.toString();
+    return TerminalTable.lines(heads, rows, column -> column > 0);
   }
 }

@@ -1,21 +1,16 @@
 package futago.cli.lab;
 
 import futago.cli.context.Cli;
-import futago.cli.context.ExitStatus;
-import java.util.concurrent.Callable;
+import futago.cli.context.ParentCommand;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `futago lab`: the parent of the practice lab's subcommands.
-@Command(synopsisSubcommandLabel = "COMMAND")
-public final class LabCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+public final class LabCommand {
+  private LabCommand() {}
 
   /// Builds the command with its subcommands.
   public static CommandLine with(Cli cli) {
-    return new CommandLine(new LabCommand())
+    return new CommandLine(new ParentCommand())
         .addSubcommand("up", new LabUpCommand(cli))
         .addSubcommand("status", new LabStatusCommand(cli))
         .addSubcommand("ssh", new LabSshCommand(cli))
@@ -23,11 +18,5 @@ public final class LabCommand implements Callable<Integer> {
         .addSubcommand("power", new LabPowerCommand(cli))
         .addSubcommand("network", new LabNetworkCommand(cli))
         .addSubcommand("down", new LabDownCommand(cli));
-  }
-
-  @Override
-  public Integer call() {
-    spec.commandLine().usage(spec.commandLine().getOut());
-    return ExitStatus.DONE;
   }
 }

@@ -32,7 +32,8 @@ public final class RoleTarget implements ProbeTarget {
       """
       DO $$BEGIN
       IF EXISTS (%3$s) AND EXISTS (SELECT 1 FROM pg_tables WHERE tableowner = '%2$s') THEN RETURN; END IF;
-      ALTER TABLE IF EXISTS %1$s OWNER TO postgres; DROP ROLE IF EXISTS %2$s;
+      ALTER TABLE IF EXISTS %1$s OWNER TO postgres;
+      IF EXISTS (SELECT 1 FROM pg_roles WHERE rolname = '%2$s') THEN DROP OWNED BY %2$s; DROP ROLE %2$s; END IF;
       END$$;
       """
           .formatted(TABLE, ROLE, JdbcConnection.WRITERS);
@@ -116,6 +117,7 @@ public final class RoleTarget implements ProbeTarget {
         DO $$BEGIN IF NOT EXISTS (SELECT 1 FROM pg_roles WHERE rolname = '%1$s') THEN CREATE ROLE %1$s; END IF; END$$;
         SET password_encryption = '%5$s';
         ALTER ROLE %1$s LOGIN PASSWORD '%2$s';
+        GRANT CONNECT ON DATABASE postgres TO %1$s;
         %3$s;
         ALTER TABLE %4$s OWNER TO %1$s;
         """

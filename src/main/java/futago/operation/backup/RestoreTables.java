@@ -2,10 +2,12 @@ package futago.operation.backup;
 
 import futago.engine.Stage;
 import futago.operation.Proposal;
+import futago.operation.database.RestoredRows;
 import futago.remote.RemoteException;
 import futago.stage.backup.BackupStages;
 import futago.stage.backup.RestorePoint;
 import futago.text.Message;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,8 +33,21 @@ public record RestoreTables(
     Message effect =
         Message.of(tables.isEmpty() ? "step.restore.database.why" : "step.restore.tables.why");
     Message source = Message.of("backups.target.database", database);
+    Message what =
+        tables.isEmpty() ? source : Message.of("backups.target.tables", database, String.join(", ", tables));
     return state
-        .forThisDatabase(state.ready(stage, state.describe(point.get()), source, effect))
+        .forThisDatabase(state.ready(stage, state.describe(point.get()), what, effect))
+        .concluding(() -> conclusion(state, point.get()))
         .followedOnFailureBy(() -> state.afterFailure(name(), target));
+  }
+
+  private List<Message> conclusion(BackupState state, RestorePoint point) throws InterruptedException {
+    if (tables.isEmpty()) {
+      return List.of();
+    }
+    var lines = new ArrayList<>(List.of(Message.of("databases.restored")));
+    lines.addAll(
+        RestoredRows.afterRestore(state.cluster(), state.active().name(), database, point.suffix()));
+    return lines;
   }
 }

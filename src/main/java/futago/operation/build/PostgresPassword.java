@@ -68,9 +68,14 @@ public final class PostgresPassword {
   /// Returns a message if the password is too short and still has to be set. Empty if it is long
   /// enough or the role already has a password.
   public static Optional<Message> weakness(Secret password, Site site, RunOptions options) {
+    return tooShort(password, role(site)).filter(_ -> isNeeded(site, options));
+  }
+
+  /// Returns a message if the password is too short for a role that can log in over the network.
+  public static Optional<Message> tooShort(Secret password, String role) {
     String typed = new String(password.reveal(), StandardCharsets.UTF_8);
-    return typed.codePointCount(0, typed.length()) < SHORTEST && isNeeded(site, options)
-        ? Optional.of(Message.of("stage.password.short", role(site), SHORTEST))
+    return typed.codePointCount(0, typed.length()) < SHORTEST
+        ? Optional.of(Message.of("stage.password.short", role, SHORTEST))
         : Optional.empty();
   }
 

@@ -1,8 +1,8 @@
 package futago.operation.importing;
 
+import futago.cluster.sql.QueryException;
 import futago.operation.importing.catalog.CatalogReader;
 import futago.operation.importing.catalog.DatabaseContents;
-import futago.operation.importing.catalog.QueryException;
 import futago.operation.importing.catalog.SourceServer;
 import futago.operation.importing.catalog.SourceServer.Database;
 import futago.remote.RemoteException;

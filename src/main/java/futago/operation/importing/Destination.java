@@ -2,10 +2,10 @@ package futago.operation.importing;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NodeReport;
+import futago.cluster.sql.QueryException;
+import futago.cluster.sql.Rows;
+import futago.cluster.sql.SqlSession;
 import futago.operation.ClusterContext;
-import futago.operation.importing.catalog.QueryException;
-import futago.operation.importing.catalog.Rows;
-import futago.operation.importing.catalog.SqlSession;
 import futago.platform.Platforms;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
@@ -72,7 +72,7 @@ record Destination(
 
   Server server() throws RemoteException, InterruptedException {
     try {
-      return Rows.query(session(Optional.empty()), "postgres", "cluster", Map.of())
+      return Rows.query(session(Optional.empty()), "postgres", "import/cluster", Map.of())
           .single("cluster", Server.class);
     } catch (QueryException e) {
       throw unanswered(e);

@@ -2,6 +2,7 @@ package futago.operation.importing;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.cluster.sql.QueryException;
 import futago.command.FileScripts;
 import futago.operation.ClusterContext;
 import futago.operation.Operation;
@@ -11,7 +12,6 @@ import futago.operation.importing.ImportRequest.Mode;
 import futago.operation.importing.ImportState.Move;
 import futago.operation.importing.ImportState.Progress;
 import futago.operation.importing.catalog.CatalogReader;
-import futago.operation.importing.catalog.QueryException;
 import futago.operation.importing.source.DumpContents;
 import futago.operation.importing.source.DumpFile;
 import futago.operation.importing.source.ServerUri;

@@ -1,9 +1,10 @@
 package futago.operation.importing;
 
+import futago.cluster.sql.QueryException;
+import futago.cluster.sql.Sql;
 import futago.command.Secret;
 import futago.operation.ClusterContext;
 import futago.operation.importing.catalog.CatalogReader;
-import futago.operation.importing.catalog.QueryException;
 import futago.operation.importing.catalog.SourceServer;
 import futago.platform.Platform;
 import futago.remote.RemoteException;

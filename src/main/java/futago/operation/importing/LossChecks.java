@@ -1,9 +1,9 @@
 package futago.operation.importing;
 
+import futago.cluster.sql.QueryException;
 import futago.operation.importing.catalog.CatalogReader;
 import futago.operation.importing.catalog.DatabaseContents;
 import futago.operation.importing.catalog.Exclusions;
-import futago.operation.importing.catalog.QueryException;
 import futago.operation.importing.catalog.SourceServer;
 import futago.operation.importing.catalog.Surroundings;
 import futago.remote.RemoteException;

@@ -1,7 +1,7 @@
 package futago.operation.importing;
 
-import futago.operation.importing.catalog.QueryException;
-import futago.operation.importing.catalog.SqlSession;
+import futago.cluster.sql.QueryException;
+import futago.cluster.sql.SqlSession;
 import futago.remote.CommandResult;
 import futago.remote.RemoteException;
 import futago.remote.RemoteNode;

@@ -1,5 +1,6 @@
 package futago.operation.importing;
 
+import futago.cluster.sql.Sql;
 import futago.engine.Guard;
 import futago.operation.Proposal;
 import futago.operation.importing.catalog.CatalogReader;

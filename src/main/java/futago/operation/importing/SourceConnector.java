@@ -1,12 +1,12 @@
 package futago.operation.importing;
 
+import futago.cluster.sql.QueryException;
+import futago.cluster.sql.SqlSession;
 import futago.command.Secret;
 import futago.operation.ClusterContext;
 import futago.operation.SecretResolver;
 import futago.operation.importing.catalog.CatalogReader;
 import futago.operation.importing.catalog.JdbcSession;
-import futago.operation.importing.catalog.QueryException;
-import futago.operation.importing.catalog.SqlSession;
 import futago.operation.importing.source.ServerUri;
 import futago.remote.Forward;
 import futago.remote.RemoteException;

@@ -1,5 +1,6 @@
 package futago.operation.importing;
 
+import futago.cluster.sql.Sql;
 import futago.operation.importing.catalog.SourceServer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package futago.operation.importing;
 
-import futago.operation.importing.catalog.QueryException;
+import futago.cluster.sql.QueryException;
 import futago.remote.RemoteException;
 import futago.text.Message;
 import java.util.List;

@@ -3,6 +3,7 @@ package futago.remote.ssh;
 import futago.remote.OutputListener;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -18,6 +19,7 @@ final class OutputPump implements Runnable {
   private final InputStream stream;
   private final OutputListener.Stream which;
   private final Shared shared;
+  private final Optional<OutputStream> raw;
   private TailBuffer tail = new TailBuffer(MAX_BYTES);
   private LineSplitter lines;
   private int matched;
@@ -98,6 +100,7 @@ final class OutputPump implements Runnable {
     this.stream = stream;
     this.which = which;
     this.shared = shared;
+    this.raw = shared.listener.rawOutput().filter(_ -> which == OutputListener.Stream.OUT);
     this.lines = new LineSplitter(shared::onLineBeforeStart);
   }
 
@@ -117,7 +120,7 @@ final class OutputPump implements Runnable {
     lines.finish();
   }
 
-  private void take(byte[] bytes, int count) {
+  private void take(byte[] bytes, int count) throws IOException {
     int from = 0;
     while (from < count && matched < shared.startMarker.length) {
       byte next = bytes[from++];
@@ -131,11 +134,15 @@ final class OutputPump implements Runnable {
         return;
       }
     }
-    tail.append(bytes, count);
-    lines.accept(bytes, count);
+    if (raw.isPresent() && matched == shared.startMarker.length) {
+      raw.get().write(bytes, 0, count);
+    } else {
+      tail.append(bytes, count);
+      lines.accept(bytes, count);
+    }
   }
 
-  /// The read error, if there was one.
+  /// The error in reading the stream or in writing the raw output, if there was one.
   Optional<IOException> failure() {
     return Optional.ofNullable(failure);
   }

@@ -73,7 +73,7 @@ public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> momen
   }
 
   /// Returns the suffix for a restored table or database whose name is already in use.
-  String suffix() {
+  public String suffix() {
     return moment.map(DateTimeFormatter.ofPattern("_uuuuMMdd_HHmmss")::format).orElse("_restored");
   }
 }

@@ -67,6 +67,7 @@ public final class PostgresqlSteps {
         initialize(),
         settings(),
         new MemorySettings(input).step(),
+        new Statistics(input).step(),
         recoveryTarget(),
         encryption(),
         new CertificateRenewal(input).step(),

@@ -34,6 +34,11 @@ import java.util.stream.Stream;
 /// Verifies that the cluster accepts writes and can switch over (slide "動作確認"). A verified
 /// configuration is not verified again, so a later run with no changes causes no switchover.
 public final class VerifySteps {
+  /// A role cannot be dropped while it has the privilege to connect.
+  private static final String DROP_ROLE =
+      "DO $$BEGIN DROP OWNED BY futago_verify; DROP ROLE futago_verify;"
+          + " EXCEPTION WHEN undefined_object THEN END$$";
+
   private static final String MARK = NodePaths.STATE + "/verified";
 
   /// Succeeds if the node has ever been verified, with any configuration.
@@ -192,7 +197,7 @@ public final class VerifySteps {
                 CommonProbes.mounted(input.spec().drbd().mount()),
                 List.of(
                     drop("DROP TABLE IF EXISTS public.futago_verify"),
-                    drop("DROP ROLE IF EXISTS futago_verify"))),
+                    drop(DROP_ROLE))),
             deletePasswordFile(),
             Run.script(
                 "mkdir -p -m 0700 " + NodePaths.STATE + "; " + files + " | sha256sum > " + MARK));
@@ -219,12 +224,13 @@ public final class VerifySteps {
                 Secret.of(
                     """
                     DROP TABLE IF EXISTS public.futago_verify;
-                    DROP ROLE IF EXISTS futago_verify;
+                    %s;
                     CREATE ROLE futago_verify LOGIN PASSWORD '%s';
+                    GRANT CONNECT ON DATABASE postgres TO futago_verify;
                     CREATE TABLE public.futago_verify (written timestamptz NOT NULL DEFAULT now(), by_host text NOT NULL);
                     GRANT SELECT, INSERT ON public.futago_verify TO futago_verify;
                     """
-                        .formatted(password()))));
+                        .formatted(DROP_ROLE, password()))));
   }
 
   private Run drop(String statement) {

@@ -24,6 +24,8 @@ import futago.ui.cluster.IncidentLogs;
 import futago.ui.cluster.PracticeControls;
 import futago.ui.cluster.StatusPoller;
 import futago.ui.cluster.UsagePoller;
+import futago.ui.databases.DatabasesModel;
+import futago.ui.databases.DatabasesView;
 import futago.ui.drill.DrillModel;
 import futago.ui.drill.DrillView;
 import futago.ui.home.ClusterSummary;
@@ -56,6 +58,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 import javafx.scene.layout.Region;
 
 /// Owns the models and views for operating the open cluster. Polling and views start on first use,
@@ -77,6 +80,8 @@ final class ClusterController {
   private final DrillModel drills;
   private final List<Drill> offeredDrills;
   private final BackupModel backups;
+  private final DatabasesModel databases;
+  private final boolean isSimulated;
   private final UpkeepModel upkeep;
   private final ImportModel imports;
   private final FileDialogs files;
@@ -94,6 +99,7 @@ final class ClusterController {
   private Optional<ClusterView> view = Optional.empty();
   private Optional<DrillView> drillView = Optional.empty();
   private Optional<BackupView> backupView = Optional.empty();
+  private Optional<DatabasesView> databasesView = Optional.empty();
   private Optional<AlertView> alertView = Optional.empty();
   private Optional<UpkeepViews> upkeepViews = Optional.empty();
   private Optional<ImportView> importView = Optional.empty();
@@ -172,6 +178,14 @@ final class ClusterController {
     this.checklist = new ChecklistModel(spec);
     this.usage = new UsagePoller(model, nodes, fxExecutor);
     this.backups = new BackupModel(workers.get(), context.home());
+    this.databases = new DatabasesModel(workers, fxExecutor);
+    databases.refreshAfter(backups.operation());
+    this.isSimulated = environment.simulated();
+    checklist.isOpen("backups").subscribe(open -> {
+      if (open && !isSimulated && spec.backup().isPresent()) {
+        databases.refresh();
+      }
+    });
     this.upkeep = new UpkeepModel(workers, context.home());
     this.imports =
         new ImportModel(
@@ -232,9 +246,25 @@ final class ClusterController {
   /// Returns the backup view; empty if no backups are configured.
   Optional<BackupView> backupView() {
     if (backupView.isEmpty() && spec.backup().isPresent()) {
-      backupView = Optional.of(new BackupView(backups, language));
+      backupView = Optional.of(new BackupView(backups, databases, language));
     }
     return backupView;
+  }
+
+  DatabasesModel databases() {
+    return databases;
+  }
+
+  /// @param referral creates the button that leads from a simulation to the lab
+  DatabasesView databasesView(Supplier<Node> referral) {
+    if (databasesView.isEmpty()) {
+      databasesView =
+          Optional.of(
+              isSimulated
+                  ? DatabasesView.simulated(databases, files, referral.get(), language)
+                  : DatabasesView.of(databases, files, language));
+    }
+    return databasesView.get();
   }
 
   /// See {@link UpkeepModel#onUpgradeClosed}.
@@ -340,11 +370,13 @@ final class ClusterController {
         message -> view().notice(language.bindText(() -> language.format(message))));
   }
 
-  /// The operation of the Cluster page, and those of the cards on the Operations page.
+  /// The operation of the Cluster page, and those of the Databases and Operations pages.
   List<OperationModel> operations() {
-    return Stream.concat(
-            Stream.of(actions.operation(), backups.operation(), imports.operation()),
-            upkeep.all().stream())
+    return Stream.of(
+            List.of(actions.operation(), backups.operation(), imports.operation()),
+            databases.operations(),
+            upkeep.all())
+        .flatMap(List::stream)
         .toList();
   }
 
@@ -386,6 +418,7 @@ final class ClusterController {
     checklist.update(status);
     drills.update(status);
     usage.update(status);
+    databases.update(status);
     listeners.forEach(listener -> listener.accept(status));
     status.alerts().ifPresent(alerts::update);
     status.backups().ifPresent(read -> backups.update(read, status.taken()));
@@ -398,6 +431,7 @@ final class ClusterController {
     return switch (page) {
       case CLUSTER -> view().cancel();
       case DRILLS -> view().cancel() || drillView().cancel();
+      case DATABASES -> databasesView.filter(DatabasesView::cancel).isPresent();
       case BUILD, CARE -> false;
     };
   }

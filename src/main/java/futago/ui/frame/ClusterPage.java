@@ -6,6 +6,8 @@ import java.util.List;
 enum ClusterPage {
   /// The status and the cluster diagram.
   CLUSTER("ui.side.cluster"),
+  /// Databases, logins, connection strings and activity.
+  DATABASES("databases.tab.databases"),
   /// Operations: connections, backups, alerts and settings.
   CARE("ui.side.care"),
   /// Failover drills.
@@ -26,7 +28,7 @@ enum ClusterPage {
 
   /// Returns the next or previous page in presentation order, or this page at either end.
   ClusterPage adjacent(boolean forward) {
-    List<ClusterPage> talk = List.of(BUILD, CLUSTER, DRILLS, CARE);
+    List<ClusterPage> talk = List.of(BUILD, CLUSTER, DRILLS, CARE, DATABASES);
     return talk.get(Math.clamp(talk.indexOf(this) + (forward ? 1L : -1L), 0, talk.size() - 1));
   }
 }

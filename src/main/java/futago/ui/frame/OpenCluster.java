@@ -18,6 +18,8 @@ import futago.ui.build.StepStatus;
 import futago.ui.build.WorkModel;
 import futago.ui.build.WorkView;
 import futago.ui.cluster.UnattendedActions;
+import futago.ui.databases.ConnectionView;
+import futago.ui.databases.DatabasesView;
 import futago.ui.home.ClusterSummary;
 import futago.ui.home.DraftStore;
 import futago.ui.home.KnownCluster;
@@ -300,6 +302,12 @@ final class OpenCluster {
         show.accept(controller.view());
         controller.enter(page == ClusterPage.DRILLS);
       }
+      case DATABASES -> {
+        controller.poll();
+        DatabasesView view = controller.databasesView(() -> operations().labReferral(language));
+        show.accept(view);
+        view.enter();
+      }
       case CARE -> {
         OperationsView view = operations().view(language.branch());
         show.accept(view);
@@ -344,6 +352,7 @@ final class OpenCluster {
             },
             messages -> form().ifPresent(form -> form.open("", messages)),
             () -> file.ifPresent(shared.frame()::open),
+            page -> new ConnectionView(controller.databases(), shared.context().files(), isSimulated(), page),
             session.flatMap(each -> each.opened().repositoryProblem()));
     return new OperationsPage(shared, this, context, environment.nodes());
   }

@@ -3,6 +3,7 @@ package futago.ui.frame;
 import futago.cluster.reading.ClusterNodes;
 import futago.operation.build.KeyInstaller;
 import futago.spec.ClusterSpec;
+import futago.ui.databases.RestoredTablesView;
 import futago.ui.operations.KeyOffer;
 import futago.ui.operations.NextStepsView;
 import futago.ui.operations.OperationsView;
@@ -50,6 +51,7 @@ record OperationsPage(
     if (cluster.isSimulated()) {
       view.addOutlines(() -> labReferral(language));
     } else {
+      view.addTo("backups", new RestoredTablesView(controller.databases(), language));
       view.addImport(controller.importView());
       view.addBundle(cluster::saveBundle);
       view.addUpkeep(controller.upkeepViews());
@@ -98,7 +100,7 @@ record OperationsPage(
     cluster.controller().importView().reveal();
   }
 
-  private Node labReferral(Language language) {
+  Node labReferral(Language language) {
     return Widgets.button(
         Icon.LAB.of(16),
         language.bind("ui.welcome.lab.button"),

@@ -11,7 +11,7 @@ import javafx.scene.input.KeyEvent;
 /// The window's global keyboard shortcuts.
 record Shortcuts(Frame frame) {
   private static final List<KeyCode> PAGE_KEYS =
-      List.of(KeyCode.DIGIT1, KeyCode.DIGIT2, KeyCode.DIGIT3, KeyCode.DIGIT4);
+      List.of(KeyCode.DIGIT1, KeyCode.DIGIT2, KeyCode.DIGIT3, KeyCode.DIGIT4, KeyCode.DIGIT5);
 
   /// Runs the action of a shortcut, and returns whether the key was one.
   boolean handle(KeyEvent event) {
@@ -38,7 +38,7 @@ record Shortcuts(Frame frame) {
 
   private boolean command(KeyCode code) {
     switch (code) {
-      case DIGIT1, DIGIT2, DIGIT3, DIGIT4 ->
+      case DIGIT1, DIGIT2, DIGIT3, DIGIT4, DIGIT5 ->
           frame.showPage(List.of(ClusterPage.values()).get(PAGE_KEYS.indexOf(code)));
       // A Japanese keyboard has the plus sign on the semicolon key.
       case PLUS, EQUALS, ADD, SEMICOLON -> frame.zoom().in();

@@ -9,6 +9,7 @@ import futago.operation.backup.ReplaceOriginal;
 import futago.operation.backup.RestoreDrill;
 import futago.stage.backup.RestorePoint;
 import futago.text.Message;
+import futago.ui.databases.DatabasesModel;
 import futago.ui.plan.OperationPanel;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
@@ -29,7 +30,7 @@ public final class BackupView extends VBox {
   private final BackupModel model;
   private final Language language;
 
-  public BackupView(BackupModel model, Language language) {
+  public BackupView(BackupModel model, DatabasesModel databases, Language language) {
     super(8);
     this.model = model;
     this.language = language;
@@ -49,7 +50,7 @@ public final class BackupView extends VBox {
         },
         model.findings());
     FlowPane buttons = buttons();
-    var restore = new RestoreView(model, language);
+    var restore = new RestoreView(model, databases, language);
     language.observe(() -> buttons.setDisable(model.isBusy()), model.operation().state());
     restore.disableProperty().bind(buttons.disableProperty());
     ToggleButton all = Widgets.sectionToggle(language.bind("ui.backup.all"), "#backup-all");

@@ -58,7 +58,7 @@ public final class ChecklistModel {
   }
 
   /// Whether a row shows its details. This lasts while other pages are shown.
-  Value<Boolean> isOpen(String row) {
+  public Value<Boolean> isOpen(String row) {
     return open.computeIfAbsent(row, _ -> new Value<>(false));
   }
 }

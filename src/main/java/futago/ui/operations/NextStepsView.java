@@ -18,7 +18,7 @@ public final class NextStepsView extends VBox {
     Widgets.setChildren(
         this,
         Widgets.label(language.bind("ui.care.now"), "section-title"),
-        new ConnectionView(cluster.spec(), cluster.simulated(), language),
+        cluster.connection().apply(language),
         Widgets.button(
             Icon.REPORT.of(18),
             language.bind("ui.care.report.open"),

@@ -25,8 +25,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
@@ -48,6 +46,7 @@ public final class OperationsView extends StackPane {
   /// @param report generates the cluster's report and opens it
   /// @param form opens the cluster's form, at the field that the messages refer to, if any
   /// @param reopen tests the settings against the hosts again, and shows the steps that remain
+  /// @param connection creates the view of the connection strings
   /// @param repositoryProblem why the backup repository could not be used when the cluster was
   ///   opened
   public record Context(
@@ -57,6 +56,7 @@ public final class OperationsView extends StackPane {
       Runnable report,
       Consumer<List<Message>> form,
       Runnable reopen,
+      Function<Language, Node> connection,
       Optional<Message> repositoryProblem) {
     Advice advice() {
       return Advice.of(spec);
@@ -103,15 +103,7 @@ public final class OperationsView extends StackPane {
         Widgets.readingPane(
             Widgets.styled(new StackPane(all), "#care", "care"), language.bind("ui.side.care"));
     getChildren().add(pane);
-    pane.addEventHandler(
-        KeyEvent.KEY_PRESSED,
-        event -> {
-          // A scroll pane ignores these keys while one of its controls has the focus.
-          if (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP) {
-            Scrolling.byPages(pane, event.getCode() == KeyCode.PAGE_DOWN ? 1 : -1);
-            event.consume();
-          }
-        });
+    Scrolling.withPageKeys(pane);
   }
 
   /// Focuses the button of the first row.
@@ -291,7 +283,7 @@ public final class OperationsView extends StackPane {
             spec.postgresql().clientsInOneLine());
     addTask("applications", Icon.DATABASE, "ui.care.use", state)
         .with(
-            new ConnectionView(spec, cluster.simulated(), language),
+            cluster.connection().apply(language),
             Widgets.button(
                 Icon.REPORT.of(18),
                 language.bind("ui.care.report.open"),

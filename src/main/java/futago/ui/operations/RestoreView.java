@@ -6,6 +6,7 @@ import futago.operation.backup.RestoreCopy;
 import futago.operation.backup.RestoreTables;
 import futago.stage.backup.RestorePoint;
 import futago.text.TimestampParser;
+import futago.ui.databases.DatabasesModel;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.time.ZoneId;
@@ -13,7 +14,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -33,11 +34,12 @@ final class RestoreView extends VBox {
   private final CheckBox rowsOnly = Widgets.styled(new CheckBox(), "#restore-rows-only");
   private final Label problem = Widgets.wrappingLabel("", "#restore-problem", "field-problem");
 
-  RestoreView(BackupModel model, Language language) {
+  RestoreView(BackupModel model, DatabasesModel databases, Language language) {
     super(6);
     this.model = model;
     this.language = language;
 
+    var choices = new RestoreChoices(databases, database, tables, language);
     var line = new RecoveryTimeline(time -> targetTime.setText(BackupMessages.time(time)));
     Label oldest = Widgets.label("", "faint");
     database.setText(defaultDatabase());
@@ -55,9 +57,9 @@ final class RestoreView extends VBox {
             Widgets.label(language.bind("ui.backup.present"), "faint")),
         new HBox(
             12,
-            field("ui.backup.moment", targetTime),
-            field("ui.backup.database", database),
-            field("ui.backup.tables", tables)),
+            field("ui.backup.moment", targetTime, targetTime),
+            field("ui.backup.database", database, choices.databaseField()),
+            field("ui.backup.tables", tables, choices.tableField())),
         Widgets.showWhen(rowsOnly, tables.textProperty().isNotEmpty()),
         Widgets.showWhen(problem, problem.textProperty().isNotEmpty()),
         new FlowPane(
@@ -84,9 +86,9 @@ final class RestoreView extends VBox {
         targetTime.textProperty());
   }
 
-  private VBox field(String name, TextField input) {
+  private VBox field(String name, TextField input, Node control) {
     input.accessibleTextProperty().bind(language.bind(name));
-    return Widgets.growWidth(new VBox(3, Widgets.label(language.bind(name), "field-name"), input));
+    return Widgets.growWidth(new VBox(3, Widgets.label(language.bind(name), "field-name"), control));
   }
 
   private Button button(String text, String id, Consumer<RestorePoint> restore) {
@@ -130,11 +132,7 @@ final class RestoreView extends VBox {
   }
 
   private void restoreSelection(RestorePoint point) {
-    List<String> names =
-        Stream.of(tables.getText().split("[,、，]"))
-            .map(String::strip)
-            .filter(name -> !name.isEmpty())
-            .toList();
+    List<String> names = RestoreChoices.names(tables.getText());
     model.restore(
         new RestoreTables(point, database(), names, rowsOnly.isSelected() && !names.isEmpty()));
   }

@@ -2,6 +2,7 @@ package futago.ui.settings;
 
 import futago.operation.build.HostReport;
 import futago.operation.build.VolumeGroup;
+import futago.ui.theme.Choice;
 import futago.ui.theme.Language;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,8 @@
 package futago.ui.settings;
 
 import futago.text.Message;
+import futago.ui.theme.Choice;
+import futago.ui.theme.ChoiceField;
 import futago.ui.theme.Scrolling;
 import futago.ui.theme.Widgets;
 import java.util.List;

@@ -4,6 +4,7 @@ import futago.spec.ContentSpec;
 import futago.spec.SortLanguage;
 import futago.text.AsciiNormalizer;
 import futago.text.Message;
+import futago.ui.theme.Choice;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.text.Collator;

@@ -2,6 +2,8 @@ package futago.ui.theme;
 
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 
 /// Programmatic scrolling, for keyboards and presentation remotes.
 public final class Scrolling {
@@ -24,6 +26,19 @@ public final class Scrolling {
     }
     byPages(pane, 1);
     return true;
+  }
+
+  /// Makes Page Up and Page Down scroll a whole page of the window.
+  public static void withPageKeys(ScrollPane pane) {
+    pane.addEventHandler(
+        KeyEvent.KEY_PRESSED,
+        event -> {
+          // A scroll pane ignores these keys while one of its controls has the focus.
+          if (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP) {
+            byPages(pane, event.getCode() == KeyCode.PAGE_DOWN ? 1 : -1);
+            event.consume();
+          }
+        });
   }
 
   /// Scrolls down, or up if the number is negative.

@@ -52,14 +52,14 @@ import java.util.stream.Stream;
 
 /// A real PostgreSQL in its own namespaces, on which Futago's configuration steps run. A Pacemaker
 /// stub restarts the server through the real resource agent. Needs root.
-final class DatabaseNode implements AutoCloseable {
+public final class DatabaseNode implements AutoCloseable {
   static final String DATA = "/mnt/pgsql-data/data";
 
   private static final String VIRTUAL_IP = "10.20.30.200";
   private static final Texts TEXTS = Texts.in(Locale.ENGLISH);
   private static final Pattern STEPS =
       Pattern.compile(
-          "postgresql.(settings|recovery-target|encryption|certificate|parameters|clients)|pacemaker.(restart|in-effect)");
+          "postgresql.(settings|statistics|recovery-target|encryption|certificate|parameters|clients)|pacemaker.(restart|in-effect)");
   private final String version;
   private final String programs;
   private final Process process;
@@ -78,7 +78,7 @@ final class DatabaseNode implements AutoCloseable {
     this("15");
   }
 
-  DatabaseNode(String version) throws Exception {
+  public DatabaseNode(String version) throws Exception {
     this.version = version;
     this.programs = "/usr/lib/postgresql/" + version + "/bin";
     process =
@@ -122,7 +122,8 @@ final class DatabaseNode implements AutoCloseable {
             .withInput(new Content.Text(text)));
   }
 
-  private CommandResult inside(Run run) {
+  /// Returns the command line that runs a command on the node.
+  public List<String> argv(Run run) {
     long init = process.children().findFirst().orElseThrow().pid();
     var argv =
         new ArrayList<>(
@@ -138,7 +139,11 @@ final class DatabaseNode implements AutoCloseable {
             "PATH=/usr/local/bin:/usr/bin:/usr/sbin",
             "PGHOST=/run/postgresql"));
     argv.addAll(run.argv());
-    LocalShell.Result result = shell.run(Run.asRoot(argv), run.input().bytes());
+    return argv;
+  }
+
+  private CommandResult inside(Run run) {
+    LocalShell.Result result = shell.run(Run.asRoot(argv(run)), run.input().bytes());
     return new CommandResult(result.status(), result.output(), result.error());
   }
 
@@ -149,16 +154,16 @@ final class DatabaseNode implements AutoCloseable {
   }
 
   /// Runs a script as `postgres` in the data directory.
-  String asOwner(String script) {
+  public String asOwner(String script) {
     return must(Run.script("cd " + DATA + " && " + script).as("postgres"));
   }
 
-  String sql(String statement) {
+  public String sql(String statement) {
     return must(Run.as("postgres", programs + "/psql", "-XAtq", "-c", statement));
   }
 
   /// Restarts the server as a failover would, and returns whether it is running again.
-  boolean restarts() {
+  public boolean restarts() {
     String script =
         "%1$s/pg_ctl stop -m fast -D %2$s; %1$s/pg_ctl start -w -D %2$s -l /run/postgresql/log"
             .formatted(programs, DATA);
@@ -229,6 +234,15 @@ final class DatabaseNode implements AutoCloseable {
 
   Result apply(String postgresql, String virtualIp) throws Exception {
     return run(input(postgresql, virtualIp), STEPS);
+  }
+
+  /// Applies the defaults twice, which must neither restart the server nor leave anything to do.
+  public void applyWithoutRestart() throws Exception {
+    int restarts = restartsByPacemaker();
+    assertThat(apply("").outcome()).isInstanceOf(RunOutcome.Done.class);
+    sql("SELECT pg_reload_conf()");
+    assertThat(apply("").changedNothing()).isTrue();
+    assertThat(restartsByPacemaker()).isEqualTo(restarts);
   }
 
   /// Runs only the last check, as if the database had been stopped during the steps before it.

@@ -2,10 +2,11 @@ package futago.stage.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.client.ClientDriver;
+import futago.cluster.client.ConnectionTarget;
 import futago.command.Shell;
 import futago.endtoend.OldPostgresql;
 import futago.engine.RunOutcome;
-import futago.report.ClientSection;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +33,11 @@ class RealClientsTest {
     node.close();
   }
 
+  private ConnectionTarget target(String fields) throws Exception {
+    node.asOwner("cp server.crt pgha.crt");
+    return ConnectionTarget.of(node.spec(fields));
+  }
+
   /// Returns what a version of psql prints for a login.
   private String login(String version, String target) {
     return node.asOwner(
@@ -43,7 +49,7 @@ class RealClientsTest {
   @ValueSource(strings = {TLS, "\"database\": \"app\""})
   void odbcConnectsWithTheShortKeepalive(String fields) throws Exception {
     assertThat(node.apply(fields).outcome()).isInstanceOf(RunOutcome.Done.class);
-    String connection = ClientSection.connections(node.spec(fields)).get("ODBC");
+    String connection = ClientDriver.ODBC.connection(target(fields));
 
     // The driver's socket is inspected while its session is open and idle.
     String output =
@@ -66,7 +72,7 @@ class RealClientsTest {
   void libpqConnectsWithRequiredTls() throws Exception {
     node.apply(TLS);
 
-    String connection = ClientSection.connections(node.spec(TLS)).get("libpq");
+    String connection = ClientDriver.LIBPQ.connection(target(TLS));
 
     assertThat(login("14", connection)).isEqualTo("app");
     assertThat(login("14", connection + " sslmode=disable")).contains("no encryption");

@@ -263,6 +263,41 @@ public final class OfficeWindow implements AutoCloseable {
     }
   }
 
+  /// Opens a cluster from its file.
+  public void open(Path file) throws Exception {
+    journey.openSaved(file);
+  }
+
+  public DatabasesPage databases() {
+    return new DatabasesPage(
+        window,
+        SOON,
+        name -> {
+          try {
+            journey.picture(name);
+          } catch (Exception e) {
+            throw new AssertionError(e);
+          }
+        });
+  }
+
+  /// Adds an off-site copy on S3 in the wizard, and applies it.
+  public void addOffsiteCopy(String server, String key, String path, String secret) throws Exception {
+    window.turnTo(ClusterPage.CARE);
+    window.fire("#care-offsite");
+    journey.await(() -> window.has("#offsite-server"));
+    window.fire("#offsite-server");
+    window.fire("#copy-kind-s3");
+    type("#copy-server", server);
+    type("#copy-user", key);
+    type("#copy-path", path);
+    next();
+    window.fire("#wizard-next");
+    answerSecret(secret);
+    awaitSlowly(SOON, () -> window.has("#run-all") && window.isReady());
+    runToTheEnd();
+  }
+
   /// Opens the wizard for the running cluster.
   public void edit() {
     openRow("settings", "#care-form");

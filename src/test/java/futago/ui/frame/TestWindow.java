@@ -4,6 +4,7 @@ import futago.cluster.reading.CapturedCluster;
 import futago.engine.Plan;
 import futago.engine.StepId;
 import futago.remote.RemoteException;
+import futago.remote.RemoteNode;
 import futago.remote.ssh.NodeConnector;
 import futago.text.Message;
 import futago.ui.Picturing;
@@ -140,8 +141,12 @@ final class TestWindow extends WindowParts implements AutoCloseable {
   }
 
   void begin(Plan plan, CapturedCluster cluster, Runs runs, Optional<Path> file) {
+    begin(plan, cluster.nodes(), runs, file);
+  }
+
+  void begin(Plan plan, Map<String, RemoteNode> nodes, Runs runs, Optional<Path> file) {
     var opened =
-        new PlannedCluster(plan, cluster.nodes(), Set.of(), file, () -> {}, Optional.empty());
+        new PlannedCluster(plan, nodes, Set.of(), file, () -> {}, Optional.empty());
     on(() -> frame.open(opened, runs));
     await(() -> !work().isBusy());
     draw();

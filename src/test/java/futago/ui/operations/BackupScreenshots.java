@@ -107,7 +107,7 @@ class BackupScreenshots {
         new BackupModel(
             new OperationWorker(cluster, Optional.empty(), Platform::runLater), Path.of("."));
     var language = new Language(Locale.ENGLISH);
-    var view = new BackupView(model, language);
+    var view = new BackupView(model, OperationsPages.databases(cluster), language);
     model.update(cluster.status().backups().orElseThrow(), BackupExample.NOW);
     ((TextField) view.lookup("#restore-moment")).setText("2026-12-24 10:15");
     ((TextField) view.lookup("#restore-tables")).setText("orders, sales.*");

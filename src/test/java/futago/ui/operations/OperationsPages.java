@@ -5,14 +5,19 @@ import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.cluster.reading.Example;
 import futago.cluster.reading.Situation;
+import futago.operation.ClusterContext;
 import futago.spec.ClusterSpec;
 import futago.spec.InvalidSpecException;
 import futago.stage.alert.AlertExample;
+import futago.ui.databases.DatabasesModel;
+import futago.ui.plan.OperationWorker;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.scene.layout.Region;
 
 /// Creates the Operations page without a window.
 final class OperationsPages {
@@ -26,7 +31,13 @@ final class OperationsPages {
         () -> {},
         _ -> {},
         () -> {},
+        _ -> new Region(),
         Optional.empty());
+  }
+
+  static DatabasesModel databases(ClusterContext cluster) {
+    return new DatabasesModel(
+        () -> new OperationWorker(cluster, Optional.empty(), Platform::runLater), Platform::runLater);
   }
 
   static ClusterSpec specWithWitness() throws InvalidSpecException {

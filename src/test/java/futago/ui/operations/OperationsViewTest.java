@@ -77,6 +77,7 @@ class OperationsViewTest {
             () -> {},
             _ -> {},
             reopen,
+            _ -> new Region(),
             Optional.of(Message.of("backups.cause.host-forward")));
     return new OperationsView(
         context, model, Optional.of(new Region()), Optional.empty(), language);

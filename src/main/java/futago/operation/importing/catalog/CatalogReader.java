@@ -1,5 +1,8 @@
 package futago.operation.importing.catalog;
 
+import futago.cluster.sql.QueryException;
+import futago.cluster.sql.Rows;
+import futago.cluster.sql.SqlSession;
 import futago.remote.RemoteException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +35,7 @@ public record CatalogReader(SqlSession session, String entry, SourceServer.Ident
     var failures = new ArrayList<QueryException>();
     for (String database : databases) {
       try {
-        Rows rows = Rows.query(session, database, "identity", Map.of());
+        Rows rows = Rows.query(session, database, "import/identity", Map.of());
         return new CatalogReader(
             session, database, rows.single("identity", SourceServer.Identity.class));
       } catch (QueryException e) {
@@ -46,7 +49,7 @@ public record CatalogReader(SqlSession session, String entry, SourceServer.Ident
   }
 
   public SourceServer server() throws QueryException, RemoteException, InterruptedException {
-    Rows rows = Rows.query(session, entry, "server", Map.of("superuser", identity.superuser()));
+    Rows rows = Rows.query(session, entry, "import/server", Map.of("superuser", identity.superuser()));
     return new SourceServer(
         identity,
         rows.all("database", SourceServer.Database.class),
@@ -68,7 +71,7 @@ public record CatalogReader(SqlSession session, String entry, SourceServer.Ident
         Rows.query(
             session,
             database,
-            "database",
+            "import/database",
             Map.of(
                 "settings",
                 settings,
@@ -93,7 +96,7 @@ public record CatalogReader(SqlSession session, String entry, SourceServer.Ident
 
   public Surroundings surroundings() throws QueryException, RemoteException, InterruptedException {
     boolean readsRules = identity.superuser() && identity.version() >= 100_000;
-    Rows rows = Rows.query(session, entry, "surroundings", Map.of("readsRules", readsRules));
+    Rows rows = Rows.query(session, entry, "import/surroundings", Map.of("readsRules", readsRules));
     return new Surroundings(
         rows.all("configured", Surroundings.Configured.class),
         rows.all("sessions", Surroundings.Sessions.class),
@@ -103,6 +106,6 @@ public record CatalogReader(SqlSession session, String entry, SourceServer.Ident
   /// Describes the jobs of pg_cron, which must be installed in this database.
   public List<String> jobs(String database)
       throws QueryException, RemoteException, InterruptedException {
-    return Rows.query(session, database, "jobs", Map.of()).texts("job", "text");
+    return Rows.query(session, database, "import/jobs", Map.of()).texts("job", "text");
   }
 }

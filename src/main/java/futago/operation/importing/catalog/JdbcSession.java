@@ -1,5 +1,7 @@
 package futago.operation.importing.catalog;
 
+import futago.cluster.sql.QueryException;
+import futago.cluster.sql.SqlSession;
 import futago.operation.importing.source.ServerUri;
 import futago.spec.IpFamily;
 import java.net.URLEncoder;

@@ -70,6 +70,14 @@ record Statements(Store store, String role, String now, String version) {
         Statements::lookFor);
     know("ALTER DATABASE <name> OWNER TO <name>", (_, _) -> Answer.done("ALTER DATABASE"));
     know("DROP ROLE IF EXISTS <name>", Statements::dropRole);
+    know(
+        "DO \\$\\$BEGIN DROP OWNED BY <name>; DROP ROLE \\1;"
+            + " EXCEPTION WHEN undefined_object THEN END\\$\\$",
+        (asked, words) -> {
+          asked.dropRole(words);
+          return Answer.done("DO");
+        });
+    know("GRANT CONNECT ON DATABASE postgres TO <name>", (_, _) -> Answer.done("GRANT"));
     know("CREATE TABLE (IF NOT EXISTS )?<table> \\((.+)\\)", TableStatements::create);
     know("DROP TABLE IF EXISTS <table>", TableStatements::drop);
     know("GRANT SELECT, INSERT ON <table> TO <name>", TableStatements::grant);

@@ -1,4 +1,4 @@
-package futago.ui.settings;
+package futago.ui.theme;
 
 /// An entry in the drop-down list of a field.
 ///
@@ -7,4 +7,4 @@ package futago.ui.settings;
 /// @param available whether it can be chosen; a disk in use is still listed, so that it does not
 ///   seem to be missing
 /// @param choose copies the value into the form
-record Choice(String value, String detail, boolean available, Runnable choose) {}
+public record Choice(String value, String detail, boolean available, Runnable choose) {}

@@ -1,5 +1,6 @@
-package futago.operation.importing;
+package futago.cluster.sql;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -7,25 +8,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Quotes names and values for statements. Futago's sessions have `standard_conforming_strings` on.
-final class Sql {
+public final class Sql {
   private static final Pattern LIST_ITEM = Pattern.compile("\"((?:[^\"]|\"\")*)\"|[^,\\s]+");
 
   private Sql() {}
 
-  static String name(String name) {
+  public static String name(String name) {
     return '"' + name.replace("\"", "\"\"") + '"';
   }
 
-  static String literal(String value) {
+  /// Returns quoted names, separated by commas.
+  public static String names(List<String> names) {
+    return names.stream().map(Sql::name).collect(Collectors.joining(", "));
+  }
+
+  public static String literal(String value) {
     return "'" + value.replace("'", "''") + "'";
   }
 
-  static String literalOrNull(Optional<String> value) {
+  public static String literalOrNull(Optional<String> value) {
     return value.map(Sql::literal).orElse("NULL");
   }
 
   /// Returns `NAME = VALUE` for a `SET` clause.
-  static String assignment(String setting, String value) {
+  public static String assignment(String setting, String value) {
     return name(setting)
         + " = "
         + (setting.equals("search_path") ? schemas(value) : literal(value));
@@ -47,7 +53,7 @@ final class Sql {
   }
 
   /// Joins statements into a script.
-  static String script(Stream<String> statements) {
+  public static String script(Stream<String> statements) {
     return statements
         .map(statement -> statement + (statement.endsWith("\\gexec") ? "\n" : ";\n"))
         .collect(Collectors.joining());

@@ -1,8 +1,5 @@
-package futago.ui.settings;
+package futago.ui.theme;
 
-import futago.ui.theme.Language;
-import futago.ui.theme.Menus;
-import futago.ui.theme.Widgets;
 import java.util.List;
 import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
@@ -14,9 +11,9 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.StackPane;
 
 /// A text field with a drop-down list, which appears as soon as there is something to choose.
-final class ChoiceField extends StackPane {
+public final class ChoiceField extends StackPane {
   /// @param sources the values on which the choices depend
-  ChoiceField(
+  public ChoiceField(
       TextField input,
       Language language,
       Supplier<List<Choice>> choices,

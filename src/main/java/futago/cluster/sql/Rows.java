@@ -1,4 +1,4 @@
-package futago.operation.importing.catalog;
+package futago.cluster.sql;
 
 import futago.command.Template;
 import futago.remote.RemoteException;
@@ -9,8 +9,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The answer to one of the queries in `installer-resources/import`: JSON objects, each with a
-/// `kind`.
+/// The answer to one of the queries in `installer-resources`: JSON objects, each with a `kind`.
 public final class Rows {
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
@@ -27,12 +26,15 @@ public final class Rows {
 
   /// Runs a query.
   ///
-  /// @param name the file's name, without `.sql`
+  /// @param name the file's path, without `.sql`
   /// @param values the values of its placeholders
   public static Rows query(SqlSession session, String database, String name, Map<String, ?> values)
       throws QueryException, RemoteException, InterruptedException {
-    List<String> lines =
-        session.query(database, Template.render("import/" + name + ".sql", values));
+    return of(session.query(database, Template.render(name + ".sql", values)));
+  }
+
+  /// Parses one object per line.
+  public static Rows of(List<String> lines) throws QueryException {
     try {
       return new Rows(lines.stream().map(MAPPER::readTree).toList());
     } catch (JacksonException _) {
@@ -55,7 +57,7 @@ public final class Rows {
   }
 
   /// Returns one field of all rows of a kind.
-  List<String> texts(String kind, String field) {
+  public List<String> texts(String kind, String field) {
     return all(kind, JsonNode.class).stream().map(row -> row.path(field).asString()).toList();
   }
 }

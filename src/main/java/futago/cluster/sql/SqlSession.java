@@ -1,4 +1,4 @@
-package futago.operation.importing.catalog;
+package futago.cluster.sql;
 
 import futago.remote.RemoteException;
 import java.util.List;

@@ -1,4 +1,4 @@
-package futago.operation.importing.catalog;
+package futago.cluster.sql;
 
 import java.util.regex.Pattern;
 
