@@ -24,11 +24,26 @@ do_drop_abandoned() {
   exec 9>"$own/restore.lock" && flock --nonblock 9 && drop_unfinished_databases
 }
 
+# The rows of pg_shdepend without whose role an object cannot come back: ownership and policies, but not privileges.
+readonly NEEDS_ROLE="deptype IN ('o', 'r') AND classid <> 'pg_default_acl'::regclass"
+
+# Takes the privileges of roles that have been dropped since the backup out of $PGDATABASE in the copy.
+forget_dropped_roles() {
+  local roles
+  roles=$(server_sql 'SELECT array_agg(rolname) FROM pg_roles') || return
+  in_copy sql "$(variable roles "$roles")
+    SET session_replication_role = replica;
+    CREATE TEMPORARY TABLE dropped AS SELECT oid FROM pg_roles WHERE rolname <> ALL (:'roles') AND oid >= 16384;
+    DELETE FROM pg_db_role_setting WHERE setrole IN (TABLE dropped);
+    SELECT 'DROP OWNED BY ' || oid::regrole FROM dropped WHERE oid NOT IN (SELECT refobjid FROM pg_shdepend
+      WHERE $NEEDS_ROLE AND dbid = (SELECT oid FROM pg_database WHERE datname = current_database())) \\gexec"
+}
+
 # need_roles_of DATABASE
 need_roles_of() {
   local roles missing
   roles=$(in_copy server_sql "SELECT array_agg(DISTINCT refobjid::regrole::text) FROM pg_shdepend, pg_database d
-    WHERE datname = :'name' AND refclassid = 'pg_authid'::regclass
+    WHERE datname = :'name' AND $NEEDS_ROLE
       AND (dbid = d.oid OR classid = 'pg_database'::regclass AND objid = d.oid)" -v "name=$1") || exit
   missing=$(server_sql "SELECT 'role ' || name FROM unnest(:'roles'::text[]) name WHERE to_regrole(name) IS NULL" \
     -v "roles=${roles:-"{}"}") || fail_with not-here
@@ -96,7 +111,7 @@ restore_database() {
     in_copy alter_database "$unfinished" 'ALLOW_CONNECTIONS true CONNECTION LIMIT 0 IS_TEMPLATE false' || exit
   trap 'drop_unfinished_databases >/dev/null' EXIT
   export PGDATABASE=$unfinished
-  plan_restore "$ALL_RELATIONS" 2>"$own/copy/errors" || load_failed
+  { forget_dropped_roles && plan_restore "$ALL_RELATIONS"; } 2>"$own/copy/errors" || load_failed
   guarded_load stream_database || load_failed
   restored=$(<"$own/copy/loaded")
   subscriptions=$(in_copy sql "SELECT subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid

@@ -2,6 +2,7 @@
 {{! undone by that code, but the refresh of a materialized view is a security-restricted operation. }}
 BEGIN;
 SET LOCAL lock_timeout = '10s';
+SET LOCAL temp_file_limit = {{temporaryKib}};
 SET LOCAL check_function_bodies = off;
 SET LOCAL row_security = off;
 SET LOCAL extra_float_digits = 3;

@@ -12,6 +12,8 @@ SELECT to_jsonb(l) FROM (
     rolpassword IS NOT NULL AS "hasPassword", rolpassword LIKE 'md5%' AS "hasMd5Password",
     rolvaliduntil < now() AS "isExpired",
     NOT rolcanlogin AND rolpassword IS NULL AND oid IN (SELECT roleid FROM pg_auth_members) AS "isGroup",
+    EXISTS (SELECT FROM pg_db_role_setting WHERE setrole = r.oid AND setdatabase <> 0
+      AND 'default_transaction_read_only=on' = ANY (setconfig)) AS "isReadOnly",
     (SELECT count(*) FROM pg_stat_activity WHERE usesysid = r.oid AND client_port IS NOT NULL
       AND pid <> pg_backend_pid()) AS sessions,
     ARRAY(SELECT datname FROM pg_database d WHERE has_database_privilege(r.oid, d.oid, 'CONNECT') ORDER BY 1) AS databases

@@ -16,11 +16,14 @@ SELECT jsonb_build_object('kind', 'access', 'database', datname, 'login', rolnam
     ELSE 'CONNECT' END)
 FROM pg_roles r, pg_database d
 WHERE datname = current_database() AND rolname !~ '^pg_' AND NOT rolsuper
-  AND has_database_privilege(r.oid, d.oid, 'CONNECT');
+  AND ({{everyRole}} OR has_database_privilege(r.oid, d.oid, 'CONNECT'));
 SELECT jsonb_build_object('kind', 'restored', 'database', current_database(), 'name', copy.oid::regclass::text,
     'original', original.oid::regclass::text)
 FROM pg_description JOIN pg_class copy ON copy.oid = objoid AND copy.relkind = 'r'
   LEFT JOIN pg_class original ON description = '{{mark}}' || original.relname AND original.relkind IN ('r', 'p')
-    AND (original.relnamespace, original.relowner) = (copy.relnamespace, copy.relowner) AND original.oid <> copy.oid
-WHERE classoid = 'pg_class'::regclass AND objsubid = 0 AND starts_with(description, '{{mark}}') ORDER BY copy.relname;
+    AND (original.relnamespace, original.relowner) = (copy.relnamespace, copy.relowner)
+WHERE classoid = 'pg_class'::regclass AND objsubid = 0 AND starts_with(description, '{{mark}}')
+  {{! A copy that has taken the original's name is in service. }}
+  AND description <> '{{mark}}' || copy.relname
+ORDER BY copy.relname;
 SELECT jsonb_build_object('kind', 'read', 'database', current_database());

@@ -80,7 +80,8 @@ search_path_obstacles() {
 }
 
 list_extensions() {
-  sql "SELECT extname FROM pg_extension WHERE extname NOT IN ($REMOVED_EXTENSIONS) OR $new_version < 17" | results extension
+  sql "SELECT extname FROM pg_extension WHERE extname NOT IN ($REMOVED_EXTENSIONS) OR $new_version < 17
+    UNION SELECT 'pg_stat_statements' WHERE current_setting('shared_preload_libraries') ~ 'pg_stat_statements'" | results extension
 }
 
 # The new server reads the live configuration, and exits before it looks at the data.

@@ -50,7 +50,15 @@ public record Run(
   }
 
   public static Run asRoot(List<String> argv) {
-    return new Run(argv, "root", Content.none(), Set.of(0), DEFAULT_TIMEOUT, 1, Optional.empty(), Optional.empty());
+    return new Run(
+        argv,
+        "root",
+        Content.none(),
+        Set.of(0),
+        DEFAULT_TIMEOUT,
+        1,
+        Optional.empty(),
+        Optional.empty());
   }
 
   public static Run as(String user, String... argv) {

@@ -36,7 +36,8 @@ final class ClientSection {
         "clients", texts.of("report.clients"), texts.of("report.clients.lead"), blocks);
   }
 
-  private static List<ReportBlock> blocks(ClientDriver driver, ConnectionTarget target, ReportTexts texts) {
+  private static List<ReportBlock> blocks(
+      ClientDriver driver, ConnectionTarget target, ReportTexts texts) {
     return List.of(
         new Heading(driver.title() + ": " + driver.programs()),
         new Code(Optional.empty(), driver.connection(target)),

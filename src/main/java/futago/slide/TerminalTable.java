@@ -28,7 +28,8 @@ public final class TerminalTable {
     for (int column = 0; column < cells.size(); column++) {
       String cell = cells.get(column);
       String blank = " ".repeat(widths[column] - TerminalLines.width(cell));
-      line.append(column == 0 ? "" : GAP).append(isNumeric.test(column) ? blank + cell : cell + blank);
+      line.append(column == 0 ? "" : GAP)
+          .append(isNumeric.test(column) ? blank + cell : cell + blank);
     }
     return line.toString().stripTrailing();
   }

@@ -57,7 +57,9 @@ class DatabasesBenchmark {
 
   private void sql(String script) throws Exception {
     KernelNode.Result result =
-        active.run(Run.as("postgres", "psql", "-Xq", "-v", "ON_ERROR_STOP=1").withInput(new Content.Text(script)));
+        active.run(
+            Run.as("postgres", "psql", "-Xq", "-v", "ON_ERROR_STOP=1")
+                .withInput(new Content.Text(script)));
     assertThat(result.status()).as(result.output()).isZero();
   }
 

@@ -41,7 +41,9 @@ class DatabasesLabTest {
 
   @BeforeAll
   static void openTheWindow() throws Exception {
-    home = Files.createDirectories(LabCluster.KEPT.resolve("databases-" + System.nanoTime())).toAbsolutePath();
+    home =
+        Files.createDirectories(LabCluster.KEPT.resolve("databases-" + System.nanoTime()))
+            .toAbsolutePath();
     window = new OfficeWindow(CLUSTER.lab(), home);
     window.open(Files.writeString(home.resolve("cluster.json"), CLUSTER.spec().toPrettyString()));
     page = window.databases();
@@ -73,14 +75,22 @@ class DatabasesLabTest {
     owner = page.connectionStrings(SHOP);
     reader = page.connectionStrings("Excel 1");
 
-    assertThat(asOwner("CREATE TABLE sales (id serial PRIMARY KEY, n int); INSERT INTO sales (n) SELECT generate_series(1, 1000)"))
+    assertThat(
+            asOwner(
+                "CREATE TABLE sales (id serial PRIMARY KEY, n int); INSERT INTO sales (n) SELECT"
+                    + " generate_series(1, 1000)"))
         .isEmpty();
 
     assertEachDriverReads();
     String libpq = reader.get(ClientDriver.LIBPQ);
-    assertThat(drivers.query(ClientDriver.LIBPQ, libpq, PASSWORD, "BEGIN READ WRITE; DELETE FROM sales")).contains("permission denied");
-    assertThat(drivers.query(ClientDriver.LIBPQ, libpq + " dbname=app", PASSWORD, "SELECT 1")).contains("permission denied");
-    assertThat(CLUSTER.machines().run("alice", "journalctl -a; cat /var/log/*log")).doesNotContain("canary", "SCRAM-SHA-256$");
+    assertThat(
+            drivers.query(
+                ClientDriver.LIBPQ, libpq, PASSWORD, "BEGIN READ WRITE; DELETE FROM sales"))
+        .contains("permission denied");
+    assertThat(drivers.query(ClientDriver.LIBPQ, libpq + " dbname=app", PASSWORD, "SELECT 1"))
+        .contains("permission denied");
+    assertThat(CLUSTER.machines().run("alice", "journalctl -a; cat /var/log/*log"))
+        .doesNotContain("canary", "SCRAM-SHA-256$");
     CLUSTER.application().assertHealthyAndComplete();
   }
 
@@ -91,12 +101,17 @@ class DatabasesLabTest {
     assertThat(page.operate("app", "database-dump", "")).contains("Saved " + home);
 
     String libpq = owner.get(ClientDriver.LIBPQ);
-    Process holder = drivers.start(ClientDriver.LIBPQ, libpq, PASSWORD, "BEGIN; LOCK sales; SELECT pg_backend_pid()");
+    Process holder =
+        drivers.start(
+            ClientDriver.LIBPQ, libpq, PASSWORD, "BEGIN; LOCK sales; SELECT pg_backend_pid()");
     String pid = holder.inputReader(UTF_8).readLine();
-    Process waiter = drivers.start(ClientDriver.LIBPQ, libpq, PASSWORD, "SELECT count(*) FROM sales");
+    Process waiter =
+        drivers.start(ClientDriver.LIBPQ, libpq, PASSWORD, "SELECT count(*) FROM sales");
     waiter.getOutputStream().close();
     page.open("activity", "is holding them up");
-    assertThat(page.open("activity", "in total")).contains("Session " + pid).containsPattern("Data disk: \\d+ % busy");
+    assertThat(page.open("activity", "in total"))
+        .contains("Session " + pid)
+        .containsPattern("Data disk: \\d+ % busy");
     assertThat(page.operate(pid, "session-end", "")).contains("has ended");
 
     assertThat(waiter.inputReader(UTF_8).readLine()).isEqualTo("1000");
@@ -114,7 +129,8 @@ class DatabasesLabTest {
     page.choose("#restore-database-choices", SHOP);
     page.choose("#restore-tables-choices", "public.sales");
 
-    assertThat(window.operate("#restore-take", "backup")).contains("Missing now: 600. Different now: 3.");
+    assertThat(window.operate("#restore-take", "backup"))
+        .contains("Missing now: 600. Different now: 3.");
     assertThat(page.operate("public.sales_", "restored-put-back", "")).contains("Missing now: 0.");
 
     assertEachDriverReads();

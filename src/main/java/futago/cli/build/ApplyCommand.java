@@ -76,7 +76,8 @@ public final class ApplyCommand implements Callable<Integer> {
       Optional<RecoverySecrets> earlierSheet = sheet.contents(site);
       int status = apply(runner, site);
       if (status == ExitStatus.DONE && !options.dryRun() && from.or(() -> until).isEmpty()) {
-        ConnectCommand.lines(cli, ConnectionTarget.of(cluster.spec()), options.file().typed(), false)
+        ConnectCommand.lines(
+                cli, ConnectionTarget.of(cluster.spec()), options.file().typed(), false)
             .forEach(runner::print);
         sheet.after(site, earlierSheet);
       }

@@ -58,7 +58,8 @@ public final class ActivityCommand implements Callable<Integer> {
     Activity activity = Activity.read(server);
     Optional<Message> missing = activity.missingStatistics();
     if (options.json()) {
-      listing.json(new Report(activity, missing.isPresent() ? List.of() : Activity.slowest(server)));
+      listing.json(
+          new Report(activity, missing.isPresent() ? List.of() : Activity.slowest(server)));
       return;
     }
     listing.line(activity.verdict());
@@ -86,7 +87,12 @@ public final class ActivityCommand implements Callable<Integer> {
     cli.out(cli.text("activity.sessions"));
     for (Session each : activity.sessions()) {
       printEntry(
-          cli.text("activity.session", each.pid(), activity.describe(each), duration(each.millis()), each.who()),
+          cli.text(
+              "activity.session",
+              each.pid(),
+              activity.describe(each),
+              duration(each.millis()),
+              each.who()),
           each.statement());
     }
     cli.out(

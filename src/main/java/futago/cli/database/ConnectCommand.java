@@ -47,7 +47,8 @@ public final class ConnectCommand extends ReadCommand {
   /// Returns the connection strings, and how to get the certificate unless it has been saved.
   ///
   /// @param specFile the name of `cluster.json` as it was typed
-  public static List<String> lines(Cli cli, ConnectionTarget target, String specFile, boolean isSaved) {
+  public static List<String> lines(
+      Cli cli, ConnectionTarget target, String specFile, boolean isSaved) {
     String user = target.login().orElse("postgres");
     var lines = new ArrayList<>(List.of(cli.text("cli.connect.heading", user, target.database())));
     for (ClientDriver driver : ClientDriver.values()) {
@@ -57,7 +58,9 @@ public final class ConnectCommand extends ReadCommand {
     target
         .certificate()
         .filter(_ -> !isSaved)
-        .map(name -> Shell.quote(List.of("futago", "login", "connect", specFile, user, "--save-certificate", name)))
+        .map(name ->
+            Shell.quote(
+                List.of("futago", "login", "connect", specFile, user, "--save-certificate", name)))
         .ifPresent(command -> lines.add(cli.text("cli.connect.certificate", command)));
     return lines;
   }
@@ -73,12 +76,19 @@ public final class ConnectCommand extends ReadCommand {
             : catalog.mainDatabaseOf(found).orElse(ActiveServer.MAINTENANCE);
     if (!reachable.contains(name)) {
       throw new CliFailure(
-          ExitStatus.BAD_INPUT, "cli.connect.no-access", found.name(), name, catalog.describeAccess(found));
+          ExitStatus.BAD_INPUT,
+          "cli.connect.no-access",
+          found.name(),
+          name,
+          catalog.describeAccess(found));
     }
     ConnectionTarget target = ConnectionTarget.of(server.spec()).as(found.name(), name);
     Optional<ServerCertificate> certificate = ServerCertificate.read(server);
     if (certificateFile.isPresent()) {
-      save(certificate.orElseThrow(() -> new CliFailure(ExitStatus.FAILED, "databases.certificate.none")), listing);
+      save(
+          certificate.orElseThrow(
+              () -> new CliFailure(ExitStatus.FAILED, "databases.certificate.none")),
+          listing);
     }
     if (certificate.isPresent()) {
       String path =

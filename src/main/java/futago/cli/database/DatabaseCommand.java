@@ -50,17 +50,27 @@ public final class DatabaseCommand {
       Catalog catalog = Catalog.read(server);
       if (json) {
         listing.json(
-            new TreeMap<>(Map.of("databases", catalog.databases(), "restoredTables", catalog.restoredTables())));
+            new TreeMap<>(
+                Map.of(
+                    "databases", catalog.databases(), "restoredTables", catalog.restoredTables())));
         return;
       }
       listing.table(
-          List.of("databases.column.database", "databases.column.owner", "databases.column.size", "databases.column.logins"),
+          List.of(
+              "databases.column.database",
+              "databases.column.owner",
+              "databases.column.size",
+              "databases.column.logins"),
           catalog.databases().stream()
-              .map(each -> List.<Object>of(each.name(), each.owner(), each.size(), catalog.describeLogins(each)))
+              .map(each ->
+                  List.<Object>of(
+                      each.name(), each.owner(), each.size(), catalog.describeLogins(each)))
               .toList(),
           2);
-      catalog.restoredTables().forEach(each ->
-          listing.line(Message.of("cli.database.restored", each.name(), each.database())));
+      catalog
+          .restoredTables()
+          .forEach(each ->
+              listing.line(Message.of("cli.database.restored", each.name(), each.database())));
     }
   }
 

@@ -37,7 +37,12 @@ public final class LoginCommand {
 
   /// A login in the JSON output.
   private record Entry(
-      String name, boolean isEnabled, boolean isSuperuser, boolean isExpired, int sessions, Map<String, Access> access) {}
+      String name,
+      boolean isEnabled,
+      boolean isSuperuser,
+      boolean isExpired,
+      int sessions,
+      Map<String, Access> access) {}
 
   @Command
   private static final class ListAll extends ReadCommand {
@@ -55,7 +60,13 @@ public final class LoginCommand {
         listing.json(
             catalog.logins().stream()
                 .map(each ->
-                    new Entry(each.name(), each.isEnabled(), each.isSuperuser(), each.isExpired(), each.sessions(), catalog.accessOf(each)))
+                    new Entry(
+                        each.name(),
+                        each.isEnabled(),
+                        each.isSuperuser(),
+                        each.isExpired(),
+                        each.sessions(),
+                        catalog.accessOf(each)))
                 .toList());
         return;
       }
@@ -72,7 +83,11 @@ public final class LoginCommand {
     @Parameters(index = "1", paramLabel = "LOGIN", descriptionKey = "login-name")
     private String login = "";
 
-    @Option(names = "--database", paramLabel = "NAME", descriptionKey = "login-database", required = true)
+    @Option(
+        names = "--database",
+        paramLabel = "NAME",
+        descriptionKey = "login-database",
+        required = true)
     private String database = "";
 
     @Option(names = "--read-only", descriptionKey = "login-read-only")

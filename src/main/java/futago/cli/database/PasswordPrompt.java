@@ -41,7 +41,8 @@ final class PasswordPrompt implements NewPassword {
             missing);
     Secret second =
         resolver.require(
-            new SecretResolver.Need(VARIABLE, Message.of("cli.postgres.again"), _ -> Optional.empty()),
+            new SecretResolver.Need(
+                VARIABLE, Message.of("cli.postgres.again"), _ -> Optional.empty()),
             missing);
     if (!second.equals(first)) {
       throw PlanningException.invalidInput(Message.of("cli.postgres.differ"));

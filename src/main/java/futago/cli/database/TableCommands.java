@@ -49,7 +49,11 @@ final class TableCommands {
     @Parameters(index = "1", paramLabel = "TABLE", descriptionKey = "restored-table")
     private String table = "";
 
-    @Option(names = "--database", paramLabel = "NAME", descriptionKey = "in-database", required = true)
+    @Option(
+        names = "--database",
+        paramLabel = "NAME",
+        descriptionKey = "in-database",
+        required = true)
     private String database = "";
 
     Compare(Cli cli) {
@@ -69,7 +73,11 @@ final class TableCommands {
     @Parameters(index = "1", paramLabel = "TABLE", descriptionKey = "restored-table")
     private String table = "";
 
-    @Option(names = "--database", paramLabel = "NAME", descriptionKey = "in-database", required = true)
+    @Option(
+        names = "--database",
+        paramLabel = "NAME",
+        descriptionKey = "in-database",
+        required = true)
     private String database = "";
 
     PutBack(Cli cli) {
@@ -87,7 +95,11 @@ final class TableCommands {
     @Parameters(index = "1", paramLabel = "TABLE", descriptionKey = "restored-table")
     private String table = "";
 
-    @Option(names = "--database", paramLabel = "NAME", descriptionKey = "in-database", required = true)
+    @Option(
+        names = "--database",
+        paramLabel = "NAME",
+        descriptionKey = "in-database",
+        required = true)
     private String database = "";
 
     DropCopy(Cli cli) {

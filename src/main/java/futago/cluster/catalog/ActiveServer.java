@@ -87,6 +87,16 @@ public record ActiveServer(ClusterSpec spec, RemoteNode node) implements SqlSess
     return result.output().lines().toList();
   }
 
+  /// Returns the free space on the data disk.
+  long freeBytes() throws QueryException, RemoteException, InterruptedException {
+    Run df = Run.asRoot("df", "--output=avail", "--block-size=1", spec.drbd().mount());
+    CommandResult result = node.run(df.within(TIMEOUT));
+    if (!result.succeeded()) {
+      throw new QueryException(result.error());
+    }
+    return Long.parseLong(result.output().lines().toList().getLast().strip());
+  }
+
   /// Runs one script in each of the databases, and returns what it has printed until any error.
   List<String> queryEach(List<String> databases, String statements)
       throws RemoteException, InterruptedException {

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 /// What PostgreSQL and its node are doing now.
 ///
 /// @param sessions those that work, have a transaction open or block others; the blockers first
-public record Activity(String node, NodeLoad load, Connections connections, List<Session> sessions) {
+public record Activity(
+    String node, NodeLoad load, Connections connections, List<Session> sessions) {
   private static final int BUSY_PERCENT = 90;
 
   /// The connections in use, and whether PostgreSQL times its statements.
@@ -49,8 +50,8 @@ public record Activity(String node, NodeLoad load, Connections connections, List
         all.stream()
             .filter(each -> each.state() != Session.State.IDLE || blockers.contains(each.pid()))
             .sorted(
-                Comparator.comparing(each ->
-                    !blockers.contains(each.pid()) || !each.blockedBy().isEmpty()))
+                Comparator.comparing(
+                    each -> !blockers.contains(each.pid()) || !each.blockedBy().isEmpty()))
             .toList());
   }
 

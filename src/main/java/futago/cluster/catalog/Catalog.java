@@ -62,10 +62,14 @@ public record Catalog(
         contents.all("restored", RestoredTable.class));
   }
 
-  /// A database that cannot be read ends the script, which then continues after it.
+  /// A database that cannot be read ends the script, which then continues after it. For a single
+  /// database, it is cheap to also examine the roles that cannot connect.
   private static Rows contents(ActiveServer server, List<String> databases)
       throws QueryException, RemoteException, InterruptedException {
-    String query = Template.render("databases/contents.sql", Map.of("mark", RestoredTable.MARK));
+    String query =
+        Template.render(
+            "databases/contents.sql",
+            Map.of("mark", RestoredTable.MARK, "everyRole", databases.size() == 1));
     var lines = new ArrayList<String>();
     for (int next = 0; next < databases.size(); next++) {
       List<String> answer = server.queryEach(databases.subList(next, databases.size()), query);
@@ -118,7 +122,8 @@ public record Catalog(
     return accessOf(login).keySet().stream().findFirst();
   }
 
-  private Access accessOf(Login login, Database database) {
+  /// Returns what a login could do in a database if it could connect.
+  public Access accessOf(Login login, Database database) {
     return login.isSuperuser()
         ? Access.OWNER
         : accesses.getOrDefault(new Pair(login.name(), database.name()), Access.UNKNOWN);
@@ -130,7 +135,8 @@ public record Catalog(
       return Message.of("databases.access.superuser");
     }
     return accessOf(login).entrySet().stream()
-        .map(each -> Message.of("databases.access.entry", each.getKey(), each.getValue().describe()))
+        .map(
+            each -> Message.of("databases.access.entry", each.getKey(), each.getValue().describe()))
         .reduce((one, other) -> Message.of("databases.list", one, other))
         .orElse(Message.of("databases.access.none"));
   }

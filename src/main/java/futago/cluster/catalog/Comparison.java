@@ -7,7 +7,8 @@ import futago.text.Message;
 /// @param hasKey if not, a changed row counts as missing
 /// @param missing the restored rows whose key the original lacks
 /// @param different the restored rows that have other values in the original
-public record Comparison(boolean hasKey, long restored, long current, long missing, long different) {
+public record Comparison(
+    boolean hasKey, long restored, long current, long missing, long different) {
 
   /// Whether the original has every restored row unchanged.
   public boolean addsNothing() {
@@ -15,10 +16,29 @@ public record Comparison(boolean hasKey, long restored, long current, long missi
   }
 
   public Message describe(TablePair tables) {
+    Message rows = describeRows(tables);
+    return tables
+        .lostColumns()
+        .map(lost -> Message.of("databases.sentences", rows, lost))
+        .orElse(rows);
+  }
+
+  private Message describeRows(TablePair tables) {
     return hasKey
         ? Message.of(
-            "databases.compared", tables.copy().name(), restored, tables.original(), current, missing, different)
+            "databases.compared",
+            tables.copy().name(),
+            restored,
+            tables.original(),
+            current,
+            missing,
+            different)
         : Message.of(
-            "databases.compared.no-key", tables.copy().name(), restored, tables.original(), current, missing);
+            "databases.compared.no-key",
+            tables.copy().name(),
+            restored,
+            tables.original(),
+            current,
+            missing);
   }
 }

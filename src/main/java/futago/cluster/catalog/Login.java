@@ -7,6 +7,7 @@ import java.util.List;
 /// A role of the cluster.
 ///
 /// @param isGroup whether it only passes privileges on to other roles
+/// @param isReadOnly whether it is read-only in some database
 /// @param databases the databases that it can connect to
 public record Login(
     String name,
@@ -16,6 +17,7 @@ public record Login(
     boolean hasMd5Password,
     boolean isExpired,
     boolean isGroup,
+    boolean isReadOnly,
     int sessions,
     List<String> databases) {
   public Login {

@@ -13,7 +13,8 @@ import java.util.Optional;
 /// How busy the active node is, in percent.
 ///
 /// @param disk the share of the time in which the data disk had work; empty if it keeps no count
-public record NodeLoad(int processors, int cpu, long memoryBytes, int memory, Optional<Integer> disk) {
+public record NodeLoad(
+    int processors, int cpu, long memoryBytes, int memory, Optional<Integer> disk) {
   /// The unit of `/proc/stat`.
   private static final int MILLIS_PER_TICK = 10;
 

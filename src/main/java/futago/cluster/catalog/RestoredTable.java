@@ -3,8 +3,8 @@ package futago.cluster.catalog;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A table in which a restore has put the earlier rows of another one. Table names are qualified and
-/// quoted.
+/// A table in which a restore has put the earlier rows of another one. Table names are qualified
+/// and quoted.
 ///
 /// @param original empty if the other table is gone, or has another name or owner now
 public record RestoredTable(String database, String name, Optional<String> original) {
@@ -15,7 +15,6 @@ public record RestoredTable(String database, String name, Optional<String> origi
   public boolean isNamed(String typed) {
     String table = name.replaceFirst("^(\"([^\"]|\"\")*\"|[^.]*)\\.", "");
     return Stream.of(name, table)
-        .anyMatch(each ->
-            each.equals(typed) || each.replaceAll("\"(\"?)", "$1").equals(typed));
+        .anyMatch(each -> each.equals(typed) || each.replaceAll("\"(\"?)", "$1").equals(typed));
   }
 }

@@ -6,6 +6,7 @@ import futago.cluster.sql.Sql;
 import futago.command.Run;
 import futago.command.Template;
 import futago.remote.RemoteException;
+import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,15 +16,28 @@ import java.util.stream.Collectors;
 
 /// A restored table and its original. Rows are matched by their text, because not every type has an
 /// equality operator.
-public record TablePair(RestoredTable copy, String original, Layout layout) {
+///
+/// @param freeBytes the free space on the data disk
+public record TablePair(RestoredTable copy, String original, Layout layout, long freeBytes) {
+  /// New rows take space in the table, in its indexes and in the WAL.
+  private static final int SPACE_FACTOR = 4;
 
   /// @param columns those that both tables have, except generated ones
   /// @param key the columns that identify a row; empty if there are none
-  record Layout(String owner, String searchPath, List<Column> columns, List<String> key) {}
+  /// @param lostColumns those that only the copy has
+  /// @param bytes the size of the copy
+  record Layout(
+      String owner,
+      String searchPath,
+      List<Column> columns,
+      List<String> key,
+      List<String> lostColumns,
+      long bytes) {}
 
   /// @param conversion the cast to the column's current type, if that has changed
+  /// @param rounding the same with the length or precision, which an `INSERT` checks itself
   /// @param sequence the sequence that numbers the column
-  record Column(String name, String conversion, Optional<String> sequence) {}
+  record Column(String name, String conversion, String rounding, Optional<String> sequence) {}
 
   /// The copy must have an original.
   public static TablePair read(ActiveServer server, RestoredTable copy)
@@ -37,7 +51,20 @@ public record TablePair(RestoredTable copy, String original, Layout layout) {
     if (layout.columns().isEmpty()) {
       throw new QueryException("the two tables have no column in common");
     }
-    return new TablePair(copy, original, layout);
+    return new TablePair(copy, original, layout, server.freeBytes());
+  }
+
+  /// Estimates the space that the missing rows need.
+  public long bytesToPutBack(Comparison comparison) {
+    return (long)
+        ((double) SPACE_FACTOR * layout.bytes() * comparison.missing() / comparison.restored());
+  }
+
+  /// Says which columns exist only in the copy, if any.
+  public Optional<Message> lostColumns() {
+    return Optional.of(layout.lostColumns())
+        .filter(names -> !names.isEmpty())
+        .map(names -> Message.of("databases.lost-columns", original, String.join(", ", names)));
   }
 
   /// Reads both tables in full, and locks no row.
@@ -84,6 +111,7 @@ public record TablePair(RestoredTable copy, String original, Layout layout) {
     return asOwner(Sql.script(putBack().stream()) + "SELECT NULL::jsonb", true);
   }
 
+  /// Sorting must not fill the disk of the live database.
   private String asOwner(String statements, boolean commits) {
     return Template.render(
         "databases/as-owner.sql",
@@ -91,6 +119,7 @@ public record TablePair(RestoredTable copy, String original, Layout layout) {
             "owner", layout.owner(),
             "searchPath", Sql.assignment("search_path", layout.searchPath()),
             "statements", Sql.literal(statements),
+            "temporaryKib", Math.min(freeBytes / 1024 / SPACE_FACTOR, Integer.MAX_VALUE),
             "commits", commits));
   }
 
@@ -109,11 +138,11 @@ public record TablePair(RestoredTable copy, String original, Layout layout) {
       return absent(table -> text(table, layout.key()));
     }
     return """
-        (SELECT *, row_number() OVER (PARTITION BY %3$s) AS futago_number FROM %1$s old) old
-          LEFT JOIN (SELECT %4$s AS futago_row, count(*) AS futago_count FROM %2$s live GROUP BY 1) live
-            ON futago_row = %3$s
-          WHERE futago_number > coalesce(futago_count, 0)\
-        """
+    (SELECT *, row_number() OVER (PARTITION BY %3$s) AS futago_number FROM %1$s old) old
+      LEFT JOIN (SELECT %4$s AS futago_row, count(*) AS futago_count FROM %2$s live GROUP BY 1) live
+        ON futago_row = %3$s
+      WHERE futago_number > coalesce(futago_count, 0)\
+    """
         .formatted(copy.name(), original, digest("old"), digest("live"));
   }
 
@@ -126,9 +155,10 @@ public record TablePair(RestoredTable copy, String original, Layout layout) {
     return "md5(" + text(table, names()) + ")";
   }
 
-  private static String text(String table, List<String> columns) {
-    return columns.stream()
-        .map(column -> table + "." + column)
+  private String text(String table, List<String> names) {
+    return layout.columns().stream()
+        .filter(column -> names.contains(column.name()))
+        .map(column -> table + "." + column.name() + (table.equals("old") ? column.rounding() : ""))
         .collect(Collectors.joining(", ", "ROW(", ")::text"));
   }
 }

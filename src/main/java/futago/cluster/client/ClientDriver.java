@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The connection string of each driver, with the settings that let an application reconnect after a
-/// failover. Without them, a client that waits for a reply from a node without power hangs for two
-/// hours.
+/// The connection string of each driver, with the settings that let an application reconnect after
+/// a failover. Without them, a client that waits for a reply from a node without power hangs for
+/// two hours.
 public enum ClientDriver {
   /// See "Parameter Key Words" in the libpq manual. Times are in seconds, except `tcp_user_timeout`
   /// (milliseconds).
@@ -26,10 +26,7 @@ public enum ClientDriver {
       new Setting("tcp_user_timeout=10000", "report.clients.unacknowledged")),
 
   /// psqlODBC silently ignores libpq's keywords, except inside `pqopt`.
-  ODBC(
-      "ODBC",
-      "psqlODBC, Microsoft Access, Excel",
-      new Setting("pqopt", "report.clients.odbc")),
+  ODBC("ODBC", "psqlODBC, Microsoft Access, Excel", new Setting("pqopt", "report.clients.odbc")),
 
   /// See `PGProperty` in pgjdbc. Times are in seconds.
   JDBC(
@@ -88,21 +85,31 @@ public enum ClientDriver {
   public String connection(ConnectionTarget target) {
     return switch (this) {
       case LIBPQ ->
-          "host=%s port=%d dbname=%s ".formatted(target.host(), target.port(), libpq(target.database()))
+          "host=%s port=%d dbname=%s "
+                  .formatted(target.host(), target.port(), libpq(target.database()))
               + target.login().map(login -> "user=" + libpq(login) + " ").orElse("")
               + target.certificate().map(_ -> verification() + " ").orElse("")
-              + libpqOptions(target);
+              + rootCertificate(target)
+              + joinedSettings(" ");
       case ODBC -> odbc(target);
       case JDBC ->
           "jdbc:postgresql://%s:%d/%s?"
-                  .formatted(IpFamily.bracketIfIpv6(target.host()), target.port(), url(target.database()))
+                  .formatted(
+                      IpFamily.bracketIfIpv6(target.host()), target.port(), url(target.database()))
               + target.login().map(login -> "user=" + url(login) + "&").orElse("")
-              + target.certificate().map(file -> verification() + "&sslrootcert=" + url(file) + "&").orElse("")
+              + target
+                  .certificate()
+                  .map(file -> verification() + "&sslrootcert=" + url(file) + "&")
+                  .orElse("")
               + joinedSettings("&");
       case NPGSQL ->
-          "Host=%s;Port=%d;Database=%s;".formatted(target.host(), target.port(), dotnet(target.database()))
+          "Host=%s;Port=%d;Database=%s;"
+                  .formatted(target.host(), target.port(), dotnet(target.database()))
               + target.login().map(login -> "Username=" + dotnet(login) + ";").orElse("")
-              + target.certificate().map(file -> verification() + ";Root Certificate=" + dotnet(file) + ";").orElse("")
+              + target
+                  .certificate()
+                  .map(file -> verification() + ";Root Certificate=" + dotnet(file) + ";")
+                  .orElse("")
               + joinedSettings(";");
     };
   }
@@ -119,12 +126,12 @@ public enum ClientDriver {
     return failoverSettings.stream().map(Setting::text).collect(Collectors.joining(separator));
   }
 
-  private static String libpqOptions(ConnectionTarget target) {
-    return target.certificate().map(file -> "sslrootcert=" + libpq(file) + " ").orElse("")
-        + LIBPQ.joinedSettings(" ");
+  private static String rootCertificate(ConnectionTarget target) {
+    return target.certificate().map(file -> "sslrootcert=" + libpq(file) + " ").orElse("");
   }
 
-  /// psqlODBC can quote only `pqopt`, so a name with one of ODBC's delimiters goes there.
+  /// psqlODBC can quote only `pqopt`, so a name with one of ODBC's delimiters goes there. It
+  /// rejects a `connect_timeout` that differs from the application's own login timeout.
   private String odbc(ConnectionTarget target) {
     var plain = new StringBuilder();
     var options = new StringBuilder();
@@ -138,13 +145,15 @@ public enum ClientDriver {
         };
     add.accept(List.of("Database", "dbname"), target.database());
     target.login().ifPresent(login -> add.accept(List.of("Uid", "user"), login));
+    options.append(rootCertificate(target));
+    options.append(LIBPQ.joinedSettings(" ").replaceFirst("connect_timeout=\\d+ ", ""));
     return "Driver={PostgreSQL Unicode};Server=%s;Port=%d;%s%spqopt={%s}"
         .formatted(
             target.host(),
             target.port(),
             plain,
             target.certificate().map(_ -> verification() + ";").orElse(""),
-            (options + libpqOptions(target)).replace("}", "}}"));
+            options.toString().replace("}", "}}"));
   }
 
   private static String libpq(String value) {

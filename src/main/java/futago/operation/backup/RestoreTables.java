@@ -34,20 +34,24 @@ public record RestoreTables(
         Message.of(tables.isEmpty() ? "step.restore.database.why" : "step.restore.tables.why");
     Message source = Message.of("backups.target.database", database);
     Message what =
-        tables.isEmpty() ? source : Message.of("backups.target.tables", database, String.join(", ", tables));
+        tables.isEmpty()
+            ? source
+            : Message.of("backups.target.tables", database, String.join(", ", tables));
     return state
         .forThisDatabase(state.ready(stage, state.describe(point.get()), what, effect))
         .concluding(() -> conclusion(state, point.get()))
         .followedOnFailureBy(() -> state.afterFailure(name(), target));
   }
 
-  private List<Message> conclusion(BackupState state, RestorePoint point) throws InterruptedException {
+  private List<Message> conclusion(BackupState state, RestorePoint point)
+      throws InterruptedException {
     if (tables.isEmpty()) {
       return List.of();
     }
     var lines = new ArrayList<>(List.of(Message.of("databases.restored")));
     lines.addAll(
-        RestoredRows.afterRestore(state.cluster(), state.active().name(), database, point.suffix()));
+        RestoredRows.afterRestore(
+            state.cluster(), state.active().name(), database, point.suffix()));
     return lines;
   }
 }

@@ -72,11 +72,14 @@ public record AddDatabase(String database, String owner, NewPassword password)
         .ready(
             announcement,
             open.closing(steps),
-            SqlSteps.step("databases.create").runs(steps.each(ActiveServer.MAINTENANCE, statements)),
+            SqlSteps.step("databases.create")
+                .runs(steps.each(ActiveServer.MAINTENANCE, statements)),
             steps.activation(login, secret).plannedIf(needsPassword))
         .harmless()
         .concluding(() ->
-            List.of(Message.of("databases.added", name), Message.of("databases.how-to-connect", Shell.quote(login))));
+            List.of(
+                Message.of("databases.added", name),
+                Message.of("databases.how-to-connect", Shell.quote(login))));
   }
 
   /// Nobody can connect before PUBLIC has lost its privileges. `template1` might be in use.

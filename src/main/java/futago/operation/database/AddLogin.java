@@ -36,11 +36,11 @@ public record AddLogin(String login, String database, boolean readOnly, NewPassw
     Optional<Login> existing = catalog.role(name);
     boolean needsPassword = existing.map(Login::awaitsPassword).orElse(true);
     Access wanted = readOnly ? Access.READ_ONLY : Access.READ_WRITE;
-    Access current =
-        existing.map(each -> catalog.accessOf(each).get(target.name())).orElse(Access.CONNECT);
+    Access current = existing.map(each -> catalog.accessOf(each, target)).orElse(Access.CONNECT);
     // Repeating the grants covers the tables of roles that have been added since.
     if (current != Access.CONNECT && current != wanted) {
-      return Proposal.refused("databases.login.has-access", name, target.name(), current.describe());
+      return Proposal.refused(
+          "databases.login.has-access", name, target.name(), current.describe());
     }
     Privileges privileges = Privileges.read(running.server(), catalog, target);
     Optional<Privileges.PublicWrite> fixed =

@@ -37,6 +37,8 @@ public record ChangePassword(String login, NewPassword password) implements Data
                 SqlSteps.step("databases.password")
                     .runs(running.steps().password(name, password.require(name), renewal)))
             .concluding(() -> List.of(Message.of("databases.password.changed", name)));
-    return found.hasMd5Password() ? ready.warning(Message.of("databases.password.md5", name)) : ready;
+    return found.hasMd5Password()
+        ? ready.warning(Message.of("databases.password.md5", name))
+        : ready;
   }
 }

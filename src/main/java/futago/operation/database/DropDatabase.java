@@ -55,7 +55,8 @@ public record DropDatabase(String database, Optional<Path> dump) implements Data
             ? afterDump(running, found, what, dump.get().toAbsolutePath())
             : afterBackup(running, found, what);
     return ready
-        .confirmedByTyping(TypedConfirmation.ofObject(name, Message.of("databases.drop.type", name)))
+        .confirmedByTyping(
+            TypedConfirmation.ofObject(name, Message.of("databases.drop.type", name)))
         .concluding(() -> List.of(Message.of("databases.dropped", name)));
   }
 
@@ -67,7 +68,8 @@ public record DropDatabase(String database, Optional<Path> dump) implements Data
         drop(running, database, List.of()));
   }
 
-  private static Proposal.Ready afterBackup(RunningServer running, Database database, Message what) {
+  private static Proposal.Ready afterBackup(
+      RunningServer running, Database database, Message what) {
     StepBuilder drop =
         drop(running, database, List.of(PRINT_TIME)).readBy(new RestoreAdvice(database.name()));
     Plan plan = running.ready(List.of(), drop).plan().precededBy(BackupStages.backUp(false));

@@ -10,6 +10,7 @@ import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.operation.TypedConfirmation;
 import futago.remote.RemoteException;
+import futago.spec.ClusterSpec;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,15 +49,36 @@ public record DropLogin(String login) implements DatabaseOperation {
     String revoke = "DROP OWNED BY " + Sql.name(name);
     var actions = new ArrayList<Action>();
     // Without a login, the role cannot come to own anything that DROP OWNED would delete.
-    actions.add(steps.each(ActiveServer.MAINTENANCE, List.of("ALTER ROLE " + Sql.name(name) + " NOLOGIN")));
-    uses.forEach(use -> actions.add(steps.each(use.database(), List.of(revoke))));
     actions.add(
-        steps.inTransaction(ActiveServer.MAINTENANCE, List.of(revoke, "DROP ROLE " + Sql.name(name))));
+        steps.each(ActiveServer.MAINTENANCE, List.of("ALTER ROLE " + Sql.name(name) + " NOLOGIN")));
+    uses.forEach(
+        use -> actions.add(steps.inTransaction(use.database(), revocation(name, running.spec()))));
+    actions.add(
+        steps.inTransaction(
+            ActiveServer.MAINTENANCE, List.of(revoke, "DROP ROLE " + Sql.name(name))));
     return running
         .ready(
             List.of(Message.of("databases.login.drop", name)),
             SqlSteps.step("databases.drop-login").runs(actions))
-        .confirmedByTyping(TypedConfirmation.ofObject(name, Message.of("databases.drop.type", name)))
+        .confirmedByTyping(
+            TypedConfirmation.ofObject(name, Message.of("databases.drop.type", name)))
         .concluding(() -> List.of(Message.of("databases.login.dropped", name)));
+  }
+
+  /// Before PostgreSQL 17, a role stays in the initial privileges of extensions, which breaks dumps
+  /// and upgrades once it is gone.
+  private static List<String> revocation(String name, ClusterSpec spec) {
+    String revoke = "DROP OWNED BY " + Sql.name(name);
+    if (Integer.parseInt(spec.postgresql().version()) >= 17) {
+      return List.of(revoke);
+    }
+    return List.of(
+        revoke,
+        """
+        UPDATE pg_init_privs SET initprivs = ARRAY(SELECT item FROM unnest(initprivs) item
+          WHERE %s::regrole NOT IN (SELECT grantee FROM aclexplode(ARRAY[item])))
+          WHERE %1$s::regrole IN (SELECT grantee FROM aclexplode(initprivs))\
+        """
+            .formatted(Sql.literal(Sql.name(name))));
   }
 }

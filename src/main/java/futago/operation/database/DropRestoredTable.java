@@ -31,7 +31,7 @@ public record DropRestoredTable(String database, String table) implements Databa
         TablePair tables = TablePair.read(running.server(), copy);
         Comparison comparison = tables.compare(running.server());
         finding = comparison.describe(tables);
-        isRedundant = comparison.addsNothing();
+        isRedundant = comparison.addsNothing() && tables.lostColumns().isEmpty();
       } catch (QueryException e) {
         finding = Message.of("databases.not-compared", e.getMessage());
       }
@@ -41,11 +41,15 @@ public record DropRestoredTable(String database, String table) implements Databa
             .ready(
                 List.of(finding, Message.of("databases.drop-copy", copy.name())),
                 SqlSteps.step("databases.drop-copy")
-                    .runs(running.steps().each(copy.database(), List.of("DROP TABLE " + copy.name()))))
+                    .runs(
+                        running
+                            .steps()
+                            .each(copy.database(), List.of("DROP TABLE " + copy.name()))))
             .concluding(() -> List.of(Message.of("databases.drop-copy.done", copy.name())));
     return isRedundant
         ? ready
         : ready.confirmedByTyping(
-            TypedConfirmation.ofObject(copy.name(), Message.of("databases.drop.type", copy.name())));
+            TypedConfirmation.ofObject(
+                copy.name(), Message.of("databases.drop.type", copy.name())));
   }
 }

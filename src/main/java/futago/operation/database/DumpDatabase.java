@@ -50,7 +50,10 @@ public record DumpDatabase(String database, Path file) implements DatabaseOperat
         .withoutLocks()
         .concluding(() ->
             List.of(
-                Message.of("databases.dumped", target.toString(), StorageMessages.size(target.toFile().length())),
+                Message.of(
+                    "databases.dumped",
+                    target.toString(),
+                    StorageMessages.size(target.toFile().length())),
                 Message.of("databases.dumped.use", running.spec().postgresql().version())));
   }
 
@@ -67,7 +70,8 @@ public record DumpDatabase(String database, Path file) implements DatabaseOperat
     command.add(ActiveServer.uri(database.name()));
     String shown =
         "%s %s >%s"
-            .formatted(Shell.quote(dump), Shell.quote(database.name()), Shell.quote(file.toString()));
+            .formatted(
+                Shell.quote(dump), Shell.quote(database.name()), Shell.quote(file.toString()));
     return SqlSteps.step("databases.dump")
         .runs(
             Superuser.client(spec, command)

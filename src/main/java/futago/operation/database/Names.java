@@ -52,9 +52,7 @@ public final class Names {
       throws PlanningException {
     String place = database(catalog, database).name();
     List<RestoredTable> all =
-        catalog.restoredTables().stream()
-            .filter(each -> each.database().equals(place))
-            .toList();
+        catalog.restoredTables().stream().filter(each -> each.database().equals(place)).toList();
     List<RestoredTable> named = all.stream().filter(each -> each.isNamed(clean(typed))).toList();
     return named.size() == 1
         ? named.getFirst()
@@ -69,7 +67,8 @@ public final class Names {
                 all.stream().filter(each -> matches(name.apply(each), typed)))
             .findFirst();
     String known = all.isEmpty() ? "-" : all.stream().map(name).collect(Collectors.joining(", "));
-    return found.orElseThrow(() -> PlanningException.invalidInput(Message.of(unknown, typed, known)));
+    return found.orElseThrow(
+        () -> PlanningException.invalidInput(Message.of(unknown, typed, known)));
   }
 
   /// Returns why a new database cannot have this name.

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The databases that every login can connect to, as is PostgreSQL's default. They are closed before
-/// a login is added, and the existing logins keep their access.
+/// The databases that every login can connect to, as is PostgreSQL's default. They are closed
+/// before a login is added, and the existing logins keep their access.
 record OpenDatabases(Catalog catalog) {
 
   StepBuilder closing(SqlSteps steps) {
@@ -37,6 +37,12 @@ record OpenDatabases(Catalog catalog) {
         .map(names -> Message.of("databases.closing", names));
   }
 
+  /// Whether a read-only login was added after the last closing. It was never meant to reach a
+  /// database that has been created since.
+  private static boolean isConfined(Login login) {
+    return login.isReadOnly() && !login.databases().contains(ActiveServer.MAINTENANCE);
+  }
+
   private List<Database> open() {
     return catalog.allDatabases().stream()
         .filter(each -> each.isOpen() && each.allowsConnections())
@@ -48,6 +54,7 @@ record OpenDatabases(Catalog catalog) {
     boolean isMaintenance = database.name().equals(ActiveServer.MAINTENANCE);
     return catalog.roles().stream()
         .filter(role -> !role.isSuperuser() && (role.isEnabled() || role.hasPassword()))
+        .filter(role -> !isConfined(role))
         .map(Login::name)
         .filter(name -> isMaintenance || !Login.isReserved(name, catalog.spec()))
         .toList();

@@ -56,7 +56,8 @@ record Privileges(
   List<String> readWrite(String login) {
     var statements =
         grants(login, "CONNECT, TEMPORARY", "SELECT, INSERT, UPDATE, DELETE, TRUNCATE", "ALL");
-    onAll("GRANT EXECUTE ON ROUTINE %s TO %s", routines, Sql.name(login)).ifPresent(statements::add);
+    onAll("GRANT EXECUTE ON ROUTINE %s TO %s", routines, Sql.name(login))
+        .ifPresent(statements::add);
     return statements;
   }
 
@@ -69,12 +70,14 @@ record Privileges(
     if (exists) {
       statements.add("REVOKE ALL ON DATABASE %s FROM %s".formatted(name(), role));
       onAll("REVOKE ALL ON SCHEMA %s FROM %s", schemas, role).ifPresent(statements::add);
-      onAll("REVOKE ALL ON ALL SEQUENCES IN SCHEMA %s FROM %s", schemas, role).ifPresent(statements::add);
+      onAll("REVOKE ALL ON ALL SEQUENCES IN SCHEMA %s FROM %s", schemas, role)
+          .ifPresent(statements::add);
       onAll("REVOKE ALL ON ROUTINE %s FROM %s", routines, role).ifPresent(statements::add);
     }
     statements.addAll(grants(login, "CONNECT", "SELECT", "SELECT"));
     statements.add(
-        "ALTER ROLE %s IN DATABASE %s SET default_transaction_read_only = on".formatted(role, name()));
+        "ALTER ROLE %s IN DATABASE %s SET default_transaction_read_only = on"
+            .formatted(role, name()));
     return statements;
   }
 
@@ -85,16 +88,19 @@ record Privileges(
         publicWrites.stream()
             .filter(_ -> !heirs.isEmpty())
             .map(each ->
-                "%sGRANT %s ON %s TO %s".formatted(each.prefix(), each.privileges(), each.objects(), heirs));
+                "%sGRANT %s ON %s TO %s"
+                    .formatted(each.prefix(), each.privileges(), each.objects(), heirs));
     Stream<String> revocations =
         publicWrites.stream()
             .map(each ->
-                "%sREVOKE %s ON %s FROM PUBLIC".formatted(each.prefix(), each.privileges(), each.objects()));
+                "%sREVOKE %s ON %s FROM PUBLIC"
+                    .formatted(each.prefix(), each.privileges(), each.objects()));
     return Stream.concat(grants, revocations).toList();
   }
 
   /// A restored table has no row-level security, so it stays with its owner.
-  private List<String> grants(String login, String onDatabase, String onTables, String onSequences) {
+  private List<String> grants(
+      String login, String onDatabase, String onTables, String onSequences) {
     String role = Sql.name(login);
     var statements = new ArrayList<String>();
     statements.add("GRANT %s ON DATABASE %s TO %s".formatted(onDatabase, name(), role));

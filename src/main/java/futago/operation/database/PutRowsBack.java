@@ -5,6 +5,7 @@ import futago.cluster.catalog.Catalog;
 import futago.cluster.catalog.Comparison;
 import futago.cluster.catalog.RestoredTable;
 import futago.cluster.catalog.TablePair;
+import futago.cluster.health.StorageMessages;
 import futago.cluster.sql.QueryException;
 import futago.command.Run;
 import futago.operation.PlanningException;
@@ -34,6 +35,13 @@ public record PutRowsBack(String database, String table) implements DatabaseOper
     Comparison before = tables.compare(running.server());
     if (before.missing() == 0) {
       return new Proposal.NothingToDo(before.describe(tables));
+    }
+    long needed = tables.bytesToPutBack(before);
+    if (needed > tables.freeBytes()) {
+      return Proposal.refused(
+          "databases.put-back.space",
+          StorageMessages.size(needed),
+          StorageMessages.size(tables.freeBytes()));
     }
     Run insert =
         running

@@ -21,7 +21,8 @@ public final class RestoredRows {
   ///
   /// @param suffix the end of their names
   public static List<Message> afterRestore(
-      ClusterContext cluster, String node, String database, String suffix) throws InterruptedException {
+      ClusterContext cluster, String node, String database, String suffix)
+      throws InterruptedException {
     var lines = new ArrayList<Message>();
     try {
       var server = new ActiveServer(cluster.spec(), cluster.nodes().get(node));
@@ -50,6 +51,7 @@ public final class RestoredRows {
     Comparison comparison = tables.compare(server);
     return comparison.missing() == 0
         ? List.of(comparison.describe(tables), drop)
-        : List.of(comparison.describe(tables), Message.of("databases.next.put-back", arguments), drop);
+        : List.of(
+            comparison.describe(tables), Message.of("databases.next.put-back", arguments), drop);
   }
 }

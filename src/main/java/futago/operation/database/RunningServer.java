@@ -47,7 +47,8 @@ record RunningServer(ClusterContext cluster, ClusterStatus status, ActiveServer 
       return false;
     }
     try {
-      new ActiveServer(spec(), cluster.nodes().get(peer)).query(ActiveServer.MAINTENANCE, "SELECT 1;");
+      new ActiveServer(spec(), cluster.nodes().get(peer))
+          .query(ActiveServer.MAINTENANCE, "SELECT 1;");
       return true;
     } catch (QueryException _) {
       return false;

@@ -55,7 +55,9 @@ public record SwitchLogin(String login, boolean enable) implements DatabaseOpera
         .ready(
             List.of(Message.of("databases.disable", login.name(), login.sessions())),
             SqlSteps.step("databases.disable")
-                .runs(steps.each(ActiveServer.MAINTENANCE, statements), steps.untilNoSession(sessions)))
+                .runs(
+                    steps.each(ActiveServer.MAINTENANCE, statements),
+                    steps.untilNoSession(sessions)))
         .withoutLocks();
   }
 }

@@ -102,8 +102,9 @@ public record Exporters(PlanInput input) {
                 Message.of("stage.condition.database-here"),
                 CommonProbes.mounted(mount),
                 List.of(
-                    sql("CREATE ROLE prometheus LOGIN CONNECTION LIMIT 5 IN ROLE pg_monitor;"
- + " GRANT CONNECT ON DATABASE postgres TO prometheus"))));
+                    sql(
+                        "CREATE ROLE prometheus LOGIN CONNECTION LIMIT 5 IN ROLE pg_monitor;"
+                            + " GRANT CONNECT ON DATABASE postgres TO prometheus"))));
   }
 
   private Run sql(String statement) {

@@ -27,10 +27,21 @@ record Statistics(PlanInput input) {
             """
                 .formatted(Shell.quote(file)));
     Probe hasData = Probe.yesOrNo("has-settings", "[ -e " + Shell.quote(file) + " ]");
+    // Enterprise Linux has the library in a package that older clusters lack.
+    Probe hasLibrary =
+        Probe.yesOrNo(
+            "statistics-library",
+            "[ -e %s ]"
+                .formatted(
+                    Shell.quote(
+                        input
+                            .postgresql("postgres")
+                            .replace("bin/postgres", "lib/pg_stat_statements.so"))));
     return StepBuilder.of("postgresql.statistics")
         .plannedIf(input.platform().name().hasCorosync())
         .on(Target.ACT)
-        .probing(isOpen, hasData, CommonProbes.resources())
+        .probing(isOpen, hasData, hasLibrary, CommonProbes.resources())
+        .doneWhen(context -> context.managed() && !context.allYes(hasLibrary))
         .doneWhen(context -> context.yes(hasData) ? !context.yes(isOpen) : context.managed())
         .orMissing("stage.missing.edit", file)
         .runs(new EditFile(file, settings(), false, "postgres"));

@@ -195,9 +195,7 @@ public final class VerifySteps {
             new OnlyIf(
                 Message.of("stage.condition.database-here"),
                 CommonProbes.mounted(input.spec().drbd().mount()),
-                List.of(
-                    drop("DROP TABLE IF EXISTS public.futago_verify"),
-                    drop(DROP_ROLE))),
+                List.of(drop("DROP TABLE IF EXISTS public.futago_verify"), drop(DROP_ROLE))),
             deletePasswordFile(),
             Run.script(
                 "mkdir -p -m 0700 " + NodePaths.STATE + "; " + files + " | sha256sum > " + MARK));

@@ -34,29 +34,44 @@ final class ActivityView extends VBox {
     Reading<Activity> activity = model.activity();
     ObservableValue<Boolean> isKnown = activity.value().map(Optional::isPresent);
     ObservableValue<Boolean> hasStatistics =
-        activity.value().map(now -> now.filter(each -> each.missingStatistics().isEmpty()).isPresent());
+        activity
+            .value()
+            .map(now -> now.filter(each -> each.missingStatistics().isEmpty()).isPresent());
     var statements =
         new VBox(
-            parts.list(activity, "#statistics", now -> now.missingStatistics().stream().map(parts::note).toList()),
-            Widgets.showWhen(parts.list(model.slowest(), "#slowest", this::statements), hasStatistics));
+            parts.list(
+                activity,
+                "#statistics",
+                now -> now.missingStatistics().stream().map(parts::note).toList()),
+            Widgets.showWhen(
+                parts.list(model.slowest(), "#slowest", this::statements), hasStatistics));
     Widgets.setChildren(
         this,
         parts.card("databases.tab.activity", parts.list(activity, "#load", this::summary)),
-        Widgets.showWhen(parts.card("activity.sessions", parts.list(activity, "#sessions", this::sessions)), isKnown),
+        Widgets.showWhen(
+            parts.card("activity.sessions", parts.list(activity, "#sessions", this::sessions)),
+            isKnown),
         Widgets.showWhen(parts.card("activity.slowest", statements), isKnown));
-    activity.value().subscribe((before, now) -> {
-      boolean isFirst = before.filter(each -> each.missingStatistics().isEmpty()).isEmpty();
-      if (isFirst && now.filter(each -> each.missingStatistics().isEmpty()).isPresent()) {
-        model.readSlowest();
-      }
-    });
+    activity
+        .value()
+        .subscribe((before, now) -> {
+          boolean isFirst = before.filter(each -> each.missingStatistics().isEmpty()).isEmpty();
+          if (isFirst && now.filter(each -> each.missingStatistics().isEmpty()).isPresent()) {
+            model.readSlowest();
+          }
+        });
     Widgets.everySecond(this, this::tick);
   }
 
   /// Reads everything. The statistics are read only here, because that writes to the catalog.
   void refresh() {
     model.readActivity();
-    if (model.activity().value().get().filter(each -> each.missingStatistics().isEmpty()).isPresent()) {
+    if (model
+        .activity()
+        .value()
+        .get()
+        .filter(each -> each.missingStatistics().isEmpty())
+        .isPresent()) {
       model.readSlowest();
     }
   }
@@ -77,30 +92,48 @@ final class ActivityView extends VBox {
             activity.gauges().stream()
                 .map(each -> Widgets.wrappingLabel(language.format(each), "gauge"))
                 .toArray(Node[]::new));
-    return List.of(new VBox(8, Widgets.wrappingLabel(language.format(activity.verdict()), "#verdict"), gauges));
+    return List.of(
+        new VBox(
+            8, Widgets.wrappingLabel(language.format(activity.verdict()), "#verdict"), gauges));
   }
 
   private List<Node> sessions(Activity activity) {
     var rows = new ArrayList<Node>();
-    activity.sessions().stream().limit(MOST_SESSIONS).forEach(each -> rows.add(row(activity, each)));
+    activity.sessions().stream()
+        .limit(MOST_SESSIONS)
+        .forEach(each -> rows.add(row(activity, each)));
     int more = activity.sessions().size() - rows.size();
     if (rows.isEmpty() || more > 0) {
-      rows.add(parts.note(more > 0 ? Message.of("activity.sessions.more", more) : Message.of("activity.sessions.none")));
+      rows.add(
+          parts.note(
+              more > 0
+                  ? Message.of("activity.sessions.more", more)
+                  : Message.of("activity.sessions.none")));
     }
     return rows;
   }
 
   private Node row(Activity activity, Session session) {
     Button cancel =
-        parts.button("activity.cancel-button", () -> stop("step.databases.cancel.title", session, false), "session-cancel");
+        parts.button(
+            "activity.cancel-button",
+            () -> stop("step.databases.cancel.title", session, false),
+            "session-cancel");
     Button end =
         parts.button(
-            "activity.terminate-button", () -> stop("step.databases.terminate.title", session, true), "session-end");
+            "activity.terminate-button",
+            () -> stop("step.databases.terminate.title", session, true),
+            "session-end");
     cancel.setDisable(!session.isClient() || !session.runsStatement());
     end.setDisable(!session.isClient());
     return parts.statementRow(
         Integer.toString(session.pid()),
-        Message.of("activity.session", session.pid(), activity.describe(session), duration(session.millis()), session.who()),
+        Message.of(
+            "activity.session",
+            session.pid(),
+            activity.describe(session),
+            duration(session.millis()),
+            session.who()),
         session.statement(),
         cancel,
         end);

@@ -33,19 +33,25 @@ final class ChangeForm extends VBox {
   private ChangeForm(Message title, Message note, Runnable cancel, Language language) {
     super(10);
     this.language = language;
-    submit = Widgets.button(language.bind("databases.form.review"), () -> {}, "#form-submit", "primary");
+    submit =
+        Widgets.button(language.bind("databases.form.review"), () -> {}, "#form-submit", "primary");
     Widgets.setChildren(
         Widgets.styled(this, "#form", "card", "catalog-card"),
         Widgets.wrappingLabel(language.bindText(() -> language.format(title)), "notice-title"),
         Widgets.wrappingLabel(language.bindText(() -> language.format(note)), "remedy"),
         fields,
         Widgets.showWhen(problem, problem.textProperty().isNotEmpty()),
-        Widgets.row(8, Widgets.spacer(), Widgets.button(language.bind("ui.cancel"), cancel, "#form-cancel"), submit));
+        Widgets.row(
+            8,
+            Widgets.spacer(),
+            Widgets.button(language.bind("ui.cancel"), cancel, "#form-cancel"),
+            submit));
   }
 
   static ChangeForm addDatabase(DatabasesModel model, Runnable cancel, Language language) {
     String title = "databases.add-database";
-    var form = new ChangeForm(Message.of(title), Message.of("databases.form.database"), cancel, language);
+    var form =
+        new ChangeForm(Message.of(title), Message.of("databases.form.database"), cancel, language);
     TextField name = form.add("databases.column.database", new TextField(), "#form-name");
     TextField owner = form.add("databases.column.owner", new TextField(), "#form-owner");
     owner.promptTextProperty().bind(name.textProperty());
@@ -54,14 +60,18 @@ final class ChangeForm extends VBox {
     return form;
   }
 
-  static ChangeForm addLogin(DatabasesModel model, Catalog catalog, Runnable cancel, Language language) {
+  static ChangeForm addLogin(
+      DatabasesModel model, Catalog catalog, Runnable cancel, Language language) {
     String title = "databases.add-login";
-    var form = new ChangeForm(Message.of(title), Message.of("databases.form.login"), cancel, language);
+    var form =
+        new ChangeForm(Message.of(title), Message.of("databases.form.login"), cancel, language);
     TextField name = form.add("databases.column.login", new TextField(), "#form-name");
     List<String> names = catalog.databases().stream().map(Database::name).toList();
     String usual = model.spec().postgresql().access().usedDatabase();
     var database = new Value<>(names.contains(usual) ? usual : names.getFirst());
-    form.add("databases.column.database", Parts.chooser(database, () -> names, database::set, "#form-database"));
+    form.add(
+        "databases.column.database",
+        Parts.chooser(database, () -> names, database::set, "#form-database"));
     var access = new Value<>(Access.READ_ONLY);
     form.add(
         "databases.column.access",
@@ -74,13 +84,18 @@ final class ChangeForm extends VBox {
             "#form-access"));
     form.submitWithPassword(password ->
         model.propose(
-            title, new AddLogin(name.getText(), database.get(), access.get() == Access.READ_ONLY, password)));
+            title,
+            new AddLogin(
+                name.getText(), database.get(), access.get() == Access.READ_ONLY, password)));
     return form;
   }
 
-  static ChangeForm changePassword(DatabasesModel model, String login, Runnable cancel, Language language) {
+  static ChangeForm changePassword(
+      DatabasesModel model, String login, Runnable cancel, Language language) {
     String title = "databases.change-password";
-    var form = new ChangeForm(Message.of(title), Message.of("databases.password", login), cancel, language);
+    var form =
+        new ChangeForm(
+            Message.of(title), Message.of("databases.password", login), cancel, language);
     form.submitWithPassword(password -> model.propose(title, new ChangePassword(login, password)));
     return form;
   }

@@ -20,21 +20,29 @@ record ConnectCard(DatabasesModel model, ConnectionView view, Parts parts) {
     Language language = parts.language();
     MenuButton logins =
         Parts.chooser(
-            language.bindText(() -> language.format("databases.connect.login", login()), view.chosen()),
-            () -> catalog().stream().flatMap(each -> each.logins().stream()).map(Login::name).toList(),
+            language.bindText(
+                () -> language.format("databases.connect.login", login()), view.chosen()),
+            () ->
+                catalog().stream()
+                    .flatMap(each -> each.logins().stream())
+                    .map(Login::name)
+                    .toList(),
             this::choose,
             "#connect-login");
     MenuButton databases =
         Parts.chooser(
             language.bindText(
-                () -> language.format("backups.target.database", view.chosen().get().database()), view.chosen()),
+                () -> language.format("backups.target.database", view.chosen().get().database()),
+                view.chosen()),
             () -> reachable(login()),
             database -> view.choose(login(), database),
             "#connect-database");
     Label note =
         Widgets.wrappingLabel(
-            language.bind("databases.connect.note", model.spec().postgresql().clientsInOneLine()), "remedy");
-    return parts.card("databases.tab.connect", new VBox(10, new FlowPane(8, 6, logins, databases), view, note));
+            language.bind("databases.connect.note", model.spec().postgresql().clientsInOneLine()),
+            "remedy");
+    return parts.card(
+        "databases.tab.connect", new VBox(10, new FlowPane(8, 6, logins, databases), view, note));
   }
 
   /// Chooses a login, and the database in which it can do the most.

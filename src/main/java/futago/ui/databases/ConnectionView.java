@@ -37,7 +37,8 @@ public final class ConnectionView extends VBox {
   /// Starts with the application's database and role.
   ///
   /// @param simulated whether the address is simulated, and so unreachable for other programs
-  public ConnectionView(DatabasesModel model, FileDialogs files, boolean simulated, Language language) {
+  public ConnectionView(
+      DatabasesModel model, FileDialogs files, boolean simulated, Language language) {
     super(6);
     this.model = model;
     this.files = files;
@@ -55,7 +56,8 @@ public final class ConnectionView extends VBox {
     Button copy =
         Widgets.button(
             Icon.COPY.of(14),
-            language.bindKey(() -> copied.get().equals(text.getValue()) ? "ui.copied" : "ui.copy", copied, text),
+            language.bindKey(
+                () -> copied.get().equals(text.getValue()) ? "ui.copied" : "ui.copy", copied, text),
             () -> {
               Widgets.copy(text.getValue());
               copied.set(text.getValue());
@@ -68,7 +70,10 @@ public final class ConnectionView extends VBox {
             4,
             Widgets.styled(
                 Segments.of(
-                    List.of(ClientDriver.values()), each -> new SimpleStringProperty(each.title()), driver, driver::set),
+                    List.of(ClientDriver.values()),
+                    each -> new SimpleStringProperty(each.title()),
+                    driver,
+                    driver::set),
                 "#connection-drivers"),
             Widgets.spacer(),
             copy),
@@ -90,7 +95,11 @@ public final class ConnectionView extends VBox {
         .addAll(
             Widgets.showWhen(
                 Widgets.button(
-                    Icon.SAVE.of(16), language.bind("databases.certificate.save"), this::save, "#certificate-save", "small"),
+                    Icon.SAVE.of(16),
+                    language.bind("databases.certificate.save"),
+                    this::save,
+                    "#certificate-save",
+                    "small"),
                 text.map(_ -> target().certificate().isPresent())),
             Widgets.showWhen(notes, notes.textProperty().isNotEmpty()));
   }
@@ -110,8 +119,14 @@ public final class ConnectionView extends VBox {
   private ConnectionTarget target() {
     ConnectionTarget target = chosen.get();
     String file =
-        model.savedCertificate().get().map(Path::toString).orElse(ConnectionTarget.certificateName(model.spec()));
-    return certificate().map(each -> target.verifying(each.host(target.host()), file)).orElse(target);
+        model
+            .savedCertificate()
+            .get()
+            .map(Path::toString)
+            .orElse(ConnectionTarget.certificateName(model.spec()));
+    return certificate()
+        .map(each -> target.verifying(each.host(target.host()), file))
+        .orElse(target);
   }
 
   private List<Message> notes() {
@@ -134,7 +149,8 @@ public final class ConnectionView extends VBox {
             model.readCertificate(found ->
                 saving.set(
                     List.of(
-                        found.map(each -> write(each, file.toAbsolutePath()))
+                        found
+                            .map(each -> write(each, file.toAbsolutePath()))
                             .orElse(Message.of("databases.certificate.none"))))));
   }
 

@@ -25,14 +25,17 @@ record DatabaseList(DatabasesModel model, FileDialogs files, Parts parts) {
             model.catalog(),
             "#database-list",
             catalog -> catalog.databases().stream().map(each -> row(catalog, each)).toList()),
-        Widgets.button(parts.language().bind("databases.add-database"), add, "#database-add", "small"));
+        Widgets.button(
+            parts.language().bind("databases.add-database"), add, "#database-add", "small"));
   }
 
   private Node row(Catalog catalog, Database database) {
     Button dump = parts.button("databases.dump-button", () -> {}, "database-dump");
     dump.setOnAction(_ ->
         chooseDump(database, dump)
-            .ifPresent(file -> model.propose("step.databases.dump.title", new DumpDatabase(database.name(), file))));
+            .ifPresent(file ->
+                model.propose(
+                    "step.databases.dump.title", new DumpDatabase(database.name(), file))));
     Button drop = parts.button("databases.drop-button", () -> {}, "database-drop");
     drop.setOnAction(_ -> drop(database, drop));
     drop.setDisable(database.name().equals(ActiveServer.MAINTENANCE));

@@ -112,7 +112,8 @@ public final class DatabasesModel {
         title,
         _ -> {
           try {
-            return new OperationState.Informing(title, RestoredRows.describe(server(), copy), List.of());
+            return new OperationState.Informing(
+                title, RestoredRows.describe(server(), copy), List.of());
           } catch (QueryException e) {
             return new OperationState.Impossible(
                 title, List.of(Message.of("databases.not-compared", e.getMessage())));

@@ -52,7 +52,8 @@ public final class DatabasesView extends StackPane {
     content.setMaxWidth(1000);
     pane =
         Widgets.readingPane(
-            Widgets.styled(new StackPane(content), "#databases", "care"), language.bind("databases.tab.databases"));
+            Widgets.styled(new StackPane(content), "#databases", "care"),
+            language.bind("databases.tab.databases"));
     Scrolling.withPageKeys(pane);
     getChildren().add(pane);
   }
@@ -109,7 +110,8 @@ public final class DatabasesView extends StackPane {
           connect.choose(login);
           tab.set(Tab.CONNECT);
         };
-    Consumer<String> changePassword = login -> open(ChangeForm.changePassword(model, login, this::closeForm, language));
+    Consumer<String> changePassword =
+        login -> open(ChangeForm.changePassword(model, login, this::closeForm, language));
     Map<Tab, Node> tabs =
         Map.of(
             Tab.DATABASES,
@@ -138,17 +140,26 @@ public final class DatabasesView extends StackPane {
     tab.subscribe(now -> body.getChildren().setAll(tabs.get(now)));
     tab.subscribe(refresh);
     operation.state().subscribe(this::follow);
-    Widgets.setChildren(content, tabBar(), formHolder(), OperationPanel.of("databases", operation, language), body);
+    Widgets.setChildren(
+        content, tabBar(), formHolder(), OperationPanel.of("databases", operation, language), body);
   }
 
   private Node tabBar() {
-    SegmentedButton tabs = Segments.of(List.of(Tab.values()), each -> language.bind(each.title), tab, tab::set);
-    tabs.getButtons().forEach(each -> each.setId("tab-" + each.getUserData().toString().toLowerCase(Locale.ROOT)));
+    SegmentedButton tabs =
+        Segments.of(List.of(Tab.values()), each -> language.bind(each.title), tab, tab::set);
+    tabs.getButtons()
+        .forEach(
+            each -> each.setId("tab-" + each.getUserData().toString().toLowerCase(Locale.ROOT)));
     return Widgets.row(
         8,
         tabs,
         Widgets.spacer(),
-        Widgets.button(Icon.RETRY.of(14), language.bind("databases.refresh"), () -> refresh.run(), "#databases-refresh", "link"));
+        Widgets.button(
+            Icon.RETRY.of(14),
+            language.bind("databases.refresh"),
+            () -> refresh.run(),
+            "#databases-refresh",
+            "link"));
   }
 
   /// The form returns with its input if the operation is refused or canceled.
@@ -156,19 +167,26 @@ public final class DatabasesView extends StackPane {
     var holder = new VBox();
     form.subscribe(open -> holder.getChildren().setAll(open.stream().toList()));
     return Widgets.showWhen(
-        holder, form.flatMap(open -> model.operation().state().map(state -> open.isPresent() && state.isEmpty())));
+        holder,
+        form.flatMap(
+            open -> model.operation().state().map(state -> open.isPresent() && state.isEmpty())));
   }
 
   private void follow(Optional<OperationState> state) {
     switch (state.orElse(null)) {
       case OperationState.Preparing _ -> pane.setVvalue(0);
-      case OperationState.Ended ended when ended.result() instanceof OperationResult.Done -> closeForm();
+      case OperationState.Ended ended when ended.result() instanceof OperationResult.Done ->
+          closeForm();
       case null, default -> {}
     }
   }
 
   private void openLoginForm() {
-    model.catalog().value().get().ifPresent(catalog -> open(ChangeForm.addLogin(model, catalog, this::closeForm, language)));
+    model
+        .catalog()
+        .value()
+        .get()
+        .ifPresent(catalog -> open(ChangeForm.addLogin(model, catalog, this::closeForm, language)));
   }
 
   private void open(ChangeForm opened) {

@@ -20,7 +20,8 @@ record LoginList(
 
   /// @param add opens the form for a new login
   Node card(Runnable add) {
-    Button button = Widgets.button(parts.language().bind("databases.add-login"), add, "#login-add", "small");
+    Button button =
+        Widgets.button(parts.language().bind("databases.add-login"), add, "#login-add", "small");
     button.disableProperty().bind(model.catalog().value().map(Optional::isEmpty));
     return parts.card(
         "databases.tab.logins",
@@ -37,7 +38,8 @@ record LoginList(
     if (isOwn && !login.hasPassword()) {
       return parts.row(name, Message.of("databases.login.local"), catalog.describeAccess(login));
     }
-    String change = login.isEnabled() ? "step.databases.disable.title" : "step.databases.enable.title";
+    String change =
+        login.isEnabled() ? "step.databases.disable.title" : "step.databases.enable.title";
     Button toggle =
         parts.button(
             login.isEnabled() ? "databases.disable-button" : "databases.enable-button",
@@ -55,7 +57,8 @@ record LoginList(
         login.state(),
         catalog.describeAccess(login),
         parts.button("databases.connect-button", () -> connect.accept(name), "login-connect"),
-        parts.button("databases.password-button", () -> changePassword.accept(name), "login-password"),
+        parts.button(
+            "databases.password-button", () -> changePassword.accept(name), "login-password"),
         toggle,
         drop);
   }

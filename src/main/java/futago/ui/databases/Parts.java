@@ -27,7 +27,8 @@ record Parts(Language language) {
 
   /// Creates a card with a heading, and controls at its right.
   VBox card(String title, Node body, Node... controls) {
-    HBox head = Widgets.row(8, stretched(Widgets.wrappingLabel(language.bind(title), "section-title")));
+    HBox head =
+        Widgets.row(8, stretched(Widgets.wrappingLabel(language.bind(title), "section-title")));
     head.getChildren().addAll(controls);
     return Widgets.styled(new VBox(8, head, body), "card", "catalog-card");
   }
@@ -53,10 +54,12 @@ record Parts(Language language) {
 
   /// Creates a row with a name, a note below it, a description and buttons.
   HBox row(String name, Message note, Message description, Node... buttons) {
-    var first = new VBox(Widgets.wrappingLabel(TerminalText.clean(name), "catalog-name"), note(note));
+    var first =
+        new VBox(Widgets.wrappingLabel(TerminalText.clean(name), "catalog-name"), note(note));
     first.setMinWidth(NAME_WIDTH);
     first.setMaxWidth(NAME_WIDTH);
-    return row(name, first, stretched(Widgets.wrappingLabel(language.format(description))), buttons);
+    return row(
+        name, first, stretched(Widgets.wrappingLabel(language.format(description))), buttons);
   }
 
   private HBox row(String name, Node first, Node second, Node[] buttons) {
@@ -72,7 +75,10 @@ record Parts(Language language) {
   /// Creates a row with a description, and a statement below it.
   HBox statementRow(String name, Message description, String statement, Node... buttons) {
     var texts =
-        new VBox(2, Widgets.wrappingLabel(language.format(description)), Widgets.truncatingLabel(statement, "mono", "faint"));
+        new VBox(
+            2,
+            Widgets.wrappingLabel(language.format(description)),
+            Widgets.truncatingLabel(statement, "mono", "faint"));
     return row(name, Widgets.growWidth(texts), new Region(), buttons);
   }
 
@@ -91,7 +97,10 @@ record Parts(Language language) {
 
   /// Creates a drop-down list of names.
   static MenuButton chooser(
-      ObservableValue<String> shown, Supplier<List<String>> names, Consumer<String> choose, String id) {
+      ObservableValue<String> shown,
+      Supplier<List<String>> names,
+      Consumer<String> choose,
+      String id) {
     MenuButton menu = Widgets.styled(new MenuButton(), id, "small");
     menu.setMnemonicParsing(false);
     menu.textProperty().bind(shown);

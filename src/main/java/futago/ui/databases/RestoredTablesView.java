@@ -35,17 +35,25 @@ public final class RestoredTablesView extends VBox {
     OperationModel operation = model.restoredRows();
     card.disableProperty().bind(operation.state().map(_ -> operation.isBusy()));
     ObservableValue<Boolean> hasAny =
-        model.catalog().value().map(read -> read.filter(each -> !each.restoredTables().isEmpty()).isPresent());
-    Widgets.setChildren(this, Widgets.showWhen(card, hasAny), OperationPanel.of("restored", operation, language));
-    Widgets.showWhen(this, hasAny.flatMap(any -> operation.state().map(state -> any || state.isPresent())));
+        model
+            .catalog()
+            .value()
+            .map(read -> read.filter(each -> !each.restoredTables().isEmpty()).isPresent());
+    Widgets.setChildren(
+        this, Widgets.showWhen(card, hasAny), OperationPanel.of("restored", operation, language));
+    Widgets.showWhen(
+        this, hasAny.flatMap(any -> operation.state().map(state -> any || state.isPresent())));
   }
 
   private Node row(RestoredTable copy) {
-    Button compare = parts.button("databases.compare", () -> model.compare(copy), "restored-compare");
+    Button compare =
+        parts.button("databases.compare", () -> model.compare(copy), "restored-compare");
     Button putBack =
         parts.button(
             "step.databases.put-back.title",
-            () -> propose("step.databases.put-back.title", new PutRowsBack(copy.database(), copy.name())),
+            () ->
+                propose(
+                    "step.databases.put-back.title", new PutRowsBack(copy.database(), copy.name())),
             "restored-put-back");
     compare.setDisable(copy.original().isEmpty());
     putBack.setDisable(copy.original().isEmpty());
@@ -57,7 +65,10 @@ public final class RestoredTablesView extends VBox {
         putBack,
         parts.button(
             "databases.drop-button",
-            () -> propose("step.databases.drop-copy.title", new DropRestoredTable(copy.database(), copy.name())),
+            () ->
+                propose(
+                    "step.databases.drop-copy.title",
+                    new DropRestoredTable(copy.database(), copy.name())),
             "restored-drop"));
   }
 

@@ -181,11 +181,13 @@ final class ClusterController {
     this.databases = new DatabasesModel(workers, fxExecutor);
     databases.refreshAfter(backups.operation());
     this.isSimulated = environment.simulated();
-    checklist.isOpen("backups").subscribe(open -> {
-      if (open && !isSimulated && spec.backup().isPresent()) {
-        databases.refresh();
-      }
-    });
+    checklist
+        .isOpen("backups")
+        .subscribe(open -> {
+          if (open && !isSimulated && spec.backup().isPresent()) {
+            databases.refresh();
+          }
+        });
     this.upkeep = new UpkeepModel(workers, context.home());
     this.imports =
         new ImportModel(

@@ -352,7 +352,9 @@ final class OpenCluster {
             },
             messages -> form().ifPresent(form -> form.open("", messages)),
             () -> file.ifPresent(shared.frame()::open),
-            page -> new ConnectionView(controller.databases(), shared.context().files(), isSimulated(), page),
+            page ->
+                new ConnectionView(
+                    controller.databases(), shared.context().files(), isSimulated(), page),
             session.flatMap(each -> each.opened().repositoryProblem()));
     return new OperationsPage(shared, this, context, environment.nodes());
   }

@@ -16,7 +16,8 @@ import javafx.scene.control.TextField;
 
 /// The drop-down lists of the restore form. They offer what exists now; something that has been
 /// dropped must be typed.
-record RestoreChoices(DatabasesModel model, TextField database, TextField tables, Language language) {
+record RestoreChoices(
+    DatabasesModel model, TextField database, TextField tables, Language language) {
   private static final int MOST_CHOICES = 40;
 
   /// A comma inside quotes is part of a name.
@@ -36,16 +37,22 @@ record RestoreChoices(DatabasesModel model, TextField database, TextField tables
     return new ChoiceField(
         database,
         language,
-        () -> databases().map(name -> new Choice(name, "", true, () -> database.setText(name))).toList(),
+        () ->
+            databases()
+                .map(name -> new Choice(name, "", true, () -> database.setText(name)))
+                .toList(),
         model.catalog().value());
   }
 
   Node tableField() {
-    return new ChoiceField(tables, language, this::tableChoices, model.tables().value(), database.textProperty());
+    return new ChoiceField(
+        tables, language, this::tableChoices, model.tables().value(), database.textProperty());
   }
 
   private Stream<String> databases() {
-    return model.catalog().value().get().stream().flatMap(each -> each.databases().stream()).map(Database::name);
+    return model.catalog().value().get().stream()
+        .flatMap(each -> each.databases().stream())
+        .map(Database::name);
   }
 
   private void readTables() {
@@ -55,13 +62,17 @@ record RestoreChoices(DatabasesModel model, TextField database, TextField tables
   /// What the user has begun to type narrows the list, and a choice replaces it.
   private List<Choice> tableChoices() {
     List<String> all =
-        model.tables().value().get()
+        model
+            .tables()
+            .value()
+            .get()
             .filter(read -> read.database().equals(database.getText().strip()))
             .map(DatabasesModel.Tables::names)
             .orElse(List.of());
     var chosen = new ArrayList<>(names(tables.getText()));
     String begun = chosen.isEmpty() ? "" : chosen.getLast().toLowerCase(Locale.ROOT);
-    List<String> matching = all.stream().filter(name -> name.toLowerCase(Locale.ROOT).contains(begun)).toList();
+    List<String> matching =
+        all.stream().filter(name -> name.toLowerCase(Locale.ROOT).contains(begun)).toList();
     boolean isBegun = !chosen.isEmpty() && !all.contains(chosen.getLast()) && !matching.isEmpty();
     if (isBegun) {
       chosen.removeLast();
@@ -79,6 +90,9 @@ record RestoreChoices(DatabasesModel model, TextField database, TextField tables
   }
 
   private void choose(List<String> chosen, String name) {
-    tables.setText(Stream.concat(chosen.stream(), Stream.of(name)).distinct().collect(Collectors.joining(", ")));
+    tables.setText(
+        Stream.concat(chosen.stream(), Stream.of(name))
+            .distinct()
+            .collect(Collectors.joining(", ")));
   }
 }

@@ -88,7 +88,8 @@ final class RestoreView extends VBox {
 
   private VBox field(String name, TextField input, Node control) {
     input.accessibleTextProperty().bind(language.bind(name));
-    return Widgets.growWidth(new VBox(3, Widgets.label(language.bind(name), "field-name"), control));
+    return Widgets.growWidth(
+        new VBox(3, Widgets.label(language.bind(name), "field-name"), control));
   }
 
   private Button button(String text, String id, Consumer<RestorePoint> restore) {

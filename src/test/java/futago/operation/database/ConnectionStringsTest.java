@@ -19,21 +19,34 @@ class ConnectionStringsTest extends NativeTest {
     Path certificate = Files.createDirectory(home.resolve("my files")).resolve("pgha.crt");
 
     List<String> lines =
-        cluster.succeeds("login connect", name, "--save-certificate", certificate.toString()).lines().toList();
+        cluster
+            .succeeds("login connect", name, "--save-certificate", certificate.toString())
+            .lines()
+            .toList();
 
     assertThat(certificate).content().contains("BEGIN CERTIFICATE").doesNotContain("KEY");
     for (ClientDriver driver : RealDrivers.ALL) {
       assertThat(query(driver, lines)).as(driver.title()).isEqualTo("same");
     }
-    cluster.node().asOwner("rm server.key; openssl req -x509 -newkey rsa:2048 -nodes -keyout server.key -subj /CN=pgha -out server.crt 2>&1");
+    cluster
+        .node()
+        .asOwner(
+            "rm server.key; openssl req -x509 -newkey rsa:2048 -nodes -keyout server.key -subj"
+                + " /CN=pgha -out server.crt 2>&1");
     assertThat(cluster.node().restarts()).isTrue();
     for (ClientDriver driver : RealDrivers.ALL) {
-      assertThat(query(driver, lines)).as(driver.title()).containsAnyOf("certificate verify failed", "PKIX");
+      assertThat(query(driver, lines))
+          .as(driver.title())
+          .containsAnyOf("certificate verify failed", "PKIX");
     }
   }
 
   private String query(ClientDriver driver, List<String> lines) throws Exception {
-    String heading = lines.stream().filter(line -> line.startsWith("  " + driver.title())).findFirst().orElseThrow();
+    String heading =
+        lines.stream()
+            .filter(line -> line.startsWith("  " + driver.title()))
+            .findFirst()
+            .orElseThrow();
     return cluster
         .drivers()
         .query(

@@ -15,7 +15,9 @@ import tools.jackson.databind.json.JsonMapper;
 class DatabasesTest extends NativeTest {
   @Test
   void theListHasDatabasesThatWereMadeByHand() throws Exception {
-    cluster.sql("postgres", "CREATE DATABASE \"line\nbreak\"; CREATE DATABASE sealed ALLOW_CONNECTIONS false");
+    cluster.sql(
+        "postgres",
+        "CREATE DATABASE \"line\nbreak\"; CREATE DATABASE sealed ALLOW_CONNECTIONS false");
     cluster.succeeds("database add", "　Shop ", "--owner", "app");
 
     assertThat(cluster.succeeds("database list"))
@@ -38,15 +40,18 @@ class DatabasesTest extends NativeTest {
 
   @Test
   void allProblemsOfTheNamesAreReportedAtOnce() {
-    assertThat(cluster.fails(ExitStatus.BAD_INPUT, "database add", "語".repeat(22), "--owner", "pg_me"))
+    assertThat(
+            cluster.fails(ExitStatus.BAD_INPUT, "database add", "語".repeat(22), "--owner", "pg_me"))
         .contains("has 66 bytes", "is reserved");
     assertThat(cluster.fails(ExitStatus.REFUSED, "database add", "app")).contains("exists already");
-    assertThat(cluster.fails(ExitStatus.BAD_INPUT, "database dump", "App")).contains("The databases are: app, postgres");
+    assertThat(cluster.fails(ExitStatus.BAD_INPUT, "database dump", "App"))
+        .contains("The databases are: app, postgres");
   }
 
   @Test
   void theSameCommandFinishesAnInterruptedOne() throws Exception {
-    cluster.sql("postgres", "CREATE ROLE shop; CREATE DATABASE shop OWNER shop ALLOW_CONNECTIONS false");
+    cluster.sql(
+        "postgres", "CREATE ROLE shop; CREATE DATABASE shop OWNER shop ALLOW_CONNECTIONS false");
 
     cluster.succeeds("database add", "shop");
 
@@ -57,32 +62,49 @@ class DatabasesTest extends NativeTest {
   @Test
   void aDropNeedsTheNameAndADumpThatRestores() throws Exception {
     cluster.succeeds("database add", ODD);
-    cluster.as(ODD, ODD, "CREATE TABLE t AS SELECT '双子' || n AS word FROM generate_series(1, 50000) n");
+    cluster.as(
+        ODD, ODD, "CREATE TABLE t AS SELECT '双子' || n AS word FROM generate_series(1, 50000) n");
     String dump = home.resolve("kept.dump").toString();
 
-    assertThat(cluster.fails(ExitStatus.REFUSED, "database drop", ODD, "--confirm", ODD)).contains("no backups");
+    assertThat(cluster.fails(ExitStatus.REFUSED, "database drop", ODD, "--confirm", ODD))
+        .contains("no backups");
     cluster.fails(ExitStatus.REFUSED, "database drop", ODD, "--dump", dump, "--yes");
     cluster.fails(ExitStatus.REFUSED, "database drop", ODD, "--dump", dump, "--confirm", "pgha");
     cluster.fails(ExitStatus.REFUSED, "database drop", "app", "--dump", dump, "--confirm", "app");
-    cluster.fails(ExitStatus.REFUSED, "database drop", "postgres", "--dump", dump, "--confirm", "postgres");
+    cluster.fails(
+        ExitStatus.REFUSED, "database drop", "postgres", "--dump", dump, "--confirm", "postgres");
     cluster.succeeds("database drop", ODD, "--dump", dump, "--confirm", ODD);
 
     assertThat(cluster.succeeds("database list")).doesNotContainPattern("(?m)^経理");
     String programs = OldPostgresql.programs(cluster.spec().postgresql().version());
     Process restore = new ProcessBuilder(programs + "/pg_restore", "--file=-", dump).start();
-    cluster.sql("app", new String(restore.getInputStream().readAllBytes(), UTF_8).replaceAll("(?m)^(\\\\(un)?restrict|SET transaction_timeout).*", ""));
+    cluster.sql(
+        "app",
+        new String(restore.getInputStream().readAllBytes(), UTF_8)
+            .replaceAll("(?m)^(\\\\(un)?restrict|SET transaction_timeout).*", ""));
     assertThat(cluster.sql("app", "SELECT count(*), max(word) FROM t")).isEqualTo("50000|双子9999");
   }
 
   @Test
   void aFailedDumpLeavesNoFileAndDropsNothing() throws Exception {
     cluster.succeeds("database add", "shop");
-    cluster.sql("shop", "CREATE TABLE a AS SELECT generate_series(1, 100000); CREATE TABLE b AS TABLE a; CHECKPOINT");
+    cluster.sql(
+        "shop",
+        "CREATE TABLE a AS SELECT generate_series(1, 100000); CREATE TABLE b AS TABLE a;"
+            + " CHECKPOINT");
     cluster.node().asOwner("rm " + cluster.sql("shop", "SELECT pg_relation_filepath('b')"));
     assertThat(cluster.node().restarts()).isTrue();
     Path usb = Files.createDirectory(home.resolve("usb"));
 
-    assertThat(cluster.fails(ExitStatus.FAILED, "database drop", "shop", "--dump", usb + "/x", "--confirm", "shop"))
+    assertThat(
+            cluster.fails(
+                ExitStatus.FAILED,
+                "database drop",
+                "shop",
+                "--dump",
+                usb + "/x",
+                "--confirm",
+                "shop"))
         .contains("could not open file");
 
     assertThat(usb).isEmptyDirectory();
@@ -93,8 +115,10 @@ class DatabasesTest extends NativeTest {
   void aDumpOverwritesNothing() throws Exception {
     Path other = Files.writeString(home.resolve("other"), "mine");
 
-    assertThat(cluster.fails(ExitStatus.BAD_INPUT, "database dump", "app", other.toString())).contains("exists already");
-    assertThat(cluster.succeeds("database dump", "app", home.toString())).containsPattern("Saved .*/app-\\d{8}-\\d{6}.dump");
+    assertThat(cluster.fails(ExitStatus.BAD_INPUT, "database dump", "app", other.toString()))
+        .contains("exists already");
+    assertThat(cluster.succeeds("database dump", "app", home.toString()))
+        .containsPattern("Saved .*/app-\\d{8}-\\d{6}.dump");
 
     assertThat(other).hasContent("mine");
   }
@@ -103,6 +127,7 @@ class DatabasesTest extends NativeTest {
   void aStoppedServerIsNamedAsTheCause() {
     cluster.node().asOwner("mv postmaster.pid away");
 
-    assertThat(cluster.fails(ExitStatus.FAILED, "database list")).contains("alice: PostgreSQL is not running", "bob: ");
+    assertThat(cluster.fails(ExitStatus.FAILED, "database list"))
+        .contains("alice: PostgreSQL is not running", "bob: ");
   }
 }

@@ -45,7 +45,8 @@ class LoginsTest extends NativeTest {
 
   @Test
   void aReadOnlyLoginCannotWriteAndTheOthersLoseNothing() throws Exception {
-    cluster.sql("postgres", "CREATE ROLE clerk LOGIN PASSWORD " + Sql.literal(NativeCluster.PASSWORD));
+    cluster.sql(
+        "postgres", "CREATE ROLE clerk LOGIN PASSWORD " + Sql.literal(NativeCluster.PASSWORD));
     cluster.sql(
         "app",
         """
@@ -85,10 +86,15 @@ class LoginsTest extends NativeTest {
     cluster.as(ODD, ODD, "CREATE SCHEMA \"売上\"; CREATE TABLE \"売上\".\"A b\" (id serial)");
     cluster.sql(ODD, "CREATE TABLE by_hand AS SELECT 7 AS id");
 
-    assertThat(cluster.as("Writer", ODD, "INSERT INTO \"売上\".\"A b\" DEFAULT VALUES; SELECT lo_unlink(lo_create(0))"))
+    assertThat(
+            cluster.as(
+                "Writer",
+                ODD,
+                "INSERT INTO \"売上\".\"A b\" DEFAULT VALUES; SELECT lo_unlink(lo_create(0))"))
         .isEqualTo("1");
     assertThat(cluster.as("Writer", ODD, "CREATE TABLE mine ()")).contains("permission denied");
-    assertThat(cluster.as(ODD + " 2", ODD, "TABLE \"売上\".\"A b\"; TABLE by_hand")).isEqualTo("1\n7");
+    assertThat(cluster.as(ODD + " 2", ODD, "TABLE \"売上\".\"A b\"; TABLE by_hand"))
+        .isEqualTo("1\n7");
     for (String login : List.of(ODD, ODD + " 2", "Writer")) {
       for (String other : List.of("app", "postgres", "template1")) {
         assertThat(cluster.as(login, other, "SELECT 1")).contains("permission denied for database");
@@ -107,8 +113,32 @@ class LoginsTest extends NativeTest {
     cluster.succeeds("login add", "excel", "--database", "app", "--read-only", "--yes");
 
     assertThat(cluster.succeeds("login list")).contains("app (read only), shop (read only)");
-    assertThat(cluster.fails(ExitStatus.REFUSED, "login add", "excel", "--database", "app", "--yes"))
+    assertThat(
+            cluster.fails(ExitStatus.REFUSED, "login add", "excel", "--database", "app", "--yes"))
         .contains("already has other access");
+  }
+
+  @Test
+  void aDatabaseThatWasMadeByHandLaterIsClosedToReadOnlyLogins() throws Exception {
+    addReader("excel", "app");
+    cluster.sql("postgres", "CREATE DATABASE later; CREATE ROLE writer LOGIN PASSWORD 'x'");
+    cluster.sql("app", "CREATE TABLE t (); GRANT ALL ON t TO writer");
+    assertThat(cluster.succeeds("database list")).containsPattern("later .* Open to all logins");
+
+    cluster.succeeds("login add", "excel", "--database", "app", "--read-only", "--yes");
+
+    assertThat(cluster.as("excel", "later", "SELECT 1")).contains("permission denied");
+    assertThat(cluster.as("app", "later", "SELECT 1")).isEqualTo("1");
+    assertThat(
+            cluster.fails(
+                ExitStatus.REFUSED,
+                "login add",
+                "writer",
+                "--database",
+                "app",
+                "--read-only",
+                "--yes"))
+        .contains("read and write");
   }
 
   @Test
@@ -125,13 +155,18 @@ class LoginsTest extends NativeTest {
     assertThat(cluster.as(ODD, "app", "SELECT 1")).isEqualTo("1");
     var records = new StringBuilder(result.out() + result.err());
     records.append(cluster.node().asOwner("cat /run/postgresql/log"));
-    records.append(cluster.sql("postgres", "CREATE EXTENSION pg_stat_statements; SELECT query FROM pg_stat_statements"));
+    records.append(
+        cluster.sql(
+            "postgres",
+            "CREATE EXTENSION pg_stat_statements; SELECT query FROM pg_stat_statements"));
     try (Stream<Path> files = Files.walk(home.resolve("state"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         records.append(Files.readString(file));
       }
     }
-    assertThat(records).contains("CREATE ROLE", "databases.password").doesNotContain("canary", "SCRAM-SHA-256$");
+    assertThat(records)
+        .contains("CREATE ROLE", "databases.password")
+        .doesNotContain("canary", "SCRAM-SHA-256$");
   }
 
   @Test
@@ -139,7 +174,8 @@ class LoginsTest extends NativeTest {
     addReader(ODD, "app");
     Process session = cluster.open(ODD, "app", "SELECT pg_sleep(300)");
     cluster.awaitSession("wait_event = 'PgSleep'");
-    assertThat(cluster.fails(ExitStatus.REFUSED, "login drop", ODD, "--confirm", ODD)).contains("in use");
+    assertThat(cluster.fails(ExitStatus.REFUSED, "login drop", ODD, "--confirm", ODD))
+        .contains("in use");
 
     cluster.succeeds("login disable", ODD, "--yes");
 
@@ -148,7 +184,13 @@ class LoginsTest extends NativeTest {
     assertThat(cluster.succeeds("login list")).contains("Disabled");
     cluster.succeeds("login enable", ODD);
     assertThat(cluster.as(ODD, "app", "SELECT 1")).isEqualTo("1");
+    cluster.sql("app", "CREATE EXTENSION pg_stat_statements");
     cluster.succeeds("login drop", ODD, "--confirm", ODD);
+    assertThat(
+            cluster.sql(
+                "app",
+                "SELECT grantee FROM pg_init_privs, aclexplode(initprivs) WHERE grantee >= 16384"))
+        .isEmpty();
     assertThat(cluster.succeeds("login list")).doesNotContain("経理");
   }
 
@@ -157,14 +199,22 @@ class LoginsTest extends NativeTest {
     cluster.sql("postgres", "CREATE ROLE futago_monitor LOGIN");
 
     for (String role : List.of("futago_monitor", "postgres")) {
-      assertThat(cluster.fails(ExitStatus.REFUSED, "login drop", role, "--confirm", role)).contains("Futago needs it");
-      assertThat(cluster.fails(ExitStatus.REFUSED, "login disable", role, "--yes")).contains("Futago needs it");
+      assertThat(cluster.fails(ExitStatus.REFUSED, "login drop", role, "--confirm", role))
+          .contains("Futago needs it");
+      assertThat(cluster.fails(ExitStatus.REFUSED, "login disable", role, "--yes"))
+          .contains("Futago needs it");
     }
     cluster.fails(ExitStatus.REFUSED, "login password", "futago_monitor", "--yes");
-    assertThat(cluster.fails(ExitStatus.REFUSED, "login drop", "app", "--confirm", "app")).contains("owns");
-    assertThat(cluster.fails(ExitStatus.BAD_INPUT, "login add", "futago_probe", "--database", "app")).contains("reserved");
+    assertThat(cluster.fails(ExitStatus.REFUSED, "login drop", "app", "--confirm", "app"))
+        .contains("owns");
+    assertThat(
+            cluster.fails(ExitStatus.BAD_INPUT, "login add", "futago_probe", "--database", "app"))
+        .contains("reserved");
     addReader("excel", "app");
-    assertThat(cluster.sql("postgres", "SELECT has_database_privilege('futago_monitor', 'postgres', 'CONNECT')"))
+    assertThat(
+            cluster.sql(
+                "postgres",
+                "SELECT has_database_privilege('futago_monitor', 'postgres', 'CONNECT')"))
         .isEqualTo("t");
     assertThat(cluster.succeeds("login list")).doesNotContain("futago_");
   }
@@ -174,11 +224,17 @@ class LoginsTest extends NativeTest {
     cluster.cli().environment.remove("FUTAGO_LOGIN_PASSWORD");
 
     assertThat(cluster.succeeds("login add", "excel", "--database", "app", "--dry-run"))
-        .contains("CREATE ROLE \"excel\";", "REVOKE CONNECT ON DATABASE \"app\" FROM PUBLIC;", "PASSWORD '********'");
+        .contains(
+            "CREATE ROLE \"excel\";",
+            "REVOKE CONNECT ON DATABASE \"app\" FROM PUBLIC;",
+            "PASSWORD '********'");
     assertThat(cluster.fails(ExitStatus.BAD_INPUT, "login add", "excel", "--database", "app"))
         .contains("FUTAGO_LOGIN_PASSWORD");
 
-    assertThat(cluster.sql("postgres", "SELECT to_regrole('excel'), datacl FROM pg_database WHERE datname = 'app'"))
+    assertThat(
+            cluster.sql(
+                "postgres",
+                "SELECT to_regrole('excel'), datacl FROM pg_database WHERE datname = 'app'"))
         .isEqualTo("|");
   }
 }

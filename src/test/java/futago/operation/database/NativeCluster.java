@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -52,7 +53,10 @@ public final class NativeCluster implements AutoCloseable {
     node = new DatabaseNode(version);
     node.sql("CREATE DATABASE app OWNER app");
     var json = (ObjectNode) JsonMapper.shared().readTree(SpecWriter.write(CapturedCluster.spec()));
-    json.withObject("/postgresql").put("version", version).put("database", "app").put("owner", "app");
+    json.withObject("/postgresql")
+        .put("version", version)
+        .put("database", "app")
+        .put("owner", "app");
     json.withObject("/postgresql").put("tls", "required");
     file = Files.writeString(home.resolve("cluster.json"), json.toString());
     spec = SpecReader.read(file);
@@ -96,7 +100,8 @@ public final class NativeCluster implements AutoCloseable {
           public CommandResult run(Run run, OutputListener output)
               throws RemoteException, InterruptedException {
             String script = String.join(" ", run.argv());
-            if (!script.contains("postmaster.opts") && !script.contains("busyTicks")) {
+            if (Stream.of("postmaster.opts", "busyTicks", "--block-size=1")
+                .noneMatch(script::contains)) {
               return this.node.run(run, output);
             }
             return name.equals("alice")
@@ -124,7 +129,9 @@ public final class NativeCluster implements AutoCloseable {
         }
       });
       copied.get();
-      var result = new CommandResult(process.waitFor(), text.toString(UTF_8), new String(error.get(), UTF_8));
+      var result =
+          new CommandResult(
+              process.waitFor(), text.toString(UTF_8), new String(error.get(), UTF_8));
       result.output().lines().forEach(line -> output.line(OutputListener.Stream.OUT, line));
       result.error().lines().forEach(line -> output.line(OutputListener.Stream.ERR, line));
       return result;
@@ -148,18 +155,26 @@ public final class NativeCluster implements AutoCloseable {
     return result.out();
   }
 
-  /// Runs a command that must end with this status, and returns its errors.
+  /// Runs a command that must end with this status, and returns all that it has printed.
   String fails(int status, String command, String... arguments) {
     TestCli.Result result = futago(command, arguments);
     assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
-    return result.err();
+    return result.out() + result.err();
   }
 
   /// Runs a script as the superuser, which must succeed.
   public String sql(String database, String script) throws InterruptedException {
     CommandResult result =
         run(
-            Run.as("postgres", "env", "--chdir=/", "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", ActiveServer.uri(database) + "?client_encoding=UTF8")
+            Run.as(
+                    "postgres",
+                    "env",
+                    "--chdir=/",
+                    "psql",
+                    "-XAtq",
+                    "-v",
+                    "ON_ERROR_STOP=1",
+                    ActiveServer.uri(database) + "?client_encoding=UTF8")
                 .withInput(new Content.Text(script)),
             OutputListener.NONE);
     assertThat(result.status()).as(result.error()).isZero();
@@ -172,17 +187,20 @@ public final class NativeCluster implements AutoCloseable {
 
   /// Logs in over the network, and returns the output and the errors of a script.
   public String as(String login, String database, String script) throws Exception {
-    return drivers().query(ClientDriver.LIBPQ, connection(login, database), passwordOf(login), script);
+    return drivers()
+        .query(ClientDriver.LIBPQ, connection(login, database), passwordOf(login), script);
   }
 
   /// Opens a session that runs a script, and then stays connected.
   public Process open(String login, String database, String script) throws IOException {
-    return drivers().start(ClientDriver.LIBPQ, connection(login, database), passwordOf(login), script);
+    return drivers()
+        .start(ClientDriver.LIBPQ, connection(login, database), passwordOf(login), script);
   }
 
   private String connection(String login, String database) {
     return ClientDriver.LIBPQ.connection(
-        new ConnectionTarget(spec.virtualIp().address(), 5432, database, Optional.of(login), Optional.empty()));
+        new ConnectionTarget(
+            spec.virtualIp().address(), 5432, database, Optional.of(login), Optional.empty()));
   }
 
   private static String passwordOf(String login) {
@@ -193,7 +211,10 @@ public final class NativeCluster implements AutoCloseable {
   public String awaitSession(String condition) throws InterruptedException {
     Instant deadline = Instant.now().plusSeconds(30);
     while (true) {
-      String pid = sql("postgres", "SELECT pid FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND " + condition);
+      String pid =
+          sql(
+              "postgres",
+              "SELECT pid FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND " + condition);
       if (!pid.isEmpty()) {
         return pid;
       }

@@ -14,12 +14,18 @@ class RestoredRowsTest extends NativeTest {
     cluster.sql(
         "app",
         "SET ROLE app; %s; CREATE TABLE %s AS TABLE %s; COMMENT ON TABLE %2$s IS %s; %s"
-            .formatted(setup, copy, Sql.name(table), Sql.literal("Rows that Futago restored from table " + table), afterward));
+            .formatted(
+                setup,
+                copy,
+                Sql.name(table),
+                Sql.literal("Rows that Futago restored from table " + table),
+                afterward));
   }
 
   private String succeeds(String command, String table) {
     String[] arguments = {table + "_old", "--database", "app", "--yes"};
-    return cluster.succeeds("database " + command, Arrays.copyOf(arguments, command.equals("compare") ? 3 : 4));
+    return cluster.succeeds(
+        "database " + command, Arrays.copyOf(arguments, command.equals("compare") ? 3 : 4));
   }
 
   @Test
@@ -38,15 +44,28 @@ class RestoredRowsTest extends NativeTest {
         ALTER TABLE %1$s DROP gone, ADD added int NOT NULL DEFAULT 1, ALTER "Doc" TYPE jsonb, ALTER id RESTART
         """
             .formatted(table));
-    assertThat(succeeds("compare", ODD)).contains("1,000 rows", "Missing now: 100. Different now: 7.");
+    assertThat(succeeds("compare", ODD))
+        .contains("1,000 rows", "Missing now: 100. Different now: 7.");
 
-    assertThat(succeeds("put-back", ODD)).contains("INSERT INTO", "Missing now: 0. Different now: 7.");
+    assertThat(succeeds("put-back", ODD))
+        .contains("INSERT INTO", "Missing now: 0. Different now: 7.");
 
-    assertThat(cluster.as("app", "app", "INSERT INTO %s DEFAULT VALUES RETURNING id".formatted(table))).isEqualTo("1001");
-    assertThat(cluster.sql("app", "SELECT count(*) FROM %s WHERE code = 'abc'".formatted(table))).isEqualTo("993");
-    cluster.fails(ExitStatus.REFUSED, "database drop-copy", ODD + "_old", "--database", "app", "--yes");
-    cluster.succeeds("database drop-copy", ODD + "_old", "--database", "app", "--confirm", "public." + Sql.name(ODD + "_old"));
-    assertThat(cluster.succeeds("database tables", "app").lines()).containsExactly("public." + table);
+    assertThat(
+            cluster.as("app", "app", "INSERT INTO %s DEFAULT VALUES RETURNING id".formatted(table)))
+        .isEqualTo("1001");
+    assertThat(cluster.sql("app", "SELECT count(*) FROM %s WHERE code = 'abc'".formatted(table)))
+        .isEqualTo("993");
+    cluster.fails(
+        ExitStatus.REFUSED, "database drop-copy", ODD + "_old", "--database", "app", "--yes");
+    cluster.succeeds(
+        "database drop-copy",
+        ODD + "_old",
+        "--database",
+        "app",
+        "--confirm",
+        "public." + Sql.name(ODD + "_old"));
+    assertThat(cluster.succeeds("database tables", "app").lines())
+        .containsExactly("public." + table);
   }
 
   @Test
@@ -56,7 +75,8 @@ class RestoredRowsTest extends NativeTest {
         "CREATE TABLE log (word text); INSERT INTO log VALUES ('a'), ('a'), ('a'), (NULL), ('')",
         "DELETE FROM log WHERE ctid <> '(0,1)' AND word IS DISTINCT FROM ''");
 
-    assertThat(succeeds("put-back", "log")).contains("Missing or different now: 3.", "Missing or different now: 0.");
+    assertThat(succeeds("put-back", "log"))
+        .contains("Missing or different now: 3.", "Missing or different now: 0.");
 
     assertThat(cluster.sql("app", "SELECT count(*), count(word) FROM log")).isEqualTo("5|4");
     succeeds("drop-copy", "log");
@@ -73,18 +93,22 @@ class RestoredRowsTest extends NativeTest {
         """,
         "DELETE FROM items; DELETE FROM orders WHERE id = 2");
 
-    assertThat(cluster.fails(ExitStatus.FAILED, "database put-back", "items_old", "--database", "app", "--yes"))
+    assertThat(
+            cluster.fails(
+                ExitStatus.FAILED, "database put-back", "items_old", "--database", "app", "--yes"))
         .contains("No row was put back", "items_parent_fkey");
 
     assertThat(cluster.sql("app", "SELECT count(*) FROM items")).isEqualTo("0");
-    assertThat(cluster.sql("app", "SELECT nspname FROM pg_namespace WHERE nspname ~ 'futago'")).isEmpty();
+    assertThat(cluster.sql("app", "SELECT nspname FROM pg_namespace WHERE nspname ~ 'futago'"))
+        .isEmpty();
   }
 
   @Test
   void triggersRunAsTheOwnerAndCannotBecomeTheSuperuser() throws Exception {
     restored(
         "orders",
-        "CREATE TABLE orders (id int PRIMARY KEY); INSERT INTO orders VALUES (1); CREATE TABLE audit (who name)",
+        "CREATE TABLE orders (id int PRIMARY KEY); INSERT INTO orders VALUES (1); CREATE TABLE"
+            + " audit (who name)",
         """
         DELETE FROM orders;
         CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN
@@ -99,10 +123,40 @@ class RestoredRowsTest extends NativeTest {
   }
 
   @Test
-  void aTableWithOnlyALikeNameIsNoCopy() throws Exception {
-    cluster.sql("app", "CREATE TABLE orders (); CREATE TABLE orders_20261224_101500 ()");
+  void aNewScaleChangesNoRowButADroppedColumnKeepsTheCopyValuable() throws Exception {
+    restored(
+        "prices",
+        "CREATE TABLE prices AS SELECT 5::numeric(9, 0) AS yen, 'tea' AS item",
+        "ALTER TABLE prices ALTER yen TYPE numeric(9, 2), DROP item");
 
-    assertThat(cluster.fails(ExitStatus.BAD_INPUT, "database drop-copy", "orders_20261224_101500", "--database", "app", "--yes"))
+    assertThat(
+            cluster.fails(
+                ExitStatus.REFUSED,
+                "database drop-copy",
+                "prices_old",
+                "--database",
+                "app",
+                "--yes"))
+        .contains("Missing or different now: 0.", "only in the restored table: item");
+  }
+
+  @Test
+  void neitherALikeNameNorACopyInServiceIsListed() throws Exception {
+    restored(
+        "orders",
+        "CREATE TABLE orders (id int)",
+        "DROP TABLE orders; ALTER TABLE orders_old RENAME TO orders");
+    cluster.sql("app", "CREATE TABLE orders_20261224_101500 ()");
+    assertThat(cluster.succeeds("database list")).doesNotContain("orders");
+
+    assertThat(
+            cluster.fails(
+                ExitStatus.BAD_INPUT,
+                "database drop-copy",
+                "orders_20261224_101500",
+                "--database",
+                "app",
+                "--yes"))
         .contains("no restored table");
   }
 }

@@ -60,6 +60,35 @@ class RestoreSchemasTest {
   }
 
   @Test
+  void aLoginThatHasBeenDroppedSinceBlocksNoRestore() throws Exception {
+    sql("CREATE ROLE shop; CREATE ROLE \"Former clerk\"; CREATE ROLE clerk");
+    sql("CREATE DATABASE shop OWNER shop");
+    here.sql(
+        "shop",
+        """
+        REVOKE ALL ON FUNCTION lo_create FROM PUBLIC; GRANT EXECUTE ON FUNCTION lo_create TO shop, "Former clerk";
+        ALTER ROLE "Former clerk" IN DATABASE shop SET default_transaction_read_only = on;
+        SET ROLE shop; GRANT CONNECT ON DATABASE shop TO "Former clerk";
+        ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO "Former clerk", clerk;
+        CREATE TABLE orders AS SELECT 1 n; CREATE TABLE items AS SELECT 2 n\
+        """);
+    here.must("futago-backup make ''");
+    here.sql("shop", "INSERT INTO orders VALUES (3)");
+    String moment = here.moment();
+    here.sql(
+        "shop", "DROP TABLE orders; DROP OWNED BY \"Former clerk\"; DROP ROLE \"Former clerk\"");
+
+    here.restore(moment, "tables _x shop orders items");
+    here.restore(moment, "database _x shop");
+
+    for (String database : List.of("shop", "shop_x")) {
+      assertThat(here.sql(database, "SET ROLE clerk; SELECT sum(n) FROM orders")).isEqualTo("4");
+    }
+    assertThat(here.sql("shop", "SELECT obj_description('items_x'::regclass)"))
+        .isEqualTo("Rows that Futago restored from table items");
+  }
+
+  @Test
   void tablesHaveTheirOriginalPrivilegesAndNoOthers() throws Exception {
     sql(
         """

@@ -45,7 +45,8 @@ public final class DatabasesPage {
     return submit(password, "add-database");
   }
 
-  public String addReadOnlyLogin(String name, String database, String password) throws InterruptedException {
+  public String addReadOnlyLogin(String name, String database, String password)
+      throws InterruptedException {
     open("logins", "Everything");
     window.fire("#login-add");
     window.write("#form-name", name);
@@ -77,7 +78,11 @@ public final class DatabasesPage {
     var strings = new EnumMap<ClientDriver, String>(ClientDriver.class);
     for (ClientDriver driver : ClientDriver.values()) {
       window.on(() ->
-          window.part(SegmentedButton.class, "#connection-drivers").getButtons().get(driver.ordinal()).fire());
+          window
+              .part(SegmentedButton.class, "#connection-drivers")
+              .getButtons()
+              .get(driver.ordinal())
+              .fire());
       strings.put(driver, window.text("#connection"));
     }
     return strings;

@@ -72,7 +72,11 @@ class DatabasesWindowTest extends NativeTest {
     String libpq = page.connectionStrings("excel").get(ClientDriver.LIBPQ);
 
     assertThat(libpq).contains("verify-full", home.resolve("pgha.crt").toString());
-    assertThat(cluster.drivers().query(ClientDriver.LIBPQ, libpq, NativeCluster.PASSWORD, "TABLE sales")).isEqualTo("42");
+    assertThat(
+            cluster
+                .drivers()
+                .query(ClientDriver.LIBPQ, libpq, NativeCluster.PASSWORD, "TABLE sales"))
+        .isEqualTo("42");
     page.open("logins", "経理 Shop (read only)");
     assertThat(page.operate("excel", "login-switch", "")).contains("is disabled");
     page.open("databases", "Open to excel");
@@ -81,7 +85,10 @@ class DatabasesWindowTest extends NativeTest {
 
   @Test
   void theBlockingSessionIsEndedFromThePage() throws Exception {
-    cluster.as("app", "app", "CREATE TABLE stock AS SELECT 1 AS n; SELECT pg_sleep(0.2), count(*) FROM stock");
+    cluster.as(
+        "app",
+        "app",
+        "CREATE TABLE stock AS SELECT 1 AS n; SELECT pg_sleep(0.2), count(*) FROM stock");
     cluster.open("app", "app", "BEGIN; UPDATE stock SET n = 2");
     String holder = cluster.awaitSession("state = 'idle in transaction' AND query LIKE 'UPDATE%'");
     cluster.open("app", "app", "UPDATE stock SET n = n + 10");

@@ -282,7 +282,8 @@ public final class OfficeWindow implements AutoCloseable {
   }
 
   /// Adds an off-site copy on S3 in the wizard, and applies it.
-  public void addOffsiteCopy(String server, String key, String path, String secret) throws Exception {
+  public void addOffsiteCopy(String server, String key, String path, String secret)
+      throws Exception {
     window.turnTo(ClusterPage.CARE);
     window.fire("#care-offsite");
     journey.await(() -> window.has("#offsite-server"));

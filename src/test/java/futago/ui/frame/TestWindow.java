@@ -145,8 +145,7 @@ final class TestWindow extends WindowParts implements AutoCloseable {
   }
 
   void begin(Plan plan, Map<String, RemoteNode> nodes, Runs runs, Optional<Path> file) {
-    var opened =
-        new PlannedCluster(plan, nodes, Set.of(), file, () -> {}, Optional.empty());
+    var opened = new PlannedCluster(plan, nodes, Set.of(), file, () -> {}, Optional.empty());
     on(() -> frame.open(opened, runs));
     await(() -> !work().isBusy());
     draw();

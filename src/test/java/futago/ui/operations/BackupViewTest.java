@@ -49,7 +49,8 @@ class BackupViewTest {
         new BackupModel(
             new OperationWorker(cluster, Optional.empty(), Platform::runLater), Path.of("."));
     on(() -> {
-      view = new BackupView(model, OperationsPages.databases(cluster), new Language(Locale.ENGLISH));
+      view =
+          new BackupView(model, OperationsPages.databases(cluster), new Language(Locale.ENGLISH));
       model.update(backups, BackupExample.NOW);
     });
   }

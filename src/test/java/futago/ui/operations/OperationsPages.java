@@ -37,7 +37,8 @@ final class OperationsPages {
 
   static DatabasesModel databases(ClusterContext cluster) {
     return new DatabasesModel(
-        () -> new OperationWorker(cluster, Optional.empty(), Platform::runLater), Platform::runLater);
+        () -> new OperationWorker(cluster, Optional.empty(), Platform::runLater),
+        Platform::runLater);
   }
 
   static ClusterSpec specWithWitness() throws InvalidSpecException {

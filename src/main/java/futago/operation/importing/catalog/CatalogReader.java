@@ -49,7 +49,8 @@ public record CatalogReader(SqlSession session, String entry, SourceServer.Ident
   }
 
   public SourceServer server() throws QueryException, RemoteException, InterruptedException {
-    Rows rows = Rows.query(session, entry, "import/server", Map.of("superuser", identity.superuser()));
+    Rows rows =
+        Rows.query(session, entry, "import/server", Map.of("superuser", identity.superuser()));
     return new SourceServer(
         identity,
         rows.all("database", SourceServer.Database.class),
