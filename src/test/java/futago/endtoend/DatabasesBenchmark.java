@@ -126,6 +126,8 @@ class DatabasesBenchmark {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx1g",
+        "-Dglass.platform=Headless",
+        "-Dprism.order=sw",
         "-cp",
         System.getProperty("java.class.path"),
         main.getName(),

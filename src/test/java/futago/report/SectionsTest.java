@@ -108,7 +108,7 @@ class SectionsTest {
         .containsEntry("PGHOST", spec.virtualIp().address())
         .containsEntry("PGDBNAME", "shop")
         .containsEntry("user", "keeper")
-        .containsEntry("sslmode", "require");
+        .containsEntry("sslmode", "verify-full");
     assertThat(read.stringPropertyNames())
         .hasSize(8)
         .allSatisfy(name -> assertThat(PGProperty.forName(name)).as(name).isNotNull());

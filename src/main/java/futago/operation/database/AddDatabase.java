@@ -72,7 +72,7 @@ public record AddDatabase(String database, String owner, NewPassword password)
         .ready(
             announcement,
             open.closing(steps),
-            SqlSteps.step("databases.create")
+            SqlSteps.step("database.create")
                 .runs(steps.each(ActiveServer.MAINTENANCE, statements)),
             steps.activation(login, secret).plannedIf(needsPassword))
         .harmless()

@@ -74,7 +74,7 @@ public record AddLogin(String login, String database, boolean readOnly, NewPassw
         .ready(
             announcement,
             open.closing(steps),
-            SqlSteps.step("databases.grant").runs(steps.inTransaction(target.name(), statements)),
+            SqlSteps.step("database.grant").runs(steps.inTransaction(target.name(), statements)),
             steps.activation(name, secret).plannedIf(needsPassword))
         .harmlessIf(needsPassword)
         .concluding(() ->

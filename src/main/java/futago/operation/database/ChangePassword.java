@@ -34,7 +34,7 @@ public record ChangePassword(String login, NewPassword password) implements Data
         running
             .ready(
                 List.of(Message.of("databases.password", name)),
-                SqlSteps.step("databases.password")
+                SqlSteps.step("database.password")
                     .runs(running.steps().password(name, password.require(name), renewal)))
             .concluding(() -> List.of(Message.of("databases.password.changed", name)));
     return found.hasMd5Password()

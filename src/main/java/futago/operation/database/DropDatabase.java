@@ -79,7 +79,7 @@ public record DropDatabase(String database, Optional<Path> dump) implements Data
   private static StepBuilder drop(RunningServer running, Database database, List<String> before) {
     var statements = new ArrayList<>(before);
     statements.add("DROP DATABASE " + Sql.name(database.name()));
-    return SqlSteps.step("databases.drop")
+    return SqlSteps.step("database.drop")
         .runs(running.steps().each(ActiveServer.MAINTENANCE, statements));
   }
 

@@ -59,7 +59,7 @@ public record DropLogin(String login) implements DatabaseOperation {
     return running
         .ready(
             List.of(Message.of("databases.login.drop", name)),
-            SqlSteps.step("databases.drop-login").runs(actions))
+            SqlSteps.step("database.drop-login").runs(actions))
         .confirmedByTyping(
             TypedConfirmation.ofObject(name, Message.of("databases.drop.type", name)))
         .concluding(() -> List.of(Message.of("databases.login.dropped", name)));

@@ -40,7 +40,7 @@ public record DropRestoredTable(String database, String table) implements Databa
         running
             .ready(
                 List.of(finding, Message.of("databases.drop-copy", copy.name())),
-                SqlSteps.step("databases.drop-copy")
+                SqlSteps.step("database.drop-copy")
                     .runs(
                         running
                             .steps()

@@ -72,7 +72,7 @@ public record DumpDatabase(String database, Path file) implements DatabaseOperat
         "%s %s >%s"
             .formatted(
                 Shell.quote(dump), Shell.quote(database.name()), Shell.quote(file.toString()));
-    return SqlSteps.step("databases.dump")
+    return SqlSteps.step("database.dump")
         .runs(
             Superuser.client(spec, command)
                 .writingTo(file)

@@ -25,7 +25,7 @@ record OpenDatabases(Catalog catalog) {
       }
       statements.add("REVOKE CONNECT ON DATABASE %s FROM PUBLIC".formatted(name));
     }
-    return SqlSteps.step("databases.close")
+    return SqlSteps.step("database.close")
         .plannedIf(!statements.isEmpty())
         .runs(steps.inTransaction(ActiveServer.MAINTENANCE, statements));
   }

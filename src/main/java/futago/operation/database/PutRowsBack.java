@@ -57,7 +57,7 @@ public record PutRowsBack(String database, String table) implements DatabaseOper
                 List.of(
                     before.describe(tables),
                     Message.of("databases.put-back", before.missing(), tables.original())),
-                SqlSteps.step("databases.put-back").runs(insert))
+                SqlSteps.step("database.put-back").runs(insert))
             .concluding(() -> conclusion(running.server(), tables));
     return before.hasKey()
         ? ready

@@ -61,7 +61,7 @@ record RunningServer(ClusterContext cluster, ClusterStatus status, ActiveServer 
         spec().nodes().stream()
             .filter(node -> node.equals(active()) || hasAnswered(node.name()))
             .toList();
-    var stage = new Stage("databases", StepBuilder.inOrder(steps));
+    var stage = new Stage("database", StepBuilder.inOrder(steps));
     var plan = new Plan(spec(), active(), List.of(stage), nodes);
     List<List<String>> shown =
         plan.actions().stream()

@@ -78,7 +78,7 @@ record SqlSteps(ActiveServer server) {
 
   /// Gives a new login its password, and only then lets it log in.
   StepBuilder activation(String login, Secret password) {
-    return step("databases.password")
+    return step("database.password")
         .runs(password(login, password, List.of("ALTER ROLE " + Sql.name(login) + " LOGIN")));
   }
 

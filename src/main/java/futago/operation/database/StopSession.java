@@ -50,7 +50,7 @@ public record StopSession(int pid, boolean terminate, Optional<Session> seen)
                     pid,
                     session.who(),
                     session.statement())),
-            SqlSteps.step(terminate ? "databases.terminate" : "databases.cancel")
+            SqlSteps.step(terminate ? "database.terminate" : "database.cancel")
                 .runs(
                     steps.each(ActiveServer.MAINTENANCE, List.of(statement)),
                     steps.untilNoSession(identity(session))))

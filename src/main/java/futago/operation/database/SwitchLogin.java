@@ -38,7 +38,7 @@ public record SwitchLogin(String login, boolean enable) implements DatabaseOpera
     return running
         .ready(
             List.of(Message.of("databases.enable", login.name())),
-            SqlSteps.step("databases.enable")
+            SqlSteps.step("database.enable")
                 .runs(running.steps().each(ActiveServer.MAINTENANCE, statements)))
         .harmless();
   }
@@ -54,7 +54,7 @@ public record SwitchLogin(String login, boolean enable) implements DatabaseOpera
     return running
         .ready(
             List.of(Message.of("databases.disable", login.name(), login.sessions())),
-            SqlSteps.step("databases.disable")
+            SqlSteps.step("database.disable")
                 .runs(
                     steps.each(ActiveServer.MAINTENANCE, statements),
                     steps.untilNoSession(sessions)))

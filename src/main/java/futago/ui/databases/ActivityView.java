@@ -4,6 +4,7 @@ import futago.cluster.catalog.Activity;
 import futago.cluster.catalog.Session;
 import futago.operation.database.StopSession;
 import futago.text.Message;
+import futago.ui.plan.OperationState;
 import futago.ui.theme.EqualColumns;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
@@ -60,6 +61,11 @@ final class ActivityView extends VBox {
             model.readSlowest();
           }
         });
+    model.operation().state().subscribe(state -> {
+      if (getScene() != null && state.orElse(null) instanceof OperationState.Ended) {
+        model.readActivity();
+      }
+    });
     Widgets.everySecond(this, this::tick);
   }
 
@@ -79,7 +85,8 @@ final class ActivityView extends VBox {
   /// A redrawn list would take the focus from a user who is choosing a button with the keyboard.
   private void tick() {
     boolean isMinimized = getScene().getWindow() instanceof Stage stage && stage.isIconified();
-    if (++seconds % POLL_SECONDS == 0 && !isMinimized && !isFocusWithin()) {
+    boolean isChoosing = isFocusWithin() && getScene().getFocusOwner().isFocusVisible();
+    if (++seconds % POLL_SECONDS == 0 && !isMinimized && !isChoosing) {
       model.readActivity();
     }
   }
@@ -117,12 +124,12 @@ final class ActivityView extends VBox {
     Button cancel =
         parts.button(
             "activity.cancel-button",
-            () -> stop("step.databases.cancel.title", session, false),
+            () -> stop("step.database.cancel.title", session, false),
             "session-cancel");
     Button end =
         parts.button(
             "activity.terminate-button",
-            () -> stop("step.databases.terminate.title", session, true),
+            () -> stop("step.database.terminate.title", session, true),
             "session-end");
     cancel.setDisable(!session.isClient() || !session.runsStatement());
     end.setDisable(!session.isClient());

@@ -35,7 +35,7 @@ record DatabaseList(DatabasesModel model, FileDialogs files, Parts parts) {
         chooseDump(database, dump)
             .ifPresent(file ->
                 model.propose(
-                    "step.databases.dump.title", new DumpDatabase(database.name(), file))));
+                    "step.database.dump.title", new DumpDatabase(database.name(), file))));
     Button drop = parts.button("databases.drop-button", () -> {}, "database-drop");
     drop.setOnAction(_ -> drop(database, drop));
     drop.setDisable(database.name().equals(ActiveServer.MAINTENANCE));
@@ -52,14 +52,14 @@ record DatabaseList(DatabasesModel model, FileDialogs files, Parts parts) {
     boolean hasBackups = model.spec().backup().isPresent();
     Optional<Path> dump = hasBackups ? Optional.empty() : chooseDump(database, button);
     if (hasBackups || dump.isPresent()) {
-      model.propose("step.databases.drop.title", new DropDatabase(database.name(), dump));
+      model.propose("step.database.drop.title", new DropDatabase(database.name(), dump));
     }
   }
 
   private Optional<Path> chooseDump(Database database, Node button) {
     var question =
         new FileDialogs.ChooserRequest(
-            parts.language().format("step.databases.dump.title"),
+            parts.language().format("step.database.dump.title"),
             DumpDatabase.fileName(database.name(), model.now()),
             Optional.empty(),
             List.of());

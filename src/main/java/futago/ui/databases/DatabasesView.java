@@ -141,7 +141,7 @@ public final class DatabasesView extends StackPane {
     tab.subscribe(refresh);
     operation.state().subscribe(this::follow);
     Widgets.setChildren(
-        content, tabBar(), formHolder(), OperationPanel.of("databases", operation, language), body);
+        content, tabBar(), formHolder(), OperationPanel.of("databases", OperationPanel.Detail.STATEMENTS, operation, language), body);
   }
 
   private Node tabBar() {

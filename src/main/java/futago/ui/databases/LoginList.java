@@ -39,7 +39,7 @@ record LoginList(
       return parts.row(name, Message.of("databases.login.local"), catalog.describeAccess(login));
     }
     String change =
-        login.isEnabled() ? "step.databases.disable.title" : "step.databases.enable.title";
+        login.isEnabled() ? "step.database.disable.title" : "step.database.enable.title";
     Button toggle =
         parts.button(
             login.isEnabled() ? "databases.disable-button" : "databases.enable-button",
@@ -48,7 +48,7 @@ record LoginList(
     Button drop =
         parts.button(
             "databases.drop-button",
-            () -> model.propose("step.databases.drop-login.title", new DropLogin(name)),
+            () -> model.propose("step.database.drop-login.title", new DropLogin(name)),
             "login-drop");
     toggle.setDisable(isOwn);
     drop.setDisable(isOwn);

@@ -40,7 +40,7 @@ public final class RestoredTablesView extends VBox {
             .value()
             .map(read -> read.filter(each -> !each.restoredTables().isEmpty()).isPresent());
     Widgets.setChildren(
-        this, Widgets.showWhen(card, hasAny), OperationPanel.of("restored", operation, language));
+        this, Widgets.showWhen(card, hasAny), OperationPanel.of("restored", OperationPanel.Detail.STATEMENTS, operation, language));
     Widgets.showWhen(
         this, hasAny.flatMap(any -> operation.state().map(state -> any || state.isPresent())));
   }
@@ -50,10 +50,10 @@ public final class RestoredTablesView extends VBox {
         parts.button("databases.compare", () -> model.compare(copy), "restored-compare");
     Button putBack =
         parts.button(
-            "step.databases.put-back.title",
+            "step.database.put-back.title",
             () ->
                 propose(
-                    "step.databases.put-back.title", new PutRowsBack(copy.database(), copy.name())),
+                    "step.database.put-back.title", new PutRowsBack(copy.database(), copy.name())),
             "restored-put-back");
     compare.setDisable(copy.original().isEmpty());
     putBack.setDisable(copy.original().isEmpty());
@@ -67,7 +67,7 @@ public final class RestoredTablesView extends VBox {
             "databases.drop-button",
             () ->
                 propose(
-                    "step.databases.drop-copy.title",
+                    "step.database.drop-copy.title",
                     new DropRestoredTable(copy.database(), copy.name())),
             "restored-drop"));
   }

@@ -51,7 +51,9 @@ public class OperationPanel extends VBox {
     /// The commands and their output, for an operation that takes seconds.
     COMMANDS,
     /// The steps and their progress. The commands and their output appear on request.
-    STEPS
+    STEPS,
+    /// Like [#STEPS], but the confirmation shows the commands, which are short.
+    STATEMENTS
   }
 
   /// Creates a panel that is hidden until {@link #show} is called.
@@ -77,7 +79,11 @@ public class OperationPanel extends VBox {
 
   /// Creates a panel that follows a model, for use inside a card.
   public static OperationPanel of(String name, OperationModel model, Language language) {
-    var panel = new OperationPanel(name, Detail.STEPS, model, language);
+    return of(name, Detail.STEPS, model, language);
+  }
+
+  public static OperationPanel of(String name, Detail detail, OperationModel model, Language language) {
+    var panel = new OperationPanel(name, detail, model, language);
     panel.follow(() -> panel.show(model.state().get()), model.state());
     Widgets.everySecond(panel, panel::tick);
     return panel;
@@ -105,7 +111,7 @@ public class OperationPanel extends VBox {
     reset(state.isPresent());
     state.ifPresent(this::draw);
     finish();
-    if (detail == Detail.STEPS
+    if (detail != Detail.COMMANDS
         && getScene() != null
         && state.orElse(null) instanceof OperationState.Confirming) {
       Scrolling.to(this);
@@ -184,17 +190,14 @@ public class OperationPanel extends VBox {
     head(typed ? Icon.WARNING : Icon.NEXT, title, cancel, yes);
     Stream.concat(proposal.warnings().stream(), proposal.announcement().stream())
         .forEach(line -> getChildren().add(text(line)));
+    Supplier<Region> commands =
+        () -> pane(PlanViews.commands(proposal.plan(), language), "ui.cluster.action.details", "block");
     if (detail == Detail.STEPS) {
-      getChildren()
-          .add(pane(PlanViews.steps(proposal.plan(), language), "operation.steps", "block"));
+      getChildren().add(pane(PlanViews.steps(proposal.plan(), language), "operation.steps", "block"));
+      addOnRequest("ui.cluster.action.details", commands);
+    } else {
+      getChildren().add(commands.get());
     }
-    addDetail(
-        "ui.cluster.action.details",
-        () ->
-            pane(
-                PlanViews.commands(proposal.plan(), language),
-                "ui.cluster.action.details",
-                "block"));
     Button focused = runsOnEnter() ? yes : cancel;
     confirmation.ifPresentOrElse(question -> requireTyping(question, yes), focused::requestFocus);
   }
@@ -215,7 +218,7 @@ public class OperationPanel extends VBox {
 
   private void running(Message title) {
     head(Icon.PLAY, language.format("ui.cluster.action.running", title), elapsed, stop);
-    if (detail == Detail.STEPS) {
+    if (detail != Detail.COMMANDS) {
       getChildren().addAll(step, bar, notices);
     }
     addDetail("ui.cluster.action.output", this::log);
@@ -228,7 +231,7 @@ public class OperationPanel extends VBox {
       case OperationResult.Done done -> {
         getStyleClass().addAll("notice", "good");
         headWithClose(Icon.CHECK, language.format("ui.cluster.action.done", done.message(), took));
-        if (detail == Detail.STEPS) {
+        if (detail != Detail.COMMANDS) {
           results(done.report());
         } else if (!done.report().isEmpty()) {
           getChildren()
@@ -273,7 +276,7 @@ public class OperationPanel extends VBox {
 
   /// Adds the final messages, after the notices of the run if the panel shows them.
   private void results(List<Message> last) {
-    var all = new ArrayList<Message>(detail == Detail.STEPS ? worker.notices().get() : List.of());
+    var all = new ArrayList<Message>(detail != Detail.COMMANDS ? worker.notices().get() : List.of());
     all.addAll(last);
     if (!all.isEmpty()) {
       getChildren().add(Widgets.wrappingLabel(lines(all), id("results")));

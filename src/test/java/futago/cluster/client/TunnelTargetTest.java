@@ -83,7 +83,7 @@ class TunnelTargetTest {
     }
     assertThat(executed)
         .isNotEmpty()
-        .allMatch(statements -> statements.contains("DROP ROLE IF EXISTS futago_probe;"));
+        .allMatch(statements -> statements.contains("DROP ROLE futago_probe;"));
     executed.clear();
 
     try (var target =

@@ -165,7 +165,7 @@ class LoginsTest extends NativeTest {
       }
     }
     assertThat(records)
-        .contains("CREATE ROLE", "databases.password")
+        .contains("CREATE ROLE", "database.password")
         .doesNotContain("canary", "SCRAM-SHA-256$");
   }
 

@@ -130,7 +130,6 @@ public final class DatabasesPage {
     String id = "#" + panel;
     await(() -> window.has(id + "-yes") || window.has(id + "-close"));
     if (window.has(id + "-yes")) {
-      window.fire(id + "-more");
       picture.accept(name + "-asked");
       if (window.has(id + "-typed")) {
         assertThat(window.isOn(id + "-yes")).isFalse();
