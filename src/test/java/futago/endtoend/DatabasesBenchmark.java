@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +34,7 @@ class DatabasesBenchmark {
 
   private TwoHosts hosts;
   private KernelNode active;
+  private Optional<Process> window = Optional.empty();
 
   @Test
   void catalogAndDump() throws Exception {
@@ -50,6 +53,7 @@ class DatabasesBenchmark {
         measureDump(TwoHosts.ADDRESSES.get(cluster.active()), 200);
         measureDump(TwoHosts.ADDRESSES.get(cluster.active()), 2000);
       } finally {
+        closeWindow();
         active.sh("rm -rf /var/tmp/futago-benchmark");
       }
     }
@@ -80,9 +84,32 @@ class DatabasesBenchmark {
       times.add(millis(futago("login", "list", "cluster.json")));
     }
     LabCluster.log("login list: " + median(times) + " ms " + times);
-    Process page = start(java(DatabasesPageTimer.class, "cluster.json"));
-    LabCluster.log(new String(page.getInputStream().readAllBytes(), UTF_8));
-    assertThat(page.waitFor()).isZero();
+    times.clear();
+    for (int run = 0; run < RUNS; run++) {
+      openWindow();
+      times.add(inWindow("open"));
+    }
+    LabCluster.log("Databases page: " + median(times) + " ms " + times);
+  }
+
+  /// Replaces the window by a new process.
+  private void openWindow() throws Exception {
+    closeWindow();
+    window = Optional.of(builder(java(DatabasesPageTimer.class)).redirectError(home.resolve("window.log").toFile()).start());
+    assertThat(window.get().inputReader(UTF_8).readLine()).as(Files.readString(home.resolve("window.log"))).isEqualTo("ready");
+  }
+
+  private void closeWindow() throws Exception {
+    if (window.isPresent()) {
+      window.get().getOutputStream().close();
+      window.get().waitFor();
+    }
+  }
+
+  private long inWindow(String order) throws IOException {
+    Process process = window.orElseThrow();
+    process.outputWriter(UTF_8).append(order).append('\n').flush();
+    return Long.parseLong(process.inputReader(UTF_8).readLine());
   }
 
   private void measureDump(String address, int megabytes) throws Exception {
@@ -103,16 +130,22 @@ class DatabasesBenchmark {
             + " 'cd / && runuser -u postgres -- pg_dump -Fc %s' >out.dump";
     var ours = new ArrayList<Long>();
     var theirs = new ArrayList<Long>();
+    var clicked = new ArrayList<Long>();
+    inWindow("open");
     for (int run = 0; run < RUNS; run++) {
       ours.add(millis(futago("database", "dump", "cluster.json", name, "out.dump")));
       long size = Files.size(home.resolve("out.dump"));
       theirs.add(millis(List.of("sh", "-c", ssh.formatted(address, name))));
       assertThat(home.resolve("out.dump")).hasSize(size);
       Files.delete(home.resolve("out.dump"));
+      clicked.add(inWindow(name));
+    }
+    try (Stream<Path> files = Files.list(home)) {
+      assertThat(files.filter(file -> file.getFileName().toString().startsWith(name + "-"))).hasSize(RUNS);
     }
     LabCluster.log(
-        "dump of %d MB: %d ms %s, pg_dump over SSH: %d ms %s"
-            .formatted(megabytes, median(ours), ours, median(theirs), theirs));
+        "dump of %d MB: CLI %d ms %s, GUI %d ms %s, pg_dump over SSH: %d ms %s"
+            .formatted(megabytes, median(ours), ours, median(clicked), clicked, median(theirs), theirs));
   }
 
   private List<String> futago(String... words) {
@@ -122,7 +155,7 @@ class DatabasesBenchmark {
     return command;
   }
 
-  private List<String> java(Class<?> main, String argument) {
+  private List<String> java(Class<?> main) {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xmx1g",
@@ -130,20 +163,19 @@ class DatabasesBenchmark {
         "-Dprism.order=sw",
         "-cp",
         System.getProperty("java.class.path"),
-        main.getName(),
-        argument);
+        main.getName());
   }
 
-  private Process start(List<String> command) throws IOException {
+  private ProcessBuilder builder(List<String> command) {
     var builder = new ProcessBuilder(hosts.network().inNetwork(command)).directory(home.toFile());
     builder.environment().put("HOME", home.toString());
     builder.environment().put("JAVA_TOOL_OPTIONS", HEAP + " -Duser.home=" + home);
-    return builder.redirectErrorStream(true).start();
+    return builder;
   }
 
   private long millis(List<String> command) throws Exception {
     long start = System.nanoTime();
-    Process process = start(command);
+    Process process = builder(command).redirectErrorStream(true).start();
     String said = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(said).isZero();
     return (System.nanoTime() - start) / 1_000_000;

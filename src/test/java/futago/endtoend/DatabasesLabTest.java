@@ -131,7 +131,7 @@ class DatabasesLabTest {
 
     assertThat(window.operate("#restore-take", "backup"))
         .contains("Missing now: 600. Different now: 3.");
-    assertThat(page.operate("public.sales_", "restored-put-back", "")).contains("Missing now: 0.");
+    assertThat(page.operate("public.sales", "restored-put-back", "")).contains("Missing now: 0.");
 
     assertEachDriverReads();
   }

@@ -63,7 +63,8 @@ final class TwoHosts implements AutoCloseable {
     return List.copyOf(hosts.keySet());
   }
 
-  /// Starts sshd on the hosts, for a new key in this home directory.
+  /// Starts sshd on the hosts, for a new key in this home directory. The logins skip this machine's
+  /// own `.bashrc`.
   void openToSsh(Path home) throws Exception {
     Path key = Files.createDirectory(home.resolve(".ssh")).resolve("id_ed25519");
     assertThat(
@@ -79,7 +80,7 @@ final class TwoHosts implements AutoCloseable {
               ssh-keygen -A
               mkdir -p /run/sshd
               echo '%s' >/etc/ssh/futago
-              /usr/sbin/sshd -o AuthorizedKeysFile=/etc/ssh/futago -o PermitRootLogin=yes
+              /usr/sbin/sshd -o AuthorizedKeysFile=/etc/ssh/futago -o PermitRootLogin=yes -o SetEnv=HOME=/run/sshd
               """
                   .formatted(known));
     }

@@ -107,7 +107,7 @@ public final class DatabaseCommand {
     @Override
     Operation operation() {
       String name = DumpDatabase.fileName(database, LocalDateTime.now(cli.context().clock()));
-      return new DumpDatabase(database, Files.isDirectory(file) ? file.resolve(name) : file);
+      return new DumpDatabase(database, Files.isDirectory(file) ? file.resolve(name) : file, Optional.empty());
     }
 
     @Override

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The running PostgreSQL, reached as the superuser through its node.
 public record ActiveServer(ClusterSpec spec, RemoteNode node) implements SqlSession {
@@ -33,17 +32,19 @@ public record ActiveServer(ClusterSpec spec, RemoteNode node) implements SqlSess
 
   /// Finds the node on which PostgreSQL answers.
   ///
-  /// @param likely the node to ask first
+  /// @param known the active node, if the status has just named it
   /// @throws RemoteException if no node can be reached
-  public static ActiveServer find(ClusterSpec spec, ClusterNodes nodes, Optional<String> likely)
+  public static ActiveServer find(ClusterSpec spec, ClusterNodes nodes, Optional<String> known)
       throws QueryException, RemoteException, InterruptedException {
     if (spec.postgresql().version().equals("9.3")) {
       throw new QueryException("PostgreSQL 9.3 is too old; version 13 or later is required");
     }
+    if (known.isPresent()) {
+      return new ActiveServer(spec, nodes.get(known.get()));
+    }
     var reasons = new ArrayList<String>();
     var unreachable = new ArrayList<RemoteException>();
-    Stream<String> names = spec.nodes().stream().map(NodeSpec::name);
-    for (String name : Stream.concat(likely.stream(), names).distinct().toList()) {
+    for (String name : spec.nodes().stream().map(NodeSpec::name).toList()) {
       try {
         var server = new ActiveServer(spec, nodes.get(name));
         server.query(MAINTENANCE, "SELECT 1;");

@@ -2,11 +2,9 @@ package futago.cluster.catalog;
 
 import futago.cluster.sql.QueryException;
 import futago.cluster.sql.Rows;
-import futago.command.Template;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +42,7 @@ public record Catalog(
     Rows shared = Rows.query(server, ActiveServer.MAINTENANCE, "databases/catalog", Map.of());
     List<Database> databases = shared.all("database", Database.class);
     Rows contents =
-        contents(
+        DatabaseContents.read(
             server,
             databases.stream()
                 .filter(each -> each.allowsConnections() && !each.isBuiltInTemplate())
@@ -60,23 +58,6 @@ public record Catalog(
             .collect(
                 Collectors.toMap(each -> new Pair(each.login(), each.database()), Grant::access)),
         contents.all("restored", RestoredTable.class));
-  }
-
-  /// A database that cannot be read ends the script, which then continues after it. For a single
-  /// database, it is cheap to also examine the roles that cannot connect.
-  private static Rows contents(ActiveServer server, List<String> databases)
-      throws QueryException, RemoteException, InterruptedException {
-    String query =
-        Template.render(
-            "databases/contents.sql",
-            Map.of("mark", RestoredTable.MARK, "everyRole", databases.size() == 1));
-    var lines = new ArrayList<String>();
-    for (int next = 0; next < databases.size(); next++) {
-      List<String> answer = server.queryEach(databases.subList(next, databases.size()), query);
-      lines.addAll(answer);
-      next += Rows.of(answer).texts("read", "database").size();
-    }
-    return Rows.of(lines);
   }
 
   /// Lists the tables of a database that a backup contains, qualified and quoted.

@@ -1,16 +1,22 @@
 package futago.operation.database;
 
 import futago.cluster.catalog.ActiveServer;
+import futago.cluster.catalog.Catalog;
 import futago.cluster.catalog.Database;
 import futago.cluster.health.StorageMessages;
 import futago.cluster.sql.QueryException;
 import futago.command.Run;
 import futago.command.Shell;
+import futago.engine.Plan;
+import futago.engine.Stage;
+import futago.operation.ClusterContext;
+import futago.operation.Operation;
 import futago.operation.PlanningException;
 import futago.operation.Proposal;
 import futago.platform.Superuser;
 import futago.remote.RemoteException;
 import futago.spec.ClusterSpec;
+import futago.spec.NodeSpec;
 import futago.stage.StepBuilder;
 import futago.text.Message;
 import futago.text.TerminalText;
@@ -25,7 +31,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Dumps a database into a new file on the control machine, in the custom format of `pg_dump`.
-public record DumpDatabase(String database, Path file) implements DatabaseOperation {
+/// It changes nothing in the cluster, so it needs neither the status nor the locks.
+///
+/// @param activeNode empty if it is not known yet
+public record DumpDatabase(String database, Path file, Optional<String> activeNode) implements Operation {
   @Override
   public String name() {
     return "database dump";
@@ -38,14 +47,23 @@ public record DumpDatabase(String database, Path file) implements DatabaseOperat
   }
 
   @Override
-  public Proposal propose(RunningServer running)
-      throws QueryException, PlanningException, RemoteException, InterruptedException {
-    Database found = Names.database(running.catalog(), database);
+  public Proposal propose(ClusterContext cluster)
+      throws PlanningException, RemoteException, InterruptedException {
+    try {
+      ActiveServer server = ActiveServer.find(cluster.spec(), cluster.nodes(), activeNode);
+      Database found = Names.database(Catalog.read(server, _ -> false), database);
+      return ready(cluster.spec(), cluster.node(server.node().name()), found);
+    } catch (QueryException e) {
+      return Proposal.refused("databases.unreadable", e.getMessage());
+    }
+  }
+
+  private Proposal ready(ClusterSpec spec, NodeSpec active, Database found) throws PlanningException {
     Path target = file.toAbsolutePath();
-    return running
-        .ready(
-            List.of(Message.of("databases.dump", found.name(), found.size(), target.toString())),
-            step(running.spec(), found, target))
+    Stage stage = SqlSteps.stage(step(spec, found, target));
+    return Proposal.ready(
+            new Plan(spec, active, List.of(stage), List.of(active)),
+            List.of(Message.of("databases.dump", found.name(), found.size(), target.toString())))
         .withoutConsent()
         .withoutLocks()
         .concluding(() ->
@@ -54,7 +72,7 @@ public record DumpDatabase(String database, Path file) implements DatabaseOperat
                     "databases.dumped",
                     target.toString(),
                     StorageMessages.size(target.toFile().length())),
-                Message.of("databases.dumped.use", running.spec().postgresql().version())));
+                Message.of("databases.dumped.use", spec.postgresql().version())));
   }
 
   /// The dump keeps the database's encoding, because a conversion can reject or change characters.

@@ -8,7 +8,6 @@ import futago.cluster.sql.QueryException;
 import futago.command.Brief;
 import futago.command.Run;
 import futago.engine.Plan;
-import futago.engine.Stage;
 import futago.operation.ClusterContext;
 import futago.operation.Proposal;
 import futago.remote.RemoteException;
@@ -61,8 +60,7 @@ record RunningServer(ClusterContext cluster, ClusterStatus status, ActiveServer 
         spec().nodes().stream()
             .filter(node -> node.equals(active()) || hasAnswered(node.name()))
             .toList();
-    var stage = new Stage("database", StepBuilder.inOrder(steps));
-    var plan = new Plan(spec(), active(), List.of(stage), nodes);
+    var plan = new Plan(spec(), active(), List.of(SqlSteps.stage(steps)), nodes);
     List<List<String>> shown =
         plan.actions().stream()
             .flatMap(action -> action instanceof Run run ? run.brief().stream() : Stream.empty())

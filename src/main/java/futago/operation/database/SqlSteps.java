@@ -13,6 +13,7 @@ import futago.command.Shell;
 import futago.command.Template;
 import futago.command.WaitFor;
 import futago.engine.OutputReader;
+import futago.engine.Stage;
 import futago.engine.StepFailure;
 import futago.engine.Target;
 import futago.stage.StepBuilder;
@@ -31,6 +32,10 @@ record SqlSteps(ActiveServer server) {
 
   /// A statement that waits for a lock makes the application's statements queue behind it.
   private static final String LOCK_TIMEOUT = "SET lock_timeout = '10s';\n";
+
+  static Stage stage(StepBuilder... steps) {
+    return new Stage("database", StepBuilder.inOrder(steps));
+  }
 
   /// Starts a step whose errors are those of a PostgreSQL client program.
   static StepBuilder step(String id) {

@@ -138,6 +138,10 @@ public final class DatabasesModel {
     return restoredRows;
   }
 
+  Optional<String> activeNode() {
+    return activeNode;
+  }
+
   ClusterSpec spec() {
     return cluster.spec();
   }

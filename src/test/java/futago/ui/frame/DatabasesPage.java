@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import javafx.scene.control.Button;
 import javafx.scene.control.CustomMenuItem;
 import javafx.scene.control.MenuButton;
@@ -88,7 +89,7 @@ public final class DatabasesPage {
     return strings;
   }
 
-  /// Clicks a button in the row of a name, and runs the operation.
+  /// Clicks a button in the row of a name, or of its restored table, and runs the operation.
   ///
   /// @param typed the text for a typed confirmation
   public String operate(String row, String button, String typed) throws InterruptedException {
@@ -114,7 +115,7 @@ public final class DatabasesPage {
     Supplier<Optional<Button>> found =
         () ->
             window.frame().node().lookupAll(".catalog-row").stream()
-                .filter(each -> each.getUserData().toString().startsWith(row))
+                .filter(each -> each.getUserData().toString().matches(Pattern.quote(row) + "(_\\d+_\\d+)?"))
                 .map(each -> (Button) each.lookup(button))
                 .filter(each -> each != null && !each.isDisabled())
                 .findFirst();
@@ -153,7 +154,7 @@ public final class DatabasesPage {
     Instant deadline = Instant.now().plus(timeout);
     while (!window.ask(condition::getAsBoolean)) {
       assertThat(Instant.now()).as(this::screen).isBefore(deadline);
-      Thread.sleep(timeout.dividedBy(1000));
+      Thread.sleep(timeout.dividedBy(2000));
     }
   }
 }

@@ -113,9 +113,9 @@ class DatabasesWindowTest extends NativeTest {
         """);
     page.open("databases", "Restored tables");
 
-    assertThat(page.operate("public.orders_", "restored-compare", "")).contains("Missing now: 5.");
-    assertThat(page.operate("public.orders_", "restored-put-back", "")).contains("Missing now: 0.");
-    assertThat(page.operate("public.orders_", "restored-drop", "")).contains("Dropped");
+    assertThat(page.operate("public.orders", "restored-compare", "")).contains("Missing now: 5.");
+    assertThat(page.operate("public.orders", "restored-put-back", "")).contains("Missing now: 0.");
+    assertThat(page.operate("public.orders", "restored-drop", "")).contains("Dropped");
 
     window.await(() -> !window.has("#restored-list"));
     assertThat(cluster.sql("app", "SELECT count(*) FROM orders")).isEqualTo("5");
