@@ -1,8 +1,6 @@
 package futago.ui.databases;
 
 import futago.cluster.catalog.Access;
-import futago.cluster.catalog.Catalog;
-import futago.cluster.catalog.Database;
 import futago.command.Secret;
 import futago.operation.database.AddDatabase;
 import futago.operation.database.AddLogin;
@@ -61,17 +59,15 @@ final class ChangeForm extends VBox {
   }
 
   static ChangeForm addLogin(
-      DatabasesModel model, Catalog catalog, Runnable cancel, Language language) {
+      DatabasesModel model, Runnable cancel, Language language) {
     String title = "databases.add-login";
     var form =
         new ChangeForm(Message.of(title), Message.of("databases.form.login"), cancel, language);
     TextField name = form.add("databases.column.login", new TextField(), "#form-name");
-    List<String> names = catalog.databases().stream().map(Database::name).toList();
-    String usual = model.spec().postgresql().access().usedDatabase();
-    var database = new Value<>(names.contains(usual) ? usual : names.getFirst());
+    var database = new Value<>(model.spec().postgresql().access().usedDatabase());
     form.add(
         "databases.column.database",
-        Parts.chooser(database, () -> names, database::set, "#form-database"));
+        Parts.chooser(database, model::databaseNames, database::set, "#form-database"));
     var access = new Value<>(Access.READ_ONLY);
     form.add(
         "databases.column.access",

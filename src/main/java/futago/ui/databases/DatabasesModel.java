@@ -3,6 +3,7 @@ package futago.ui.databases;
 import futago.cluster.catalog.ActiveServer;
 import futago.cluster.catalog.Activity;
 import futago.cluster.catalog.Catalog;
+import futago.cluster.catalog.Database;
 import futago.cluster.catalog.RestoredTable;
 import futago.cluster.catalog.ServerCertificate;
 import futago.cluster.model.ClusterStatus;
@@ -152,6 +153,11 @@ public final class DatabasesModel {
 
   public Reading<Catalog> catalog() {
     return catalog;
+  }
+
+  /// Returns the names in the last catalog that was read.
+  public List<String> databaseNames() {
+    return catalog.value().get().stream().flatMap(each -> each.databases().stream()).map(Database::name).toList();
   }
 
   public Reading<Tables> tables() {

@@ -121,7 +121,7 @@ public final class DatabasesView extends StackPane {
                 new DatabaseList(model, files, parts)
                     .card(() -> open(ChangeForm.addDatabase(model, this::closeForm, language)))),
             Tab.LOGINS,
-            new LoginList(model, showConnection, changePassword, parts).card(this::openLoginForm),
+            new LoginList(model, showConnection, changePassword, parts).card(() -> open(ChangeForm.addLogin(model, this::closeForm, language))),
             Tab.CONNECT,
             connect.card(),
             Tab.ACTIVITY,
@@ -179,14 +179,6 @@ public final class DatabasesView extends StackPane {
           closeForm();
       case null, default -> {}
     }
-  }
-
-  private void openLoginForm() {
-    model
-        .catalog()
-        .value()
-        .get()
-        .ifPresent(catalog -> open(ChangeForm.addLogin(model, catalog, this::closeForm, language)));
   }
 
   private void open(ChangeForm opened) {

@@ -1,6 +1,5 @@
 package futago.ui.operations;
 
-import futago.cluster.catalog.Database;
 import futago.ui.databases.DatabasesModel;
 import futago.ui.theme.Choice;
 import futago.ui.theme.ChoiceField;
@@ -38,7 +37,7 @@ record RestoreChoices(
         database,
         language,
         () ->
-            databases()
+            model.databaseNames().stream()
                 .map(name -> new Choice(name, "", true, () -> database.setText(name)))
                 .toList(),
         model.catalog().value());
@@ -49,14 +48,8 @@ record RestoreChoices(
         tables, language, this::tableChoices, model.tables().value(), database.textProperty());
   }
 
-  private Stream<String> databases() {
-    return model.catalog().value().get().stream()
-        .flatMap(each -> each.databases().stream())
-        .map(Database::name);
-  }
-
   private void readTables() {
-    databases().filter(database.getText().strip()::equals).forEach(model::readTables);
+    model.databaseNames().stream().filter(database.getText().strip()::equals).forEach(model::readTables);
   }
 
   /// What the user has begun to type narrows the list, and a choice replaces it.

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import javafx.scene.control.Button;
 import javafx.scene.control.CustomMenuItem;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import org.controlsfx.control.SegmentedButton;
 
 /// Uses the Databases page as the owner of an office would.
@@ -99,15 +100,15 @@ public final class DatabasesPage {
 
   /// Chooses the entry of a drop-down list.
   public void choose(String menu, String entry) throws InterruptedException {
-    await(() -> window.has(menu));
-    MenuButton button = window.part(MenuButton.class, menu);
-    window.on(() -> {
+    await(() -> {
+      MenuButton button = window.part(MenuButton.class, menu);
       button.getOnShowing().handle(null);
-      button.getItems().stream()
-          .filter(item -> ((CustomMenuItem) item).getContent().getAccessibleText().equals(entry))
-          .findFirst()
-          .orElseThrow()
-          .fire();
+      Optional<MenuItem> found =
+          button.getItems().stream()
+              .filter(item -> ((CustomMenuItem) item).getContent().getAccessibleText().equals(entry))
+              .findFirst();
+      found.ifPresent(MenuItem::fire);
+      return found.isPresent();
     });
   }
 
