@@ -257,7 +257,7 @@ final class NodeExecutor {
   }
 
   private void reportWritten(long bytes) {
-    waiter.reportDelay(step, node, Message.of("engine.delay.written", bytes >> 20));
+    waiter.reportDelay(step, node, Message.of("engine.delay.written", bytes / (1024.0 * 1024)));
   }
 
   private void file(Run run, Action action, int number, Instant start)

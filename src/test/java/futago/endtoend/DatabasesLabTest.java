@@ -124,7 +124,7 @@ class DatabasesLabTest {
     String time = asOwner("SELECT date_trunc('second', now())");
     asOwner("DELETE FROM sales WHERE id > 400; UPDATE sales SET n = 0 WHERE id <= 3");
     window.awaitStatusFrom(OffsetDateTime.parse(time.replace(' ', 'T')).toInstant());
-    window.openRow("backups", "#restore-take");
+    window.showRestoreForm();
     window.type("#restore-moment", time);
     page.choose("#restore-database-choices", SHOP);
     page.choose("#restore-tables-choices", "public.sales");
@@ -161,8 +161,10 @@ class DatabasesLabTest {
     assertThat(said).contains("Dropped the database");
     assertThat(asOwner("SELECT 1")).contains("does not exist");
 
-    window.openRow("backups", "#restore-take");
-    window.type("#restore-moment", said.replaceAll("(?s).*restore it to (.*?) under.*", "$1"));
+    String time = said.replaceAll("(?s).*restore it to (.*?) under.*", "$1");
+    window.awaitStatusFrom(OffsetDateTime.parse(time.replace(' ', 'T')).toInstant());
+    window.showRestoreForm();
+    window.type("#restore-moment", time);
     window.type("#restore-database", SHOP);
     window.type("#restore-tables", "");
     window.operate("#restore-take", "backup");

@@ -96,7 +96,11 @@ public record Activity(
     if (connections.used() * 100 >= connections.limit() * BUSY_PERCENT) {
       return Message.of("activity.verdict.connections");
     }
-    if (load.disk().filter(percent -> percent >= BUSY_PERCENT).isPresent()) {
+    boolean isDiskBusy = load.disk().filter(percent -> percent >= BUSY_PERCENT).isPresent();
+    if ((isDiskBusy || load.cpu() >= BUSY_PERCENT) && sessions.stream().noneMatch(Session::runsStatement)) {
+      return Message.of("activity.verdict.other-work", node);
+    }
+    if (isDiskBusy) {
       return Message.of("activity.verdict.disk", node);
     }
     if (load.cpu() >= BUSY_PERCENT) {

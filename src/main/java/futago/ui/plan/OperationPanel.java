@@ -52,7 +52,7 @@ public class OperationPanel extends VBox {
     COMMANDS,
     /// The steps and their progress. The commands and their output appear on request.
     STEPS,
-    /// Like [#STEPS], but the confirmation shows the commands, which are short.
+    /// Like [#STEPS], but the confirmation of a single stage shows its commands, which are short.
     STATEMENTS
   }
 
@@ -192,7 +192,7 @@ public class OperationPanel extends VBox {
         .forEach(line -> getChildren().add(text(line)));
     Supplier<Region> commands =
         () -> pane(PlanViews.commands(proposal.plan(), language), "ui.cluster.action.details", "block");
-    if (detail == Detail.STEPS) {
+    if (detail == Detail.STEPS || (detail == Detail.STATEMENTS && proposal.plan().stages().size() > 1)) {
       getChildren().add(pane(PlanViews.steps(proposal.plan(), language), "operation.steps", "block"));
       addOnRequest("ui.cluster.action.details", commands);
     } else {

@@ -232,6 +232,15 @@ public final class OfficeWindow implements AutoCloseable {
     journey.await(() -> window.has(control) && window.isOn(control));
   }
 
+  /// Shows the form for a restore, whose row stays open between visits.
+  public void showRestoreForm() {
+    window.turnTo(ClusterPage.CARE);
+    window.draw();
+    if (!window.has("#restore-take")) {
+      openRow("backups", "#restore-take");
+    }
+  }
+
   /// Starts an operation, confirms it, and returns what its panel says after its success.
   public String operate(String button, String panel) throws Exception {
     String id = "#" + panel;
