@@ -181,7 +181,7 @@ class DatabasesLabTest {
 
       window.addOffsiteCopy("192.168.137.1:8333", "futago", "backups/office", LabBucket.SECRET);
 
-      assertThat(home.resolve("cluster.json")).content().contains(LabBucket.LOCATION);
+      assertThat(window.file()).content().contains(LabBucket.LOCATION);
       window.awaitAllIsWell();
     }
   }

@@ -14,6 +14,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -57,9 +58,9 @@ final class RestoreView extends VBox {
             Widgets.label(language.bind("ui.backup.present"), "faint")),
         new HBox(
             12,
-            field("ui.backup.moment", targetTime, targetTime),
-            field("ui.backup.database", database, choices.databaseField()),
-            field("ui.backup.tables", tables, choices.tableField())),
+            field("ui.backup.moment", targetTime, () -> targetTime),
+            field("ui.backup.database", database, choices::databaseField),
+            field("ui.backup.tables", tables, choices::tableField)),
         Widgets.showWhen(rowsOnly, tables.textProperty().isNotEmpty()),
         Widgets.showWhen(problem, problem.textProperty().isNotEmpty()),
         new FlowPane(
@@ -86,10 +87,11 @@ final class RestoreView extends VBox {
         targetTime.textProperty());
   }
 
-  private VBox field(String name, TextField input, Node control) {
+  /// @param control creates what is shown, which can need the name of the input
+  private VBox field(String name, TextField input, Supplier<Node> control) {
     input.accessibleTextProperty().bind(language.bind(name));
     return Widgets.growWidth(
-        new VBox(3, Widgets.label(language.bind(name), "field-name"), control));
+        new VBox(3, Widgets.label(language.bind(name), "field-name"), control.get()));
   }
 
   private Button button(String text, String id, Consumer<RestorePoint> restore) {
