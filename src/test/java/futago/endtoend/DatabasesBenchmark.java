@@ -95,8 +95,14 @@ class DatabasesBenchmark {
   /// Replaces the window by a new process.
   private void openWindow() throws Exception {
     closeWindow();
-    window = Optional.of(builder(java(DatabasesPageTimer.class)).redirectError(home.resolve("window.log").toFile()).start());
-    assertThat(window.get().inputReader(UTF_8).readLine()).as(Files.readString(home.resolve("window.log"))).isEqualTo("ready");
+    window =
+        Optional.of(
+            builder(java(DatabasesPageTimer.class))
+                .redirectError(home.resolve("window.log").toFile())
+                .start());
+    assertThat(window.get().inputReader(UTF_8).readLine())
+        .as(Files.readString(home.resolve("window.log")))
+        .isEqualTo("ready");
   }
 
   private void closeWindow() throws Exception {
@@ -141,11 +147,13 @@ class DatabasesBenchmark {
       clicked.add(inWindow(name));
     }
     try (Stream<Path> files = Files.list(home)) {
-      assertThat(files.filter(file -> file.getFileName().toString().startsWith(name + "-"))).hasSize(RUNS);
+      assertThat(files.filter(file -> file.getFileName().toString().startsWith(name + "-")))
+          .hasSize(RUNS);
     }
     LabCluster.log(
         "dump of %d MB: CLI %d ms %s, GUI %d ms %s, pg_dump over SSH: %d ms %s"
-            .formatted(megabytes, median(ours), ours, median(clicked), clicked, median(theirs), theirs));
+            .formatted(
+                megabytes, median(ours), ours, median(clicked), clicked, median(theirs), theirs));
   }
 
   private List<String> futago(String... words) {

@@ -107,7 +107,8 @@ public final class DatabaseCommand {
     @Override
     Operation operation() {
       String name = DumpDatabase.fileName(database, LocalDateTime.now(cli.context().clock()));
-      return new DumpDatabase(database, Files.isDirectory(file) ? file.resolve(name) : file, Optional.empty());
+      return new DumpDatabase(
+          database, Files.isDirectory(file) ? file.resolve(name) : file, Optional.empty());
     }
 
     @Override

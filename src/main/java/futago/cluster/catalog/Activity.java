@@ -97,7 +97,8 @@ public record Activity(
       return Message.of("activity.verdict.connections");
     }
     boolean isDiskBusy = load.disk().filter(percent -> percent >= BUSY_PERCENT).isPresent();
-    if ((isDiskBusy || load.cpu() >= BUSY_PERCENT) && sessions.stream().noneMatch(Session::runsStatement)) {
+    if ((isDiskBusy || load.cpu() >= BUSY_PERCENT)
+        && sessions.stream().noneMatch(Session::runsStatement)) {
       return Message.of("activity.verdict.other-work", node);
     }
     if (isDiskBusy) {

@@ -26,7 +26,8 @@ final class DatabaseContents {
       throws QueryException, RemoteException, InterruptedException {
     String query =
         Template.render(
-            "databases/contents.sql", Map.of("mark", RestoredTable.MARK, "everyRole", databases.size() == 1));
+            "databases/contents.sql",
+            Map.of("mark", RestoredTable.MARK, "everyRole", databases.size() == 1));
     int share = Math.max(FEWEST_PER_SESSION, Math.ceilDiv(databases.size(), MOST_SESSIONS));
     List<Callable<List<String>>> parts =
         databases.stream()

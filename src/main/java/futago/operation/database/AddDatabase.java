@@ -72,8 +72,7 @@ public record AddDatabase(String database, String owner, NewPassword password)
         .ready(
             announcement,
             open.closing(steps),
-            SqlSteps.step("database.create")
-                .runs(steps.each(ActiveServer.MAINTENANCE, statements)),
+            SqlSteps.step("database.create").runs(steps.each(ActiveServer.MAINTENANCE, statements)),
             steps.activation(login, secret).plannedIf(needsPassword))
         .harmless()
         .concluding(() ->

@@ -30,11 +30,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Dumps a database into a new file on the control machine, in the custom format of `pg_dump`.
-/// It changes nothing in the cluster, so it needs neither the status nor the locks.
+/// Dumps a database into a new file on the control machine, in the custom format of `pg_dump`. It
+/// changes nothing in the cluster, so it needs neither the status nor the locks.
 ///
 /// @param activeNode empty if it is not known yet
-public record DumpDatabase(String database, Path file, Optional<String> activeNode) implements Operation {
+public record DumpDatabase(String database, Path file, Optional<String> activeNode)
+    implements Operation {
   @Override
   public String name() {
     return "database dump";
@@ -58,7 +59,8 @@ public record DumpDatabase(String database, Path file, Optional<String> activeNo
     }
   }
 
-  private Proposal ready(ClusterSpec spec, NodeSpec active, Database found) throws PlanningException {
+  private Proposal ready(ClusterSpec spec, NodeSpec active, Database found)
+      throws PlanningException {
     Path target = file.toAbsolutePath();
     Stage stage = SqlSteps.stage(step(spec, found, target));
     return Proposal.ready(

@@ -61,11 +61,14 @@ final class ActivityView extends VBox {
             model.readSlowest();
           }
         });
-    model.operation().state().subscribe(state -> {
-      if (getScene() != null && state.orElse(null) instanceof OperationState.Ended) {
-        model.readActivity();
-      }
-    });
+    model
+        .operation()
+        .state()
+        .subscribe(state -> {
+          if (getScene() != null && state.orElse(null) instanceof OperationState.Ended) {
+            model.readActivity();
+          }
+        });
     Widgets.everySecond(this, this::tick);
   }
 

@@ -58,8 +58,7 @@ final class ChangeForm extends VBox {
     return form;
   }
 
-  static ChangeForm addLogin(
-      DatabasesModel model, Runnable cancel, Language language) {
+  static ChangeForm addLogin(DatabasesModel model, Runnable cancel, Language language) {
     String title = "databases.add-login";
     var form =
         new ChangeForm(Message.of(title), Message.of("databases.form.login"), cancel, language);

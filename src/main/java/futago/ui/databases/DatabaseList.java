@@ -35,7 +35,8 @@ record DatabaseList(DatabasesModel model, FileDialogs files, Parts parts) {
         chooseDump(database, dump)
             .ifPresent(file ->
                 model.propose(
-                    "step.database.dump.title", new DumpDatabase(database.name(), file, model.activeNode()))));
+                    "step.database.dump.title",
+                    new DumpDatabase(database.name(), file, model.activeNode()))));
     Button drop = parts.button("databases.drop-button", () -> {}, "database-drop");
     drop.setOnAction(_ -> drop(database, drop));
     drop.setDisable(database.name().equals(ActiveServer.MAINTENANCE));

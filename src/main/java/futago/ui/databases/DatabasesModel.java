@@ -157,7 +157,10 @@ public final class DatabasesModel {
 
   /// Returns the names in the last catalog that was read.
   public List<String> databaseNames() {
-    return catalog.value().get().stream().flatMap(each -> each.databases().stream()).map(Database::name).toList();
+    return catalog.value().get().stream()
+        .flatMap(each -> each.databases().stream())
+        .map(Database::name)
+        .toList();
   }
 
   public Reading<Tables> tables() {

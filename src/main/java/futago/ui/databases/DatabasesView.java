@@ -121,7 +121,8 @@ public final class DatabasesView extends StackPane {
                 new DatabaseList(model, files, parts)
                     .card(() -> open(ChangeForm.addDatabase(model, this::closeForm, language)))),
             Tab.LOGINS,
-            new LoginList(model, showConnection, changePassword, parts).card(() -> open(ChangeForm.addLogin(model, this::closeForm, language))),
+            new LoginList(model, showConnection, changePassword, parts)
+                .card(() -> open(ChangeForm.addLogin(model, this::closeForm, language))),
             Tab.CONNECT,
             connect.card(),
             Tab.ACTIVITY,
@@ -141,7 +142,11 @@ public final class DatabasesView extends StackPane {
     tab.subscribe(refresh);
     operation.state().subscribe(this::follow);
     Widgets.setChildren(
-        content, tabBar(), formHolder(), OperationPanel.of("databases", OperationPanel.Detail.STATEMENTS, operation, language), body);
+        content,
+        tabBar(),
+        formHolder(),
+        OperationPanel.of("databases", OperationPanel.Detail.STATEMENTS, operation, language),
+        body);
   }
 
   private Node tabBar() {

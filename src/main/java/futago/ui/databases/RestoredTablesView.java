@@ -40,7 +40,9 @@ public final class RestoredTablesView extends VBox {
             .value()
             .map(read -> read.filter(each -> !each.restoredTables().isEmpty()).isPresent());
     Widgets.setChildren(
-        this, Widgets.showWhen(card, hasAny), OperationPanel.of("restored", OperationPanel.Detail.STATEMENTS, operation, language));
+        this,
+        Widgets.showWhen(card, hasAny),
+        OperationPanel.of("restored", OperationPanel.Detail.STATEMENTS, operation, language));
     Widgets.showWhen(
         this, hasAny.flatMap(any -> operation.state().map(state -> any || state.isPresent())));
   }

@@ -49,7 +49,9 @@ record RestoreChoices(
   }
 
   private void readTables() {
-    model.databaseNames().stream().filter(database.getText().strip()::equals).forEach(model::readTables);
+    model.databaseNames().stream()
+        .filter(database.getText().strip()::equals)
+        .forEach(model::readTables);
   }
 
   /// What the user has begun to type narrows the list, and a choice replaces it.

@@ -82,7 +82,8 @@ public class OperationPanel extends VBox {
     return of(name, Detail.STEPS, model, language);
   }
 
-  public static OperationPanel of(String name, Detail detail, OperationModel model, Language language) {
+  public static OperationPanel of(
+      String name, Detail detail, OperationModel model, Language language) {
     var panel = new OperationPanel(name, detail, model, language);
     panel.follow(() -> panel.show(model.state().get()), model.state());
     Widgets.everySecond(panel, panel::tick);
@@ -191,9 +192,15 @@ public class OperationPanel extends VBox {
     Stream.concat(proposal.warnings().stream(), proposal.announcement().stream())
         .forEach(line -> getChildren().add(text(line)));
     Supplier<Region> commands =
-        () -> pane(PlanViews.commands(proposal.plan(), language), "ui.cluster.action.details", "block");
-    if (detail == Detail.STEPS || (detail == Detail.STATEMENTS && proposal.plan().stages().size() > 1)) {
-      getChildren().add(pane(PlanViews.steps(proposal.plan(), language), "operation.steps", "block"));
+        () ->
+            pane(
+                PlanViews.commands(proposal.plan(), language),
+                "ui.cluster.action.details",
+                "block");
+    if (detail == Detail.STEPS
+        || (detail == Detail.STATEMENTS && proposal.plan().stages().size() > 1)) {
+      getChildren()
+          .add(pane(PlanViews.steps(proposal.plan(), language), "operation.steps", "block"));
       addOnRequest("ui.cluster.action.details", commands);
     } else {
       getChildren().add(commands.get());
@@ -276,7 +283,8 @@ public class OperationPanel extends VBox {
 
   /// Adds the final messages, after the notices of the run if the panel shows them.
   private void results(List<Message> last) {
-    var all = new ArrayList<Message>(detail != Detail.COMMANDS ? worker.notices().get() : List.of());
+    var all =
+        new ArrayList<Message>(detail != Detail.COMMANDS ? worker.notices().get() : List.of());
     all.addAll(last);
     if (!all.isEmpty()) {
       getChildren().add(Widgets.wrappingLabel(lines(all), id("results")));

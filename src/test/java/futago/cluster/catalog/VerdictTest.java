@@ -17,8 +17,10 @@ class VerdictTest {
     "10, 10, RUNNING, 97, connections",
     "60, 60, RUNNING, 50, quiet"
   })
-  void aBusyNodeIsBlamedOnStatementsOnlyIfOneRuns(int cpu, int disk, Session.State state, int connections, String reason) {
-    var session = new Session(7, "app", "app", "", "", true, state, 900, List.of(), "SELECT 1", "", "");
+  void aBusyNodeIsBlamedOnStatementsOnlyIfOneRuns(
+      int cpu, int disk, Session.State state, int connections, String reason) {
+    var session =
+        new Session(7, "app", "app", "", "", true, state, 900, List.of(), "SELECT 1", "", "");
     var activity =
         new Activity(
             "alice",

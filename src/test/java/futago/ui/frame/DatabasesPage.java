@@ -105,7 +105,8 @@ public final class DatabasesPage {
       button.getOnShowing().handle(null);
       Optional<MenuItem> found =
           button.getItems().stream()
-              .filter(item -> ((CustomMenuItem) item).getContent().getAccessibleText().equals(entry))
+              .filter(
+                  item -> ((CustomMenuItem) item).getContent().getAccessibleText().equals(entry))
               .findFirst();
       found.ifPresent(MenuItem::fire);
       return found.isPresent();
@@ -116,7 +117,8 @@ public final class DatabasesPage {
     Supplier<Optional<Button>> found =
         () ->
             window.frame().node().lookupAll(".catalog-row").stream()
-                .filter(each -> each.getUserData().toString().matches(Pattern.quote(row) + "(_\\d+_\\d+)?"))
+                .filter(each ->
+                    each.getUserData().toString().matches(Pattern.quote(row) + "(_\\d+_\\d+)?"))
                 .map(each -> (Button) each.lookup(button))
                 .filter(each -> each != null && !each.isDisabled())
                 .findFirst();

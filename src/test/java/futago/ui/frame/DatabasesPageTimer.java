@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
-/// Times the Databases page in the real window, from a click to its result. It runs in the cluster's
-/// network and home directory, and takes one order per line: `open`, or the name of a database to dump.
+/// Times the Databases page in the real window, from a click to its result. It runs in the
+/// cluster's network and home directory, and takes one order per line: `open`, or the name of a
+/// database to dump.
 public final class DatabasesPageTimer {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration POLL = Duration.ofMillis(50);
@@ -22,11 +23,13 @@ public final class DatabasesPageTimer {
   public static void main(String[] arguments) throws Exception {
     Path home = Path.of("").toAbsolutePath();
     var connector = new SshConnector(SshFiles.ofUser(System.getenv()));
-    TestWindow window = TestWindow.open(TestWindow.context(home, Map.of(), connector::connect), 1280, 800);
+    TestWindow window =
+        TestWindow.open(TestWindow.context(home, Map.of(), connector::connect), 1280, 800);
     window.on(() -> window.frame().open(home.resolve("cluster.json")));
     await(window, window::isReady);
     window.turnTo(ClusterPage.CLUSTER);
-    await(window, () -> window.frame().cluster().flatMap(each -> each.model().status()).isPresent());
+    await(
+        window, () -> window.frame().cluster().flatMap(each -> each.model().status()).isPresent());
     IO.println("ready");
     for (String order = IO.readln(); order != null; order = IO.readln()) {
       long start = System.nanoTime();
@@ -43,7 +46,8 @@ public final class DatabasesPageTimer {
 
   /// Waits for a list that is newer than the click.
   private static void open(TestWindow window) throws InterruptedException {
-    var catalog = window.ask(() -> window.frame().cluster().orElseThrow().databases().catalog().value());
+    var catalog =
+        window.ask(() -> window.frame().cluster().orElseThrow().databases().catalog().value());
     var isRead = new AtomicBoolean();
     window.on(() -> catalog.subscribe(() -> isRead.set(catalog.get().isPresent())));
     window.turnTo(ClusterPage.DATABASES);
@@ -51,7 +55,8 @@ public final class DatabasesPageTimer {
     window.draw();
   }
 
-  private static void await(TestWindow window, BooleanSupplier condition) throws InterruptedException {
+  private static void await(TestWindow window, BooleanSupplier condition)
+      throws InterruptedException {
     Instant deadline = Instant.now().plus(TIMEOUT);
     while (!window.ask(condition::getAsBoolean)) {
       assertThat(Instant.now()).isBefore(deadline);
