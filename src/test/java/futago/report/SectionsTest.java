@@ -110,7 +110,7 @@ class SectionsTest {
         .containsEntry("user", "keeper")
         .containsEntry("sslmode", "verify-full");
     assertThat(read.stringPropertyNames())
-        .hasSize(8)
+        .hasSize(9)
         .allSatisfy(name -> assertThat(PGProperty.forName(name)).as(name).isNotNull());
   }
 

@@ -73,7 +73,7 @@ final class ChangeForm extends VBox {
         Widgets.styled(
             Segments.of(
                 List.of(Access.READ_ONLY, Access.READ_WRITE),
-                each -> language.bind(each.describe().key()),
+                each -> language.bindText(() -> language.format(each.describe())),
                 access,
                 access::set),
             "#form-access"));
