@@ -26,17 +26,23 @@ do_drop_abandoned() {
 
 # The rows of pg_shdepend without whose role an object cannot come back: ownership and policies, but not privileges.
 readonly NEEDS_ROLE="deptype IN ('o', 'r') AND classid <> 'pg_default_acl'::regclass"
+readonly OWNING_ROLES="SELECT refobjid FROM pg_shdepend
+  WHERE $NEEDS_ROLE AND dbid = (SELECT oid FROM pg_database WHERE datname = current_database())"
 
-# Takes the privileges of roles that have been dropped since the backup out of $PGDATABASE in the copy.
+# Takes the privileges of roles that have been dropped since the backup out of $PGDATABASE in the copy. The names are
+# compared by their bytes, because they are not converted to a database's encoding.
 forget_dropped_roles() {
-  local roles
-  roles=$(server_sql 'SELECT array_agg(rolname) FROM pg_roles') || return
-  in_copy sql "$(variable roles "$roles")
+  local roles dropped
+  roles=$(server_sql 'SELECT array_agg(md5(rolname)) FROM pg_roles') || return
+  dropped=$(in_copy sql "$(variable roles "$roles")
     SET session_replication_role = replica;
-    CREATE TEMPORARY TABLE dropped AS SELECT oid FROM pg_roles WHERE rolname <> ALL (:'roles') AND oid >= 16384;
+    CREATE TEMPORARY TABLE dropped AS SELECT oid FROM pg_roles WHERE md5(rolname) <> ALL (:'roles') AND oid >= 16384;
     DELETE FROM pg_db_role_setting WHERE setrole IN (TABLE dropped);
-    SELECT 'DROP OWNED BY ' || oid::regrole FROM dropped WHERE oid NOT IN (SELECT refobjid FROM pg_shdepend
-      WHERE $NEEDS_ROLE AND dbid = (SELECT oid FROM pg_database WHERE datname = current_database())) \\gexec"
+    DELETE FROM dropped WHERE oid IN ($OWNING_ROLES) OR oid NOT IN (SELECT refobjid FROM pg_shdepend, pg_database d
+      WHERE datname = current_database() AND (dbid = d.oid OR classid = 'pg_database'::regclass AND objid = d.oid));
+    SELECT 'DROP OWNED BY ' || oid::regrole FROM dropped \\gexec
+    SELECT oid::regrole FROM dropped") || return
+  [ -z "$dropped" ] || result roles-left-out "$(comma_separated <<<"$dropped")"
 }
 
 # need_roles_of DATABASE
@@ -111,7 +117,7 @@ restore_database() {
     in_copy alter_database "$unfinished" 'ALLOW_CONNECTIONS true CONNECTION LIMIT 0 IS_TEMPLATE false' || exit
   trap 'drop_unfinished_databases >/dev/null' EXIT
   export PGDATABASE=$unfinished
-  { forget_dropped_roles && plan_restore "$ALL_RELATIONS"; } 2>"$own/copy/errors" || load_failed
+  { plan_restore "$ALL_RELATIONS" && forget_dropped_roles; } 2>"$own/copy/errors" || load_failed
   guarded_load stream_database || load_failed
   restored=$(<"$own/copy/loaded")
   subscriptions=$(in_copy sql "SELECT subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid

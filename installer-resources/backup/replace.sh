@@ -121,8 +121,9 @@ do_prepared() {
 }
 
 # offer LABEL MOMENT: looks once more, and puts the copy where root finds it without following a link of postgres's.
+# The database is stopped meanwhile, so it waits only as long as a drill takes to stop.
 do_offer() {
-  lock_for_restore
+  alone_within 20 restore stop_scratch "$own/drill" || fail_with restore-running
   do_prepared "$@"
   pg_ctl status -D "$data" >/dev/null
   [ $? = 3 ] || fail_with pacemaker stop

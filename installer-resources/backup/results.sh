@@ -11,12 +11,18 @@ fail_with() {
 # alone backup|restore [COMMAND...]: waits until no other work of that kind runs on this node, and repeats the command
 # meanwhile.
 alone() {
-  local deadline=$((SECONDS + 43200))
+  alone_within 43200 "$@" || fail_with busy "$1"
+}
+
+# alone_within SECONDS backup|restore [COMMAND...]
+alone_within() {
+  local deadline=$((SECONDS + $1))
+  shift
   exec 9>"$own/$1.lock" || exit
   flock --nonblock 9 && return
   result "waiting-for-$1"
   until "${@:2}"; flock --timeout 2 9; do
-    ((SECONDS < deadline)) || fail_with busy "$1"
+    ((SECONDS < deadline)) || return 1
   done
 }
 

@@ -128,7 +128,7 @@ needed_objects() {
     needed (classid, objid) AS (
       SELECT refclassid, refobjid FROM pg_depend JOIN returning_objects USING (classid, objid) WHERE deptype = 'n'
       UNION SELECT refclassid, refobjid FROM pg_shdepend JOIN returning_objects USING (classid, objid)
-        WHERE $NEEDS_ROLE AND dbid = (SELECT oid FROM pg_database WHERE datname = current_database())
+        WHERE refobjid IN ($OWNING_ROLES) AND dbid = (SELECT oid FROM pg_database WHERE datname = current_database())
       EXCEPT TABLE returning_objects)
     SELECT type, identity FROM needed, pg_identify_object(classid, objid, 0)"
 }

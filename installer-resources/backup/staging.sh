@@ -138,11 +138,12 @@ find_omissions() {
 # Sets omissions and staged_tables, and writes the files.
 stage_selection() {
   local directory=$own/copy partitions created
-  forget_dropped_roles && compare_with_live && omissions=$(find_omissions) || return
+  compare_with_live && omissions=$(find_omissions) || return
   partitions=$(stage "SELECT quote_literal(coalesce(array_agg(name::oid), '{}')) FROM ($(single_partitions)) single") &&
     stage_schemas >"$directory/schemas.sql" &&
     stage_extensions >"$directory/extensions.sql" &&
     stage_functions &&
+    forget_dropped_roles &&
     tables_to_lock >"$directory/locks" &&
     created=$(stage_beside_tables) &&
     stage_name_conflicts &&

@@ -96,6 +96,28 @@ sample_clock() {
   return 1
 }
 
+# Begins the periods since "clock-seen" in the same boot. Takes the arguments of note_clock, whose sample can be the only
+# evidence of a clock that was set and set back before this ran.
+compare_with_seen() {
+  local has_sample=false sampled_offset
+  if (($# == 4)) && (($2 >= seen[5] && $3 > seen[4] - seen[3])); then
+    if has_offset "${seen[3]}" "$1" "$3" "$4"; then
+      seen[4]=$1 seen[5]=$2 has_sample=true
+    elif ! has_offset "$offset" "$1" "$3" "$4"; then
+      sampled_offset=$(($1 - ($3 + $4) / 2))
+      begin_period step "$system" "$timeline" "${seen[5]}" "$2" "${seen[4]}" "$1" $((sampled_offset - seen[3])) || return
+      seen[3]=$sampled_offset seen[4]=$1 seen[5]=$2
+    fi
+  fi
+  if (((offset - seen[3]) / SMALLEST_STEP_MILLISECONDS != 0)); then
+    begin_period step "$system" "$timeline" "${seen[5]}" "$position" "${seen[4]}" "$time" $((offset - seen[3]))
+  else
+    offset=${seen[3]}
+    # A step might have followed the sample, and the next call then brings its evidence.
+    ! $has_sample || time=$1 position=$2
+  fi
+}
+
 # Compares the present with "clock-seen", which has BOOT SYSTEM TIMELINE OFFSET TIME POSITION. Takes the arguments of
 # note_clock.
 update_time_index() {
@@ -108,11 +130,8 @@ update_time_index() {
   elif [ "${seen[0]}" != "$boot" ]; then
     begin_period start "$system" "$timeline" "${seen[5]}" "$position" \
       "$(latest_commit_time "$timeline" "${seen[5]}" "$position" "${seen[4]}")" "$time" 0
-  elif (((offset - seen[3]) / SMALLEST_STEP_MILLISECONDS != 0)); then
-    if (($# == 4)) && (($2 >= seen[5])) && has_offset "${seen[3]}" "$1" "$3" "$4"; then seen[4]=$1 seen[5]=$2; fi
-    begin_period step "$system" "$timeline" "${seen[5]}" "$position" "${seen[4]}" "$time" $((offset - seen[3]))
   else
-    offset=${seen[3]}
+    compare_with_seen "$@"
   fi && note "$notes/clock-seen" "$boot" "$system" "$timeline" "$offset" "$time" "$position"
 }
 

@@ -54,6 +54,7 @@ public final class BackupProgram {
           "unlogged",
           "large-objects",
           "unpublished",
+          "roles-left-out",
           "published",
           "subscriptions",
           "detached",

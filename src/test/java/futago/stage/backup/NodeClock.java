@@ -55,6 +55,13 @@ record NodeClock(LocalDatabase database, Path file) {
             .formatted(SAMPLE, write(error), statement));
   }
 
+  /// Like [#set], on a node so busy that the step is noted only when the returned script runs.
+  String setAndNoteLater(Duration error, String statement) throws Exception {
+    return database.must(
+        "%s%s; psql -Xqc \"%s\"; echo \"futago-backup note_clock $sample\""
+            .formatted(SAMPLE, write(error), statement));
+  }
+
   /// Sets the clock's error as under a release without the time index.
   void setUnnoticed(Duration error) throws Exception {
     database.must(write(error));

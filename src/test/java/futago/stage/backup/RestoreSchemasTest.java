@@ -78,8 +78,9 @@ class RestoreSchemasTest {
     here.sql(
         "shop", "DROP TABLE orders; DROP OWNED BY \"Former clerk\"; DROP ROLE \"Former clerk\"");
 
-    here.restore(moment, "tables _x shop orders items");
-    here.restore(moment, "database _x shop");
+    for (String restore : List.of("tables _x shop orders items", "database _x shop")) {
+      assertThat(here.restore(moment, restore)).contains("roles-left-out\t\"Former clerk\"");
+    }
 
     for (String database : List.of("shop", "shop_x")) {
       assertThat(here.sql(database, "SET ROLE clerk; SELECT sum(n) FROM orders")).isEqualTo("4");

@@ -55,6 +55,21 @@ class WrongClockTest {
   }
 
   @Test
+  void aClockThatIsRightAgainBeforeItIsNotedCutsNoRestoreShort() throws Exception {
+    here.must("futago-backup note_clock; sleep 3");
+    insert();
+    String first = clock.setAndNoteLater(Duration.ofSeconds(90), INSERT);
+    here.sql("postgres", "SELECT pg_switch_wal()");
+    String second = clock.setAndNoteLater(Duration.ZERO, INSERT);
+    here.must(first + "; " + second);
+    Instant after = insert();
+    here.sql("postgres", "DELETE FROM t");
+
+    assertThat(here.must("grep -c ^step disk/futago-backup/time-index")).isEqualTo("2");
+    assertThat(rowsAt(after, "")).isEqualTo(4);
+  }
+
+  @Test
   void aClockThatIsSetBackWhileItIsBeingNotedMisdatesNothing() throws Exception {
     clock.setUnnoticed(Duration.ofDays(3));
     insert();
