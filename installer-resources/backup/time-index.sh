@@ -100,10 +100,10 @@ sample_clock() {
 # evidence of a clock that was set and set back before this ran.
 compare_with_seen() {
   local has_sample=false sampled_offset
-  if (($# == 4)) && (($2 >= seen[5] && $3 > seen[4] - seen[3])); then
+  if (($# == 4)) && (($2 >= seen[5])); then
     if has_offset "${seen[3]}" "$1" "$3" "$4"; then
       seen[4]=$1 seen[5]=$2 has_sample=true
-    elif ! has_offset "$offset" "$1" "$3" "$4"; then
+    elif (($3 > seen[4] - seen[3])) && ! has_offset "$offset" "$1" "$3" "$4"; then
       sampled_offset=$(($1 - ($3 + $4) / 2))
       begin_period step "$system" "$timeline" "${seen[5]}" "$2" "${seen[4]}" "$1" $((sampled_offset - seen[3])) || return
       seen[3]=$sampled_offset seen[4]=$1 seen[5]=$2

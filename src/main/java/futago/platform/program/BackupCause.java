@@ -50,6 +50,7 @@ public record BackupCause(String name, String details) {
           "sftp-path",
           "sftp-root",
           "busy",
+          "restore-running",
           "gap",
           "skipped",
           "ambiguous",

@@ -128,6 +128,14 @@ class BackupFailuresTest {
     here.must("mv -T disk/kept disk/data");
   }
 
+  @Test
+  void theSwitchDoesNotWaitForAnotherRestoreWithTheDatabaseStopped() throws Exception {
+    LocalDatabase.Said said =
+        here.run("flock var/lib/futago-backup/restore.lock timeout 120 futago-backup offer last last");
+
+    assertThat(said.words()).contains("restore-running");
+  }
+
   private BackupCause recorded() throws Exception {
     return BackupCause.of(here.state().failureOf("backup").orElseThrow().words());
   }
