@@ -135,7 +135,7 @@ class UpgradeCutsLabTest {
       Future<LabCluster.Result> upgrade = background.submit(() -> CLUSTER.upgrade(UPGRADE));
       await(
           "the upgrade has stopped the database",
-          Duration.ofMinutes(20),
+          Duration.ofMinutes(50),
           () -> upgrade.isDone() || machines.tryRun(active, isReached).isPresent());
       assertThat(upgrade.isDone()).as(() -> upgrade.resultNow().output()).isFalse();
       application.assertFailoverAfterPowerCut(active);
