@@ -130,6 +130,7 @@ class BackupFailuresTest {
 
   @Test
   void theSwitchDoesNotWaitForAnotherRestoreWithTheDatabaseStopped() throws Exception {
+    here.must("futago-backup discard");
     LocalDatabase.Said said =
         here.run("flock var/lib/futago-backup/restore.lock timeout 120 futago-backup offer last last");
 
