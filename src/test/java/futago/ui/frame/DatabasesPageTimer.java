@@ -25,9 +25,7 @@ public final class DatabasesPageTimer {
     var connector = new SshConnector(SshFiles.ofUser(System.getenv()));
     TestWindow window =
         TestWindow.open(TestWindow.context(home, Map.of(), connector::connect), 1280, 800);
-    window.on(() -> window.frame().open(home.resolve("cluster.json")));
-    await(window, window::isReady);
-    window.turnTo(ClusterPage.CLUSTER);
+    new Journey(window, home, TIMEOUT, TIMEOUT).openSaved(home.resolve("cluster.json"));
     await(
         window, () -> window.frame().cluster().flatMap(each -> each.model().status()).isPresent());
     IO.println("ready");
