@@ -132,7 +132,8 @@ class BackupFailuresTest {
   void theSwitchDoesNotWaitForAnotherRestoreWithTheDatabaseStopped() throws Exception {
     here.must("futago-backup discard");
     LocalDatabase.Said said =
-        here.run("flock var/lib/futago-backup/restore.lock timeout 120 futago-backup offer last last");
+        here.run(
+            "flock var/lib/futago-backup/restore.lock timeout 120 futago-backup offer last last");
 
     assertThat(said.words()).contains("restore-running");
   }
