@@ -11,6 +11,8 @@ public final class TerminalTable {
 
   private TerminalTable() {}
 
+  /// Returns the headings and the rows.
+  ///
   /// @param isNumeric whether the column with an index is aligned to the right
   public static List<String> lines(
       List<String> heads, List<List<String>> rows, IntPredicate isNumeric) {

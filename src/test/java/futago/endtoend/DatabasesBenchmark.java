@@ -132,8 +132,9 @@ class DatabasesBenchmark {
               .formatted(name, part, 200 * ROWS_PER_MB));
     }
     String ssh =
-        "ssh -i .ssh/id_ed25519 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null root@%s"
-            + " 'cd / && runuser -u postgres -- pg_dump -Fc %s' >out.dump";
+        ("ssh -i .ssh/id_ed25519 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null"
+             + " root@%s 'cd / && runuser -u postgres -- pg_dump -Fc %s' >out.dump")
+            .formatted(address, name);
     var ours = new ArrayList<Long>();
     var theirs = new ArrayList<Long>();
     var clicked = new ArrayList<Long>();
@@ -141,7 +142,7 @@ class DatabasesBenchmark {
     for (int run = 0; run < RUNS; run++) {
       ours.add(millis(futago("database", "dump", "cluster.json", name, "out.dump")));
       long size = Files.size(home.resolve("out.dump"));
-      theirs.add(millis(List.of("sh", "-c", ssh.formatted(address, name))));
+      theirs.add(millis(List.of("sh", "-c", ssh)));
       assertThat(home.resolve("out.dump")).hasSize(size);
       Files.delete(home.resolve("out.dump"));
       clicked.add(inWindow(name));

@@ -36,6 +36,8 @@ public record Catalog(
     return read(server, _ -> true);
   }
 
+  /// Reads only part of the catalog.
+  ///
   /// @param inspected selects the databases whose privileges and restored tables are read
   public static Catalog read(ActiveServer server, Predicate<String> inspected)
       throws QueryException, RemoteException, InterruptedException {

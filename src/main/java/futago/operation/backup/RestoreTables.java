@@ -52,6 +52,6 @@ public record RestoreTables(
     lines.addAll(
         RestoredRows.afterRestore(
             state.cluster(), state.active().name(), database, point.suffix()));
-    return lines;
+    return List.copyOf(lines);
   }
 }

@@ -122,12 +122,14 @@ public final class NativeCluster implements AutoCloseable {
             }
           });
       Future<byte[]> error = threads.submit(process.getErrorStream()::readAllBytes);
-      threads.submit(() -> {
-        try (var input = process.getOutputStream()) {
-          input.write(run.input().bytes());
-          return true;
-        }
-      });
+      // A program that fails does not read all of its input.
+      var _ =
+          threads.submit(() -> {
+            try (var input = process.getOutputStream()) {
+              input.write(run.input().bytes());
+              return true;
+            }
+          });
       copied.get();
       var result =
           new CommandResult(

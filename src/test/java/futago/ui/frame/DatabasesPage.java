@@ -78,14 +78,9 @@ public final class DatabasesPage {
     await(() -> screen().contains("Saved the certificate"));
     picture.accept("connect");
     var strings = new EnumMap<ClientDriver, String>(ClientDriver.class);
-    for (ClientDriver driver : ClientDriver.values()) {
-      window.on(() ->
-          window
-              .part(SegmentedButton.class, "#connection-drivers")
-              .getButtons()
-              .get(driver.ordinal())
-              .fire());
-      strings.put(driver, window.text("#connection"));
+    for (var button : window.part(SegmentedButton.class, "#connection-drivers").getButtons()) {
+      window.on(button::fire);
+      strings.put((ClientDriver) button.getUserData(), window.text("#connection"));
     }
     return strings;
   }
