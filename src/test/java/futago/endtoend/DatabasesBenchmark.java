@@ -133,7 +133,7 @@ class DatabasesBenchmark {
     }
     String ssh =
         ("ssh -i .ssh/id_ed25519 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null"
-             + " root@%s 'cd / && runuser -u postgres -- pg_dump -Fc %s' >out.dump")
+                + " root@%s 'cd / && runuser -u postgres -- pg_dump -Fc %s' >out.dump")
             .formatted(address, name);
     var ours = new ArrayList<Long>();
     var theirs = new ArrayList<Long>();
