@@ -6,6 +6,7 @@ import static futago.endtoend.WitnessRecord.WITNESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.command.Shell;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -66,7 +67,11 @@ class RestoreFaultsLabTest {
     CLUSTER.succeeds("backup", "--full");
 
     assertThat(backups.knownTo(active)).containsAll(before);
-    assertThat(CLUSTER.succeeds("status")).contains("All is well");
+    // The nodes compare their clocks about once a minute.
+    LabCluster.await(
+        "all is well",
+        Duration.ofMinutes(5),
+        () -> CLUSTER.succeeds("status").contains("All is well"));
   }
 
   @Test
