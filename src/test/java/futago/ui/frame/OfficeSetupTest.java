@@ -118,9 +118,9 @@ class OfficeSetupTest extends WindowFixture {
   @Test
   void shortcutsTurnPagesRunAndZoom() {
     begin();
-    window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
-    assertThat(window.frame().currentPage()).isEqualTo(ClusterPage.DRILLS);
     window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
+    assertThat(window.frame().currentPage()).isEqualTo(ClusterPage.DRILLS);
+    window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
     double height = window.place(".top-bar").getHeight();
     window.press(KeyCode.CONTROL, KeyCode.MINUS);
     window.draw();

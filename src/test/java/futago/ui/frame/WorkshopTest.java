@@ -104,7 +104,7 @@ class WorkshopTest extends WindowFixture {
     WorkshopSteps steps = steps("protection");
     SimulatedPair.openEquipped(window, PlatformName.DEBIAN_COROSYNC);
     steps.build();
-    window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
+    window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
     assertThat(window.words("#row-backups")).contains("Not simulated");
     window.fire("#care-protection");
     steps.picture().accept("operations");
