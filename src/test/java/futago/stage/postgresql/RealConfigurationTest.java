@@ -177,7 +177,7 @@ class RealConfigurationTest {
       assertThat(result.said()).as(bad).contains("rolled back");
       assertThat(node.apply(settings(extension)).changedNothing()).as(bad).isTrue();
     }
-    assertThat(node.restartsByPacemaker()).isOne();
+    assertThat(node.restartsByPacemaker()).isZero();
     assertThat(node.restarts()).isTrue();
   }
 
