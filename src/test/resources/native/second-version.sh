@@ -12,9 +12,3 @@ rm $target/bin/psql
 # shellcheck disable=SC2016 # The wrapper expands it.
 printf '#!/bin/sh\nPGHOST=${PGHOST:-/var/run/postgresql} exec %s/bin/psql "$@"\n' $source >$target/bin/psql
 chmod 755 $target/bin/psql
-
-# The programs find their libraries relative to /proc/self/exe, and the sandbox of a restore has no /proc.
-apt-get -q -y --no-install-recommends install patchelf >/dev/null
-for program in "$source"/bin/{postgres,psql,initdb,pg_*}; do
-  patchelf --force-rpath --set-rpath $source/lib "$program"
-done

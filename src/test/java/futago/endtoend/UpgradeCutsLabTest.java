@@ -52,6 +52,7 @@ class UpgradeCutsLabTest {
         CLUSTER.nodes(),
         node -> {
           machines.run(node, "tar -xPf -", archive);
+          machines.runScript(node, "fixed-library-path.sh");
           machines.run(
               node, Shell.quote(List.of("bash", "-c", TwoHosts.script("second-version.sh"))));
           String pause = TwoHosts.script("pause-upgrade.sh");
