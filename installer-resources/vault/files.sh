@@ -74,17 +74,28 @@ changes() {
   sed -n "s/^$1\t//p" "$WORK/changes"
 }
 
-# guarded_changes GENERATIONS: an upgrade that was rolled back before its first backup leaves an archive between two
-# others, which the nodes expire.
-guarded_changes() {
-  changes gone | awk -F '[\t/]' -v guarded=" ${1//$'\n'/ } " '
+# lost_from GENERATIONS CONDITION: prints the files of these generations that are gone. The condition is for awk, and can
+# compare the number of a file's archive, 0 for a backup, with those of its generation's first and last archive.
+lost_from() {
+  changes gone | awk -F '[\t/]' -v generations=" ${1//$'\n'/ } " '
     { archive = $2 == "archive" ? substr($4, index($4, "-") + 1) + 0 : 0 }
     FILENAME == ARGV[1] {
-      if (archive && (!($1 in first) || archive < first[$1])) first[$1] = archive
-      if (archive > last[$1] + 0) last[$1] = archive
+      if (archive && (!($1 in firsts) || archive < firsts[$1])) firsts[$1] = archive
+      if (archive > lasts[$1] + 0) lasts[$1] = archive
       next
     }
-    index(guarded, " " $1 " ") && !(archive > first[$1] + 0 && archive < last[$1] + 0)' "$WORK/kept" -
+    { first = firsts[$1] + 0; last = lasts[$1] + 0 }
+    index(generations, " " $1 " ") && ('"$2"')' "$WORK/kept" -
+}
+
+# An upgrade that was rolled back before its first backup leaves an archive between two others, which the nodes expire.
+guarded_changes() {
+  lost_from "$(guarded_generations)" 'archive <= first || archive == last'
+}
+
+# After an upgrade, the nodes also expire the start of the new archive, up to its first backup.
+alarming_changes() {
+  lost_from "$(alarming_generations)" 'archive <= first'
 }
 
 # Reads changes, and prints the first path whose contents are lost. After the repository was copied to another disk,

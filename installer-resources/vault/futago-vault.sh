@@ -59,11 +59,11 @@ protect() {
   local damaged status=0
   secure_directories && damaged=$(read_lists) && compare_files && update_ages || return
   [ -n "$damaged" ] || damaged=$(changes twin | cut -f 2)
-  [ -n "$damaged" ] || damaged=$(guarded_changes "$(alarming_generations)" | first_loss)
+  [ -n "$damaged" ] || damaged=$(alarming_changes | first_loss)
   if [ -n "$damaged" ]; then
     undo_attempt "${damaged%%$'\n'*}" || status=1
   else
-    guarded_changes "$(guarded_generations)" | put_back && save_lists || status=1
+    guarded_changes | put_back && save_lists || status=1
   fi
   seal_new_files || status=1
   update_ages && release_old_files && release_old_lists && return "$status"

@@ -117,6 +117,8 @@ class UpgradeCutsLabTest {
 
     application.assertHealthyAndComplete();
     assertThat(CLUSTER.succeeds("status")).doesNotContain("interrupted");
+    assertThat(machines.run("witness", "journalctl -u 'futago-vault*'"))
+        .doesNotContain("Protected files");
   }
 
   /// The rehearsal runs the same commands, but not while the database is stopped.

@@ -99,6 +99,17 @@ class VaultTest {
   }
 
   @Test
+  void walThatExpiresAfterAnUpgradeComesBackWithoutHidingTheNewBackup() throws Exception {
+    sh("node 'cd archive/pgha; mkdir 18-2; echo x >18-2/0006-a'; check; lists upgraded");
+    String before = sh("digest");
+
+    sh("node 'rm archive/pgha/18-2/0006-a'; check");
+
+    assertThat(status()).doesNotContain("attempt ");
+    assertThat(sh("digest")).isEqualTo(before);
+  }
+
+  @Test
   void aHistoryFileThatIsArchivedAgainKeepsItsFirstVersion() throws Exception {
     String archive = "node 'cd archive/pgha/17-1; echo %s >new; mv -f new 00000002.history'; check";
 
