@@ -97,7 +97,8 @@ admit_copy() {
   read -r _ mode _ <"$FORCED"
   intend_new_timeline "${mode:-try}" || fail "$OCF_ERR_GENERIC" "Cannot write $TIMELINE_INTENT"
   require_current_copy
-  rm -f "$TIMELINE_OUTCOME" "$FORCED"
+  rm -f "$TIMELINE_OUTCOME"
+  end_choice
 }
 
 # Between the two renames of "futago restore --everything", there is no data directory.

@@ -55,7 +55,7 @@ check_archive() {
     fi
   done
   if ((now - unanswered > REPOSITORY_TIMEOUT_SECONDS)); then
-    report_backup_failure backup:repository "backups.fails.list" "$unanswered" "no answer in time"
+    is_busy || report_backup_failure backup:repository "backups.fails.list" "$unanswered" "no answer in time"
   elif [[ $state =~ ${LINE_START}waiting\ [0-9]+\ $TIME_PATTERN ]] &&
     since=$((10#${BASH_REMATCH[1]})) && ((now - since > ARCHIVE_LAG_SECONDS)); then
     report backup:repository "$TODAY" "backups.lagging" "$(format_time "$since")" "$(format_time "$archived")"

@@ -6,54 +6,17 @@
 readonly HEALTH_STALE_SECONDS=20 HEALTH_TIMEOUT_SECONDS=10
 # A resolved message needs a success that is at most this old.
 readonly FRESH_SECONDS=4
-# An outage of this length is reported even if it is already over.
-readonly LONG_OUTAGE_SECONDS=20
+readonly CHECK_PATTERN='(ok|no-answer|rejected|read-only|stalled|denied) (true|false) (ok|silent|lost)'
 declare -grA NETWORK_RANK=([lost]=0 [silent]=1 [ok]=2)
 declare -grA ACCESS_BY_RESULT=([no-answer]=down [rejected]=rejecting [read-only]=read-only [stalled]=stalled)
 # What to say of an outage, by the resource agent's observation of the server.
 declare -grA OUTAGE_TEXTS=([hung]="health.down.hung" [busy-lock]="health.down.lock" [busy-load]="health.down.load"
   [busy-recovery]="health.down.recovery")
-# For each of futago-health's warnings, the problem and its text. A problem that ends in "-" exists once per node.
-declare -grA WARNINGS=(
-  [connections]="capacity:connections health.warning.connections"
-  [wraparound]="capacity:wraparound health.warning.wraparound"
-  [slot]="capacity:slot health.warning.slot"
-  [invalid-index]="capacity:invalid-index health.warning.invalid-index"
-  [configuration]="cluster:configuration health.warning.configuration"
-  [fallback]="cluster:fallback health.warning.fallback"
-  [limited]="monitoring:limited health.warning.limited"
-  [local-login]="monitoring:local-login health.warning.local-login"
-  [unchecked]="monitoring:unchecked health.warning.unchecked"
-  [read-only]="disk:read-only- health.warning.read-only"
-  [inodes]="disk:inodes- health.warning.inodes"
-  [forced-stop]="failover:forced-stop- health.warning.forced-stop"
-  [emptied]="failover:forced-stop- health.warning.emptied"
-  [rollback-conflict]="replication:rollback-conflict health.rollback.conflict"
-  [rollback-silent]="replication:comparison- health.rollback.silent"
-  [rollback-unprotected]="monitoring:rollback- health.rollback.unprotected"
-  [rollback-stopped]="monitoring:rollback- health.rollback.stopped"
-  [unmet-program]="cluster:readiness- health.unmet.program"
-  [unmet-owner]="cluster:readiness- health.unmet.owner"
-  [unmet-memory]="cluster:readiness- health.unmet.memory"
-  [unmet-port]="cluster:readiness- health.unmet.port"
-  [unmet-extension]="cluster:readiness- health.unmet.extension"
-  [unmet-file]="cluster:readiness- health.unmet.file"
-  [unmet-dictionary]="cluster:readiness- health.unmet.file"
-  [unmet-key]="cluster:readiness- health.unmet.file"
-  [unmet-link]="cluster:readiness- health.unmet.file"
-  [unmet-directory]="cluster:readiness- health.unmet.directory"
-  [unmet-unreplicated]="cluster:readiness- health.unmet.unreplicated"
-  [unmet-library]="cluster:readiness- health.unmet.library"
-  [unmet-symbol]="cluster:readiness- health.unmet.symbol"
-  [unmet-locale]="cluster:readiness- health.unmet.locale"
-  [unmet-timezone]="cluster:readiness- health.unmet.timezone"
-  [unmet-collation]="cluster:readiness- health.unmet.collation"
-)
 
 # Sets own_check, which is empty if futago-health is not running, and the other fields of its status.
 read_health() {
   local fields=() field written=0
-  own_check='' check_since=0 checked=0 outage=(0 0) own_server=unknown check_detail=
+  own_check='' check_since=0 checked=0 own_server=unknown check_detail=
   [ ! -s "$HEALTH_DIRECTORY/status" ] || IFS=$TAB read -r -a fields <"$HEALTH_DIRECTORY/status"
   for field in "${fields[@]}"; do
     case $field in
@@ -61,7 +24,6 @@ read_health() {
       'state '*) own_check=${field#* } ;;
       'since '*) check_since=${field#* } ;;
       'checked '*) checked=${field#* } ;;
-      'outage '*) read -r -a outage <<<"${field#* }" ;;
       'server '*) own_server=${field#* } ;;
       'detail '*) check_detail=${field#* } ;;
     esac
@@ -184,26 +146,8 @@ report_access() {
     stalled) report_since "${finding[@]}" "health.stalled" ;;
     # Only a confirmed write resolves the problem. Until then, this lets a second outage be reported.
     answering) [[ ${ledger[database:access]:-} != *"$TAB"health.down* ]] || report_ok database:access ;;
-    writable) report_missed_outage || report_ok database:access ;;
+    writable) report_ok database:access ;;
   esac
-}
-
-# An outage can begin and end between two rounds, or while the peer was to report it.
-has_missed_outage() {
-  local handled
-  ((outage[1] - outage[0] >= LONG_OUTAGE_SECONDS)) || return 1
-  handled=$(read_number outage-handled) || handled=0
-  ((outage[1] > handled))
-}
-
-report_missed_outage() {
-  local seconds=$((outage[1] - outage[0]))
-  has_missed_outage || return 1
-  report_since database:access "$URGENT" $((now - uptime + outage[0])) "alerts.was-down" "$seconds"
-}
-
-mark_outages_handled() {
-  write_file outage-handled "$uptime"
 }
 
 report_client_network() {
@@ -239,10 +183,16 @@ health_findings() {
   local file
   case $own_check in
     '')
-      report "monitoring:health-$NODE" "$TODAY" "health.stopped" "$NODE"
+      report_silent_service futago-health "monitoring:health-$NODE" "health.stopped" "$NODE"
       return
       ;;
-    'denied '*) report "monitoring:health-$NODE" "$TODAY" "health.denied" "$NODE" "$check_detail" ;;
+    'denied '*)
+      if [ "$check_detail" = 'timeout expired' ]; then
+        report_timeout "monitoring:health-$NODE" "health.login-waits" "$NODE"
+      else
+        report "monitoring:health-$NODE" "$TODAY" "health.denied" "$NODE" "$check_detail"
+      fi
+      ;;
     *) report_ok "monitoring:health-$NODE" ;;
   esac
   report_ok {disk:read-only,disk:inodes,failover:forced-stop,cluster:readiness}-"$NODE"

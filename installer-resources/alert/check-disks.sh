@@ -53,8 +53,9 @@ check_space() {
 check_data_disk() {
   local blocks kib
   if blocks=$(stat -f -c '%a * %S' "$MOUNT") && [[ $blocks == *' * '* ]] && ((blocks < FULL_BYTES)); then
-    report disk:data "$URGENT" "storage.full" "$((blocks >> 20)) MiB"
+    report disk:full "$URGENT" "storage.full" "$((blocks >> 20)) MiB"
   else
+    report_ok disk:full
     check_space data "$MOUNT"
   fi
   [ -x "$STORAGE_PROGRAM" ] && kib=$("$STORAGE_PROGRAM" differences) && [[ $kib =~ ^[0-9]+$ ]] || return 0

@@ -87,7 +87,7 @@ check_node() {
     report "node:$node" "$URGENT" "cluster.finding.not-fenced" "$node"
   # Pacemaker also marks a node that is still joining as "standby".
   elif node_has "$node" online false || node_has "$node" pending true; then
-    report "node:$node" "$TODAY" "cluster.finding.offline" "$node" "$START_COMMAND"
+    report "node:$node" "$TODAY" "cluster.finding.offline" "$node"
   elif node_has "$node" standby true; then
     report "node:$node" "$TODAY" "cluster.finding.standby" "$node"
   elif node_has "$node" maintenance true; then
@@ -129,7 +129,7 @@ check_management() {
 }
 
 check_constraints() {
-  local constraints id value
+  local id value
   constraints=$(timeout "$QUERY_SECONDS" cibadmin --query --scope constraints 2>/dev/null) || return 0
   if [[ $constraints =~ \<rsc_location[^\>]*\ id=\"(cli-[^\"]*)\"[^\>]* ]]; then
     id=${BASH_REMATCH[1]}
@@ -180,18 +180,19 @@ check_takeover() {
   case $(scheduler_answer "$standby") in
     yes) report_ok cluster:takeover ;;
     no) report cluster:takeover "$TODAY" "health.no-takeover" "$standby" "$active_node" ;;
-    *) report cluster:takeover "$TODAY" "health.takeover-unknown" "$standby" "$active_node" ;;
+    *) report_timeout cluster:takeover "health.takeover-unknown" "$standby" "$active_node" ;;
   esac
 }
 
 cluster_findings() {
-  local node
+  local node constraints=
   for node in "${NODES[@]}"; do
     check_node "$node"
     check_fence_device "$node"
   done
   check_management
   check_constraints
+  check_survivor
 }
 
 # The file "membership" holds: member, outsider or unknown; the active node; whether the peer is online.
@@ -207,7 +208,7 @@ check_cluster() {
   status=$?
   if ((status == TIMED_OUT)); then
     write_membership unknown
-    write_file node.found "$(report "monitoring:pacemaker-$NODE" "$TODAY" "health.pacemaker-hangs" "$NODE")"
+    write_file node.found "$(report_timeout "monitoring:pacemaker-$NODE" "health.pacemaker-hangs" "$NODE")"
     return
   fi
   parse_status "$xml"

@@ -29,10 +29,16 @@ check_drbd_disk() {
   esac
 }
 
+# Only the kernel's log says why DRBD has refused its peer.
+has_split_brain() {
+  [[ $(timeout "$QUERY_SECONDS" dmesg 2>/dev/null | grep -E "drbd.*(Split-Brain detected but unresolved|Handshake)" | tail -n 1) == *Split-Brain* ]]
+}
+
 check_drbd_connection() {
   case $connection in
-    Connected) report_ok replication:{link,rollback-conflict} ;;
-    Unconfigured | StandAlone) ;;
+    Connected) report_ok replication:{link,rollback-conflict,split-brain} ;;
+    StandAlone) ! has_split_brain || report replication:split-brain "$URGENT" "cluster.finding.split-brain" ;;
+    Unconfigured) ;;
     *)
       # A missing node has its own finding.
       ! both_nodes_run_resources ||

@@ -38,8 +38,11 @@ report_silent_record() {
   local error
   error=$(tail -n 1 "$RECORD_DIRECTORY/witness-error" 2>/dev/null)
   error=${error%$'\r'}
-  report "$1" "$TODAY" "cluster.finding.record-silent" "$WITNESS" "$NODE" \
-    "${error:-$(say "cluster.text.record-timeout")}"
+  if [ -n "$error" ]; then
+    report "$1" "$TODAY" "cluster.finding.record-silent" "$WITNESS" "$NODE" "$error"
+  else
+    report_timeout "$1" "cluster.finding.record-silent" "$WITNESS" "$NODE" "$(say "cluster.text.record-timeout")"
+  fi
 }
 
 # A witness that is down lacks both its vote and its record, which is one problem.
@@ -52,7 +55,9 @@ check_witness_answers() {
     report "$problem" "$TODAY" "cluster.finding.witness-alone" "$WITNESS" "$NODE"
   elif [[ $votes =~ \ 0\ +1\ +Qdevice ]]; then
     if [ "$record_standing" = unreachable ]; then report_silent_record "$problem"; else report_ok "$problem"; fi
-  elif [ "$record_standing" != unreachable ] || ! $has_quorum; then
+  elif ! $has_quorum; then
+    report "$problem" "$TODAY" "cluster.finding.witness-needed" "$WITNESS" "$NODE"
+  elif [ "$record_standing" != unreachable ]; then
     report "$problem" "$TODAY" "cluster.finding.witness-missed" "$WITNESS" "$NODE"
   # The standby's promise is the active node's leave.
   elif [[ $record_agreement == leave || ($record_agreement == promised && $active_node == "$PEER") ]]; then
@@ -71,7 +76,7 @@ may_claim_record() {
 check_standing() {
   local problem=witness:standing-$NODE
   if [ "$record_standing" = stopped ]; then
-    report "$problem" "$TODAY" "cluster.finding.record-stopped" "$NODE"
+    report_silent_service futago-record "$problem" "cluster.finding.record-stopped" "$NODE"
   elif [[ $record_standing =~ ^(absent|unreachable)$ || $active_node != "$PEER" ]] || ! $replicating ||
     may_claim_record; then
     report_ok "$problem"
@@ -82,6 +87,17 @@ check_standing() {
   else
     report "$problem" "$TODAY" "cluster.finding.record-pending" "$NODE"
   fi
+}
+
+# Whether the witness has preferred the peer, which therefore runs, or whether this node reaches no machine at all.
+is_cut_off() {
+  local record_standing record_holders record_agreement
+  read_record_status
+  case $record_standing in
+    behind) [[ $(timeout "$QUERY_SECONDS" corosync-qdevice-tool -s 2>/dev/null) =~ State:[[:space:]]+Connected ]] ;;
+    away | unreachable) [[ $own_check =~ \ (lost|silent)$ ]] ;;
+    *) false ;;
+  esac
 }
 
 check_witness() {

@@ -34,6 +34,21 @@ format_time() {
   fi
 }
 
+# The date is in the last line of each message.
+format_clock() {
+  printf '%(%H:%M)T' "$1"
+}
+
+format_duration() {
+  if (($1 < 100)); then
+    say "slide.seconds" $(($1 > 0 ? $1 : 1))
+  elif (($1 < 100 * MINUTE)); then
+    say "slide.minutes" $(($1 / MINUTE))
+  else
+    say "slide.hours" $(($1 / HOUR))
+  fi
+}
+
 # Arguments: file, text. A reader sees the old or the new text, never a part.
 write_file() {
   printf '%s\n' "$2" >".new.$BASHPID" && mv -f ".new.$BASHPID" "$1"

@@ -14,11 +14,14 @@ export LC_ALL=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 
 readonly PARTS='{{directory}}'
 . "$PARTS/settings.sh"
+. "$PARTS/tables.sh"
 . "$PARTS/words.sh"
 . "$PARTS/common.sh"
+. "$PARTS/load.sh"
 . "$PARTS/check-pacemaker.sh"
 . "$PARTS/check-replication.sh"
 . "$PARTS/check-witness.sh"
+. "$PARTS/check-survivor.sh"
 . "$PARTS/check-database.sh"
 . "$PARTS/check-disks.sh"
 . "$PARTS/check-backups.sh"
@@ -27,6 +30,8 @@ readonly PARTS='{{directory}}'
 . "$PARTS/check-others.sh"
 . "$PARTS/ledger.sh"
 . "$PARTS/problems.sh"
+. "$PARTS/causes.sh"
+. "$PARTS/story.sh"
 . "$PARTS/news.sh"
 . "$PARTS/events.sh"
 . "$PARTS/message.sh"
@@ -60,6 +65,7 @@ watch() {
   exec {timer}<> <(:)
   for ((round = 0; ; round++)); do
     notice_events "$round"
+    sample_load
     ! round_is_due "$round" || (run_round)
     for queue in "${QUEUES[@]}"; do
       if queue_has_work "$queue"; then send_queue "$queue" & fi

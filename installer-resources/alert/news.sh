@@ -1,11 +1,13 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# Events that are already over: a node was fenced, the database has moved, or a resource was restarted. Each waits as a
-# line in the file "news". The ledger's record for them only counts the messages.
+# Events that are already over: a node was fenced, or a resource was restarted. Each waits as a line in the file "news".
+# The ledger's record for them, and for the story of an outage, only counts the messages.
 
 readonly NEWS_PROBLEM=failover:news
 # Events that belong together arrive within this time.
 readonly NEWS_SETTLE_SECONDS=20
+# A problem that comes with them is confirmed within this time.
+readonly NEWS_WAIT_SECONDS=90
 readonly NEWS_LINES=5
 
 add_news() {
@@ -41,17 +43,9 @@ collect_fencing() {
     [ ! -s last-active ] || read -r previous <last-active
     [ "$previous $active_node" != "$NODE $NODE" ] || key="alerts.fenced-standby"
     add_news "$(say "$key" "$NODE" "$PEER")"
+    : >news.fenced
   fi
   write_file known-fencing "$latest"
-}
-
-collect_move() {
-  local previous=
-  [ -n "$active_node" ] || return 0
-  [ ! -s last-active ] || read -r previous <last-active
-  [ "$previous" != "$active_node" ] || return 0
-  [ -z "$previous" ] || add_news "$(say "alerts.moved" "$previous" "$active_node")"
-  write_file last-active "$active_node"
 }
 
 # Arguments: the resource, the operation, the node, the agent's reason. FailureText.java does the same.
@@ -102,25 +96,32 @@ collect_failures() {
 
 collect_news() {
   collect_fencing
-  collect_move
+  [ -z "$active_node" ] || write_file last-active "$active_node"
   collect_failures
 }
 
-# News on its own waits until it is clear whether a problem comes with it. Frequent news is sent once an hour.
+# News on its own waits until it is clear whether a problem comes with it. Frequent news is sent once an hour,
+# unless it has a fencing or a long outage.
 news_is_due() {
-  local latest
-  [ -s news ] && read -r latest _ < <(tail -n 1 news) || return 1
+  local latest=0
+  [ ! -s news ] || read -r latest _ < <(tail -n 1 news)
+  ((latest > story_end)) || latest=$story_end
+  ((latest > 0 && (now - latest >= NEWS_SETTLE_SECONDS || now < latest))) && writes_are_confirmed &&
+    ! any_problem_is 'open|recovering' database: || return 1
+  ((now - latest >= NEWS_WAIT_SECONDS)) || ! any_problem_is pending 'node:|network:|replication:' || return 1
   select_problem "$NEWS_PROBLEM"
-  ((now - latest >= NEWS_SETTLE_SECONDS || now < latest)) && writes_are_confirmed &&
-    ! any_problem_is pending node: && ! any_problem_is 'open|recovering' database: &&
-    { ! is_flapping || ((now >= remind_at)); }
+  $story_is_long || [ -e news.fenced ] || ! is_flapping || ((now >= remind_at))
 }
 
-# Sets news_lines, and records that they have been reported.
+# Sets news_lines, and records that they and the story have been reported.
 take_news() {
   news_lines=()
-  [ -s news ] && mv news news.taken || return 0
-  mapfile -t news_lines < <(tail -n "$NEWS_LINES" news.taken | cut -f 2-)
+  rm -f news.fenced
+  if [ -s news ] && mv news news.taken; then
+    mapfile -t news_lines < <(tail -n "$NEWS_LINES" news.taken | cut -f 2-)
+  fi
+  ((${#news_lines[@]} + ${#story_lines[@]} > 0)) || return 0
+  mark_story_told
   select_problem "$NEWS_PROBLEM"
   version=$((version + 1)) remind_at=$((now + HOUR))
   heat_up

@@ -39,11 +39,11 @@ decode_peer() {
   write_file peer-text "$1"$'\n'"$(base64 -d <<<"$1" 2>/dev/null | gzip -dc 2>/dev/null)"
 }
 
-# Sets peer_delivery, which is empty if the peer is not heard, peer_check, peer_detail, peer_server, peer_findings
-# and peer_records.
+# Sets peer_delivery, which is empty if the peer is not heard, peer_check, peer_detail, peer_server, peer_findings,
+# peer_records and peer_log.
 read_peer() {
   local answer value type rest
-  peer_delivery='' peer_check='' peer_detail='' peer_server='' peer_findings='' peer_records=()
+  peer_delivery='' peer_check='' peer_detail='' peer_server='' peer_findings='' peer_records=() peer_log=
   answer=$(query_attribute "$SHARED_ATTRIBUTE")
   read_value_of "$NODE" "$answer"
   published=$value
@@ -52,12 +52,13 @@ read_peer() {
   while IFS=$TAB read -r type rest; do
     case $type in
       delivery) peer_delivery=$rest ;;
-      check) [[ ! $rest =~ ^(ok|no-answer|rejected|read-only|stalled|denied)\ (true|false)\ (ok|silent|lost)$ ]] ||
-        peer_check=$rest ;;
+      check) [[ ! $rest =~ ^$CHECK_PATTERN$ ]] || peer_check=$rest ;;
       detail) peer_detail=$rest ;;
       server) [[ ! $rest =~ ^[a-z-]+$ ]] || peer_server=$rest ;;
       finding) peer_findings+=$rest$'\n' ;;
       record) peer_records+=("$rest") ;;
+      log) peer_log+=$rest$'\n' ;;
+      busy) note_load "$PEER" ;;
     esac
   done <peer-text
 }
@@ -72,6 +73,8 @@ publish_to_peer() {
       printf 'finding\t%s\n' "$finding"
     done <<<"$1"
     print_reported_problems
+    [ -z "$own_log" ] || printf 'log\t%s\n' "${own_log//$'\n'/$'\n'log$TAB}"
+    ! has_own_load || echo busy
   )
   [ ! -e own-text ] || IFS= read -r -d '' encoded <own-text
   value=${encoded%%$'\n'*}
@@ -89,12 +92,9 @@ adopt_peer_records() {
   for record in "${peer_records[@]}"; do
     name=${record%%"$TAB"*}
     adopt_record "$name" "${record#*"$TAB"}" || continue
-    case $name in
-      "$NEWS_PROBLEM") rm -f news ;;
-      database:*) mark_outages_handled ;;
-    esac
-    # The peer is reporting, so it gets more time. It cannot report an outage that only this node remembers.
-    has_missed_outage || rm -f waiting-since
+    [ "$name" != "$NEWS_PROBLEM" ] || { rm -f news news.fenced && mark_story_told; }
+    # The peer is reporting, so it gets more time.
+    rm -f waiting-since
   done
 }
 

@@ -7,14 +7,18 @@ readonly DEFAULT_CONFIRM_SECONDS=$MINUTE
 declare -grA CONFIRM_SECONDS=([database]=15 [backup]=$((10 * MINUTE)) [disk]=$((5 * MINUTE))
   [capacity]=$((5 * MINUTE)) [monitoring]=$((2 * MINUTE)))
 readonly RESYNC_CONFIRM_SECONDS=$((30 * MINUTE))
+# Nobody has to act while the cluster restarts or moves the database by itself.
+readonly AUTOMATIC_RECOVERY_SECONDS=$((80 + TOLERATED_PAUSE_SECONDS))
 readonly RECOVERY_SECONDS=20
+# After an outage, the standby gets this long to catch up, so that one message can resolve everything.
+readonly CATCH_UP_SECONDS=$MINUTE
 # Whoever has installed the updates or rebooted needs no message about it.
 readonly SILENTLY_RESOLVED_TOPICS='^(updates|reboot)$'
 # Each occurrence makes a problem hotter for two hours. A flapping problem is resolved only after a quiet hour.
 readonly HEAT_SECONDS=$((2 * HOUR)) FLAPPING_OCCURRENCES=5 QUIET_SECONDS=$HOUR
 
 declare -gA findings=()
-# Entries are "ACTION PROBLEM", where ACTION is raise, remind, resolve, mention or announce.
+# Entries are "ACTION PROBLEM", where ACTION is raise, remind, resolve or announce.
 due=()
 
 is_muted() {
@@ -46,12 +50,16 @@ heat_up() {
 # Pacemaker passes through these states whenever a node joins or the database moves, so an occurrence counts toward
 # flapping only once it is reported.
 is_normal_if_brief() {
-  [[ $problem =~ ^(cluster:(constraint|quorum|takeover)$|witness:standing-) ]]
+  [[ $problem =~ ^(cluster:(constraint|quorum|takeover)$|witness:standing-) || $found_key == *.drbd-syncing ]]
 }
 
 # Every outage of the database is reported, however frequent.
 is_flapping() {
   [[ $problem != database:* ]] && ((hot_until - now > (FLAPPING_OCCURRENCES - 1) * HEAT_SECONDS))
+}
+
+might_recover_by_itself() {
+  [[ $found_key =~ \.(down(\.(hung|load|recovery|isolated))?|stalled|record-awaited)$ ]] && ! is_present cluster:management
 }
 
 # Argument: since when the finding has been present.
@@ -61,6 +69,7 @@ is_confirmed() {
   ((found_severity < URGENT || seconds < DEFAULT_CONFIRM_SECONDS)) || seconds=$DEFAULT_CONFIRM_SECONDS
   # If only the standby's check fails, the active node needs this long to see whether other clients get through.
   [[ $found_key != *.partial || "$own_check $peer_check" != *'ok true '* ]] || seconds=$DEFAULT_CONFIRM_SECONDS
+  ! might_recover_by_itself || seconds=$AUTOMATIC_RECOVERY_SECONDS
   ((now - $1 >= seconds))
 }
 
@@ -72,7 +81,7 @@ differs_from_report() {
 
 track_present() {
   # The end of the last outage could not be reported, but this is a new one.
-  if [[ $state == recovering && $problem == database:* ]] && ((now - changed > 2 * RECOVERY_SECONDS)); then
+  if [[ $state == recovering && $problem == database:* ]] && ((now - changed > CATCH_UP_SECONDS + RECOVERY_SECONDS)); then
     state=closed
   fi
   case $state in
@@ -100,6 +109,10 @@ track_present() {
 has_recovered() {
   local seconds=$RECOVERY_SECONDS
   ! is_flapping || seconds=$QUIET_SECONDS
+  if ! $has_redundancy; then
+    ! bears_on_redundancy "$problem" || return 1
+    [[ $problem != database:* ]] || any_problem_is open node: || seconds=$CATCH_UP_SECONDS
+  fi
   # A message that still waits on the peer might be the one that reports this problem.
   ((now - changed >= seconds)) && writes_are_confirmed && [[ ! $peer_delivery =~ ^(sending|fails)$ ]]
 }
@@ -114,7 +127,7 @@ track_absent() {
       # A node that has left the cluster even briefly might have crashed.
       if [[ $problem == node:* ]]; then
         ((changed > 0)) || changed=$now
-        ! has_recovered || due+=("mention $problem")
+        ! has_recovered || due+=("resolve $problem")
       else
         close_problem
       fi

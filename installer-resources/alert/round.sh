@@ -18,7 +18,7 @@ is_stuck() {
 note_start() {
   rm -f ./*.running
   write_file started "$uptime"
-  [ -e outage-handled ] || mark_outages_handled
+  [ -e told ] || mark_story_told
 }
 
 own_findings() {
@@ -28,7 +28,7 @@ own_findings() {
   done
   for check in "${QUICK_CHECKS[@]}"; do
     if is_stuck "$check"; then
-      report "monitoring:$check-$NODE" "$TODAY" "alerts.stuck" "$NODE" "$check"
+      report_timeout "monitoring:$check-$NODE" "alerts.stuck" "$NODE" "$check"
     else
       report_ok "monitoring:$check-$NODE"
     fi
@@ -50,7 +50,7 @@ judge_database() {
 
 # A node outside the cluster leaves the reporting to the node that serves the clients.
 is_bystander() {
-  [ "$standing" = outsider ] && [ -z "$peer_delivery" ] && [[ $own_check == 'ok false '* ]]
+  [ "$standing" = outsider ] && [ -z "$peer_delivery" ] && { [[ $own_check == 'ok false '* ]] || is_cut_off; }
 }
 
 may_report() {
@@ -64,22 +64,22 @@ may_report() {
   fi
 }
 
-# Until it is clear whether an interruption is an outage, no message could say how the database is.
-outage_is_unconfirmed() {
-  [[ ${ledger[database:access]:-} == pending* && " ${due[*]} " != *' database:access '* ]]
+# Until it is clear whether an interruption is an outage, or what has ended it, no message could say how the database is.
+is_too_early() {
+  [[ " ${due[*]} " != *' raise database:access '* ]] && { [[ ${ledger[database:access]:-} == pending* ]] || story_is_settling; }
 }
 
 report_what_is_due() {
   if ((${#due[@]} == 0)) && ! news_is_due; then
     [ ! -e waiting-since ] || rm -f waiting-since
-  elif ! outage_is_unconfirmed && may_report; then
+  elif ! is_too_early && may_report; then
     post_message
     rm -f waiting-since
   fi
 }
 
 run_round() {
-  local own standing=unknown pacemaker_active=- cluster=
+  local own own_log standing=unknown pacemaker_active=- cluster=
   read_peer
   read_clock
   echo "$uptime" >last-round
@@ -87,19 +87,23 @@ run_round() {
   load_ledger
   [ ! -s membership ] || read -r standing pacemaker_active _ <membership
   [ ! -s cluster.found ] || cluster=$(<cluster.found)
-  own=$(own_findings)
+  own=$(own_findings) own_log=$(own_records)
   own_delivery=$(delivery_state)
   judge_database
   adopt_peer_records
-  [[ ! ${ledger[database:access]:-} =~ ^(open|recovering) ]] || mark_outages_handled
   if is_bystander; then
-    load_findings <<<"$(report_access)"
+    has_redundancy=false
+    is_cut_off || load_findings <<<"$(report_access)"
     track_problems
+    mark_story_told
   else
     load_findings <<<"$(database_findings)"$'\n'"$cluster"$'\n'"$own"$'\n'"$peer_findings"
     [ -z "${ledger[cluster:earlier]:-}" ] || load_findings <<<"$(earlier_service_finding)"
+    judge_redundancy "$cluster"
+    reduce_to_causes
     track_events
     track_problems
+    read_story
     report_what_is_due
   fi
   save_ledger

@@ -4,6 +4,7 @@ readonly CLUSTER={{cluster}} NODES=({{nodes}}) NODE_ADDRESSES=({{addresses}})
 readonly VIRTUAL_IP={{address}} MOUNT={{mount}} DRBD_RESOURCE={{resource}}
 readonly WITNESS={{witness}} NETWORKS=({{networks}}) START_COMMAND={{start}}
 readonly MUTED_TOPICS={{muted}}
+readonly IS_PROTECTED={{protected}} TOLERATED_PAUSE_SECONDS={{pause}}
 
 # The program works in memory, because it must report a full or broken disk too.
 readonly RUN_DIRECTORY={{run}} STATE_DIRECTORY={{state}} SECRETS={{secrets}}

@@ -17,7 +17,10 @@ pacemaker_causes() {
   while read -r line; do
     case $line in
       '<node '*' online="false"'*' expected_up="true"'*) echo "node-lost $(xml_attribute "$line" name)" ;;
-      '<node '*' online="false"'* | '<node '*' shutdown="true"'*) echo "node-stopped $(xml_attribute "$line" name)" ;;
+      # After a boot, Pacemaker does not know how the peer has left.
+      '<node '*' online="false"'* | '<node '*' shutdown="true"'*)
+        ! $has_succeeded || echo "node-stopped $(xml_attribute "$line" name)"
+        ;;
       '<node '*' standby="true"'*) echo "standby $(xml_attribute "$line" name)" ;;
       '<resource id="pgsql"'*' target_role="Stopped"'*) echo 'stopped -' ;;
       '<failure op_key="fence_'*) ;;
@@ -59,9 +62,16 @@ xml_attribute() {
   [[ $1 =~ \ $2=\"([A-Za-z0-9._-]+)\" ]] && echo "${BASH_REMATCH[1]}"
 }
 
+# The build creates the first file for its test client, and the second one when its tests have passed.
+is_being_verified() {
+  [ -e /run/futago.pgpass ] && [ ! -e /var/lib/futago/verified ]
+}
+
 list_causes() {
   local available
-  [[ $(ask_cluster cibadmin --query --scope constraints) != *' id="cli-'* ]] || echo 'switchover -'
+  if [[ $(ask_cluster cibadmin --query --scope constraints) == *' id="cli-'* ]]; then
+    if is_being_verified; then echo 'build-test -'; else echo 'switchover -'; fi
+  fi
   pacemaker_causes
   query_drbd "${IN_BACKGROUND[@]}"
   [[ ! $disk =~ ^(Diskless|Failed)$ ]] || echo "disk-failed $NODE"

@@ -14,20 +14,8 @@ checked=0
 state=
 state_since=0
 failing_since=0
-# The start and the end of the longest recent outage.
-outage=(0 0)
+has_succeeded=false
 next_watchdog=0
-
-is_outage() {
-  [[ ! $1 =~ ^(ok|denied|)$ ]]
-}
-
-# A short outage must not hide a long one before futago-alert has seen that.
-remember_outage() {
-  if ((uptime - failing_since >= outage[1] - outage[0] || uptime - outage[1] > 120)); then
-    outage=("$failing_since" "$uptime")
-  fi
-}
 
 # Arguments: the result, the uptime at which the check began, a detail for the user.
 set_result() {
@@ -40,13 +28,10 @@ set_result() {
   if [ "$result" != ok ] && [[ $previous =~ ^(ok|)$ ]]; then
     failing_since=$began
   fi
-  # A standby might only have been cut off itself.
-  if [ "$result" = ok ] && $active && is_outage "$previous"; then
-    remember_outage
-  fi
   if [ -n "$previous" ] && { [ "$result" = ok ] || [ "$previous" = ok ]; }; then
     record_causes
   fi
+  [ "$result" != ok ] || has_succeeded=true
   [ "$result" = "$previous" ] || echo "Client check: $result${detail:+ ($detail)}"
   state="$result $active $network" state_since=$began
   record $((uptime - began)) check "$state"
@@ -60,7 +45,7 @@ publish_status() {
   shared=$server
   ! $serves_others || [[ ! $server =~ ^(serving|refused-login|unknown)$ ]] || shared=serving-others
   printf -v text '%s\t' "uptime $uptime" "state $state" "since $state_since" "checked $checked" \
-    "outage ${outage[*]}" "server $shared" "detail ${detail:0:200}"
+    "server $shared" "detail ${detail:0:200}"
   printf '%-511s\n' "$text" 1<>"$STATUS"
   record_fencing_if_due
   save_history_if_due

@@ -21,6 +21,9 @@ crm_mon() { printf '%s\n' "$(<"$here/crm_mon.xml")"; }
 cibadmin() { printf '%s\n' "$(<"$here/constraints")"; }
 drbdadm() { [ -s "$here/$1" ] && printf '%s\n' "$(<"$here/$1")"; }
 systemctl() { echo active; }
+dmesg() { cat "$here/kernel-log" 2>/dev/null; }
+corosync-quorumtool() { cat "$here/quorum" 2>/dev/null; }
+corosync-qdevice-tool() { [ -e "$here/../witness-off" ] || echo 'State: Connected'; }
 hostname() { echo "$NODE"; }
 
 # The files "cstate" and "dstate" hold the state in the words of drbdadm. They are empty while DRBD is down.
@@ -69,12 +72,12 @@ use_fake_channels() {
   save_state() { :; }
 }
 
-# What futago-health writes. The file "client-check" holds the state, since when, and the last outage.
+# What futago-health writes. The file "client-check" holds the state and since when.
 write_health() {
-  local state since outage
+  local state since
   if [ -s "$here/client-check" ]; then
-    IFS=, read -r state since outage <"$here/client-check"
-    printf '%s\t' "uptime $uptime" "state $state" "since $since" "checked $uptime" "outage $outage" 'detail test' \
+    IFS=, read -r state since <"$here/client-check"
+    printf '%s\t' "uptime $uptime" "state $state" "since $since" "checked $uptime" "detail ${observed_detail:-test}" \
       "server ${server_observation:-unknown}" >"$HEALTH_DIRECTORY/status"
   else
     : >"$HEALTH_DIRECTORY/status"

@@ -13,6 +13,7 @@ import futago.cluster.health.FailoverEstimate;
 import futago.cluster.health.VersionNotice;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.cluster.reading.ClusterWatch;
@@ -142,10 +143,12 @@ public final class StatusCommand implements Callable<Integer> {
       throws InterruptedException {
     ClusterStatus status = new ClusterReader(spec, nodes).read();
     print(spec, status, screens);
+    // With protection, the headline of a healthy cluster says this.
     if (!json
         && spec.backup().isEmpty()
         && status.groupOn().isPresent()
-        && status.isManagedWithCorosync()) {
+        && status.isManagedWithCorosync()
+        && ClusterHealth.of(status).headline().summary().step() != NextStep.SET_UP_BACKUPS) {
       cli.out("");
       cli.out(cli.text("cli.backup.none"));
     }

@@ -2,6 +2,8 @@ package futago.cluster.health;
 
 import futago.cluster.model.Alerts;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
+import futago.cluster.model.Topic;
 import futago.cluster.reading.AlertStatusQuery;
 import futago.platform.program.Exporter;
 import futago.spec.AlertChannel;
@@ -29,14 +31,14 @@ public final class AlertMessages {
   public static List<Finding> deliveryProblems(Alerts alerts) {
     return Stream.of(
             lacking(alerts),
-            alerts.findings().stream().filter(each -> each.what().key().equals("alerts.silent")),
+            alerts.findings().stream().filter(each -> each.isAbout(Topic.MONITORING)),
             alerts.ways().stream().flatMap(channel -> failure(channel).stream()))
         .flatMap(each -> each)
         .toList();
   }
 
   private static Stream<Finding> lacking(Alerts alerts) {
-    return Stream.of(Finding.of("alerts.not-set-up", String.join(", ", alerts.lacking())))
+    return Stream.of(Finding.of("alerts.not-set-up", String.join(", ", alerts.lacking())).withStep(NextStep.APPLY))
         .filter(_ -> !alerts.lacking().isEmpty());
   }
 

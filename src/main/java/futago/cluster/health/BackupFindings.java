@@ -2,6 +2,8 @@ package futago.cluster.health;
 
 import futago.cluster.model.Backups;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
+import futago.cluster.model.Topic;
 import futago.platform.program.BackupCause;
 import futago.platform.program.BackupProgram;
 import futago.text.Message;
@@ -36,12 +38,12 @@ public final class BackupFindings {
                 : Finding.of("backups.interrupted.undone", restore.target()))
         .ifPresent(findings::add);
     if (!backups.lacking().isEmpty()) {
-      findings.add(Finding.of("backups.not-set-up", String.join(", ", backups.lacking())));
+      findings.add(Finding.of("backups.not-set-up", String.join(", ", backups.lacking())).withStep(NextStep.APPLY));
     }
     if (backups.readOnly()) {
       findings.add(Finding.of("backups.read-only"));
     }
-    failing(backups).ifPresent(findings::add);
+    failing(backups).ifPresent(failure -> findings.add(failure.about(Topic.REPOSITORY)));
     if (!backups.made().isEmpty() && backups.corrupt().contains(backups.made().getLast().label())) {
       findings.add(Finding.of("backups.corrupt", backups.made().getLast().label()));
     }
@@ -59,10 +61,10 @@ public final class BackupFindings {
                 Finding.of(
                     "backups.open-gap",
                     BackupMessages.time(gap.from()),
-                    BackupMessages.cause(gap))));
+                    BackupMessages.cause(gap)).about(Topic.REPOSITORY)));
     backups
         .failureOf("drill")
-        .ifPresent(failure -> findings.add(of("backups.fails.drill", failure, "")));
+        .ifPresent(failure -> findings.add(of("backups.fails.drill", failure, "").about(Topic.DRILL)));
     backups
         .clocks()
         .forEach((node, time) -> {
@@ -94,7 +96,7 @@ public final class BackupFindings {
   public static Optional<Finding> ofWitness(Backups.Vault vault) {
     return vault
         .stoppedSince()
-        .map(since -> Finding.of("backups.vault.stopped", BackupMessages.time(since)))
+        .map(since -> Finding.of("backups.vault.stopped", BackupMessages.time(since)).about(Topic.VAULT))
         .or(() ->
             vault
                 .shortage()
@@ -124,7 +126,7 @@ public final class BackupFindings {
   private static Optional<Finding> overdue(Backups backups, Instant now) {
     if (backups.made().isEmpty()
         || backups.made().getLast().ended().plus(BackupProgram.MAX_BACKUP_AGE).isBefore(now)) {
-      return Optional.of(Finding.of("backups.overdue", BackupProgram.MAX_BACKUP_AGE.toHours()));
+      return Optional.of(Finding.of("backups.overdue", BackupProgram.MAX_BACKUP_AGE.toHours()).about(Topic.REPOSITORY));
     }
     // Both nodes must have answered, because either might hold the last restore drill's record.
     return backups.clocks().size() == 2

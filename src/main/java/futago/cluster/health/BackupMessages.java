@@ -46,7 +46,9 @@ public final class BackupMessages {
         .map(time ->
             Message.of(
                 "backups.last", age, LocalDate.ofInstant(time, ZoneId.systemDefault()).toString()))
-        .orElseGet(() -> Message.of("backups.last-unproven", age));
+        // Either node might keep the record of the last drill.
+        .orElseGet(() ->
+            Message.of(backups.clocks().size() < 2 ? "backups.last-only" : "backups.last-unproven", age));
   }
 
   /// Describes the possible recovery targets, what cannot be restored, and what restores have left

@@ -5,8 +5,11 @@ import futago.cluster.model.ClientCheck;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.HealthReport;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.ServerState;
+import futago.cluster.model.Topic;
+import futago.cluster.model.WarningType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +23,8 @@ public final class ClientFindings {
   /// Present if clients cannot write.
   public static Optional<Finding> ofAccess(ClusterStatus status) {
     // While DRBD waits, logins can hang as well as commits.
-    return ofSymptom(status).map(symptom -> RecordFindings.ofWaitingWrites(status).orElse(symptom));
+    return ofSymptom(status)
+        .map(symptom -> RecordFindings.ofWaitingWrites(status).orElse(symptom).about(Topic.ACCESS));
   }
 
   private static Optional<Finding> ofSymptom(ClusterStatus status) {
@@ -48,7 +52,7 @@ public final class ClientFindings {
       case BUSY_LOCK -> Finding.of("health.down.lock", address);
       case BUSY_LOAD -> Finding.of("health.down.load", address);
       case BUSY_RECOVERY -> Finding.of(Finding.Kind.TRANSITIONAL, "health.down.recovery", address);
-      default -> Finding.of(Finding.Kind.TRANSITIONAL, "health.down", address);
+      default -> Finding.of(Finding.Kind.TRANSITIONAL, "health.down", address).withStep(NextStep.CLEAN_UP);
     };
   }
 
@@ -105,10 +109,8 @@ public final class ClientFindings {
   /// Says why PostgreSQL was recently ended by force, and what was lost.
   public static Stream<Finding> ofForcedStops(ClusterStatus status) {
     return warnings(status)
-        .map(HealthReport.Warning::finding)
-        .filter(finding ->
-            List.of(HealthReport.Warning.FORCED_STOP, HealthReport.Warning.EMPTIED)
-                .contains(finding.what().key()));
+        .filter(each -> each.type() == WarningType.FORCED_STOP || each.type() == WarningType.EMPTIED)
+        .map(HealthReport.Warning::finding);
   }
 
   static List<Finding> ofMonitoring(ClusterStatus status) {
@@ -121,14 +123,17 @@ public final class ClientFindings {
     }
     for (NodeReport report : status.nodes()) {
       if (report.health().filter(health -> !health.running()).isPresent()) {
-        findings.add(Finding.of("health.stopped", report.node()));
+        findings.add(Findings.ofStoppedService("health.stopped", report.node()));
       }
       report
           .health()
           .flatMap(HealthReport::check)
           .filter(check -> check.result() == ClientCheck.Result.DENIED)
           .ifPresent(
-              check -> findings.add(Finding.of("health.denied", report.node(), check.detail())));
+              check -> findings.add(
+                  check.detail().equals("timeout expired")
+                      ? Finding.of("health.login-waits", report.node())
+                      : Finding.of("health.denied", report.node(), check.detail()).withStep(NextStep.APPLY)));
     }
     return findings;
   }

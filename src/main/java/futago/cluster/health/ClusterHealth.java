@@ -6,12 +6,15 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.HealthReport;
 import futago.cluster.model.PacemakerView;
+import futago.cluster.model.Subject;
 import futago.cluster.model.Takeover;
 import futago.cluster.model.Tone;
+import futago.cluster.model.Topic;
 import futago.text.Message;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The health assessment of a cluster. Every front end shows this one assessment, so that they all
 /// agree.
@@ -61,20 +64,12 @@ public record ClusterHealth(
     if (findings.isEmpty() && !healthy) {
       findings = List.of(Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.settling"));
     }
-    findings =
-        Stream.of(
-                Optional.of(findings),
-                status.dataDisk().map(StorageFindings::ofInterruptions),
-                status.backups().map(backups -> BackupFindings.of(backups, status.taken())),
-                status.alerts().map(AlertMessages::findings))
-            .flatMap(Optional::stream)
-            .flatMap(List::stream)
-            .toList();
+    findings = withUpkeep(findings, status);
     OverallHealth overall =
         overall(status, nodes, findings.isEmpty(), past.runningAction().isPresent());
     boolean critical = isCritical(status, overall);
     return new ClusterHealth(
-        Headline.of(status, past, critical ? Tone.BAD : overall.tone(), findings),
+        Headline.of(status, past, critical ? Tone.BAD : overall.tone(), Causes.of(findings, status)),
         overall,
         critical,
         where(status),
@@ -84,6 +79,19 @@ public record ClusterHealth(
         AddressHealth.of(status),
         healthy,
         findings);
+  }
+
+  /// Adds the findings that do not bear on a failover. `futago-alert` finds some of them too.
+  private static List<Finding> withUpkeep(List<Finding> findings, ClusterStatus status) {
+    var all = new ArrayList<>(findings);
+    status.dataDisk().map(StorageFindings::ofInterruptions).ifPresent(all::addAll);
+    status.backups().ifPresent(backups -> all.addAll(BackupFindings.of(backups, status.taken())));
+    Set<Subject> known = all.stream().map(Finding::subject).collect(Collectors.toSet());
+    status.alerts().stream()
+        .flatMap(alerts -> AlertMessages.findings(alerts).stream())
+        .filter(finding -> finding.isAbout(Topic.OTHER) || !known.contains(finding.subject()))
+        .forEach(all::add);
+    return all;
   }
 
   private static boolean isCritical(ClusterStatus status, OverallHealth overall) {

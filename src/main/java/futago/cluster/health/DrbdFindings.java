@@ -5,9 +5,11 @@ import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.PacemakerService;
+import futago.cluster.model.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +30,7 @@ final class DrbdFindings {
                 Finding.Kind.TRANSITIONAL,
                 "cluster.finding.drbd-down",
                 report.node(),
-                status.drbdResource()));
+                status.drbdResource()).about(Topic.COPY, report.node()));
       }
     }
     return findings;
@@ -56,7 +58,7 @@ final class DrbdFindings {
             || SurvivorNotServing.of(status).isPresent()
             || SurvivorNotServing.startingAlone(status).isPresent();
     if (device.connection() == DrbdConnection.STAND_ALONE && !status.splitBrain()) {
-      findings.add(Finding.of("cluster.finding.drbd-stand-alone", node, status.drbdResource()));
+      findings.add(Finding.of("cluster.finding.drbd-stand-alone", node, status.drbdResource()).about(Topic.COPY, node).withStep(NextStep.RECONNECT));
     } else if (!device.connection().established()
         && !status.splitBrain()
         && !explained
@@ -66,11 +68,11 @@ final class DrbdFindings {
               Finding.Kind.TRANSITIONAL,
               "cluster.finding.drbd-not-connected",
               node,
-              device.connection().toString()));
+              device.connection().toString()).about(Topic.CONNECTION));
     }
     // A sync target is expected not to be UpToDate.
     if (device.connection() == DrbdConnection.SYNC_TARGET) {
-      findings.add(Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.drbd-syncing", node));
+      findings.add(Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.drbd-syncing", node).about(Topic.COPY, node));
     } else if (device.disk() != DrbdDisk.UP_TO_DATE
         && !(explained && isSound(device.disk()))
         && !(status.splitBrain() && hasCompleteCopy(device.disk()))
@@ -80,7 +82,7 @@ final class DrbdFindings {
               Finding.Kind.TRANSITIONAL,
               "cluster.finding.drbd-disk",
               node,
-              device.disk().toString()));
+              device.disk().toString()).about(Topic.COPY, node));
     }
   }
 

@@ -9,6 +9,7 @@ import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
+import futago.cluster.model.Topic;
 import futago.platform.ResourceNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class FenceDeviceFindings {
           .findFirst()
           .ifPresent(device -> {
             if (node.condition() == NodeCondition.UNCLEAN) {
-              findings.add(ofLost(view, node.name()));
+              findings.add(ofLost(view, node.name()).about(Topic.NODE, node.name()));
             } else if (isUnresponsive(view, node.name(), device)) {
               findings.add(ofUnresponsive(view, node.name()));
             }

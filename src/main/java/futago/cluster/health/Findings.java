@@ -4,12 +4,14 @@ import futago.cluster.model.ClusterResource.Primitive;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.MoveConstraint;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerService;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.model.Role;
 import futago.cluster.model.Service;
+import futago.cluster.model.Topic;
 import futago.platform.ManualCommands;
 import futago.platform.ResourceNames;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ public final class Findings {
     var findings = new ArrayList<Finding>();
     ManualCommands commands = ManualCommands.of(status.platform());
     if (status.splitBrain() && !status.hasRollbackConflict()) {
-      findings.add(Finding.of("cluster.finding.split-brain", status.drbdResource()));
+      findings.add(Finding.of("cluster.finding.split-brain", status.drbdResource()).about(Topic.SPLIT_BRAIN).withStep(NextStep.COMPARE));
     }
     findings.addAll(RollbackFindings.ofObstacles(status));
     if (status.partitioned()) {
@@ -41,8 +43,8 @@ public final class Findings {
               .isolatedNode()
               .map(node ->
                   Finding.of(
-                      "cluster.finding.isolated", node, TransientState.peerOf(node, status), check))
-              .orElseGet(() -> Finding.of("cluster.finding.partitioned", check)));
+                      "cluster.finding.isolated", node, TransientState.peerOf(node, status), check).about(Topic.NODE, node))
+              .orElseGet(() -> Finding.of("cluster.finding.partitioned", check).about(Topic.NODE)));
     }
     PlannedStop.of(status).ifPresent(findings::add);
     findings.addAll(StorageFindings.ofFaults(status));
@@ -68,11 +70,11 @@ public final class Findings {
                     Finding.Kind.TRANSITIONAL,
                     "cluster.finding.not-running",
                     report.node(),
-                    commands.start()));
+                    commands.start()).about(Topic.NODE, report.node()));
         case NOT_INSTALLED ->
             findings.add(
                 Finding.of(
-                    Finding.Kind.NOT_INSTALLED, "cluster.finding.not-installed", report.node()));
+                    Finding.Kind.NOT_INSTALLED, "cluster.finding.not-installed", report.node()).about(Topic.NODE, report.node()).withStep(NextStep.APPLY));
         case RUNNING, UNKNOWN -> {}
       }
     }
@@ -102,6 +104,11 @@ public final class Findings {
     return List.copyOf(findings);
   }
 
+  /// The finding that one of Futago's services is not running, which `apply` starts again.
+  static Finding ofStoppedService(String key, String node) {
+    return Finding.of(key, node).about(Topic.MONITORING, node).withStep(NextStep.APPLY);
+  }
+
   /// Whether the node neither responds nor is a cluster member. The machine is then down, and the
   /// SSH error is not worth reporting.
   private static boolean isOff(NodeReport report, ClusterStatus status) {
@@ -114,7 +121,7 @@ public final class Findings {
       ClusterStatus status, PacemakerView view, ManualCommands commands, List<Finding> findings) {
     if (view.dc().isEmpty()) {
       // Without a DC, the reported node and resource states are stale.
-      findings.add(Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.no-dc"));
+      findings.add(Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.no-dc").about(Topic.QUORUM));
       return;
     }
     // That finding already explains why the survivor runs nothing, and what to do about its peer.
@@ -123,48 +130,44 @@ public final class Findings {
     if (!view.quorum()
         && unavailablePeer.isEmpty()
         && !WitnessFindings.explainsQuorum(status, view)) {
-      findings.add(Finding.of("cluster.finding.no-quorum"));
+      findings.add(Finding.of("cluster.finding.no-quorum").about(Topic.QUORUM).withStep(NextStep.POWER_ON));
     }
     WitnessFindings.of(status, view).ifPresent(findings::add);
     if (view.maintenanceMode()) {
-      findings.add(Finding.of("cluster.finding.maintenance-mode"));
+      findings.add(Finding.of("cluster.finding.maintenance-mode").about(Topic.MANAGEMENT).withStep(NextStep.END_MAINTENANCE));
     }
     for (NodeState node : view.nodes()) {
       switch (node.condition()) {
         case UNCLEAN -> {
           if (view.primitives(ResourceNames.fenceDevice(node.name())).findAny().isEmpty()) {
-            findings.add(Finding.of("cluster.finding.unclean", node.name()));
+            findings.add(Finding.of("cluster.finding.unclean", node.name()).about(Topic.NODE, node.name()));
           }
         }
         case OFFLINE -> {
           if (!status.partitioned()
               && !isExplained(status, node.name())
-              && !unavailablePeer.equals(Optional.of(node.name()))
-              && !StaleDataFindings.covers(node.name(), status)) {
+              && !unavailablePeer.equals(Optional.of(node.name()))) {
             findings.add(
                 Finding.of(
-                    Finding.Kind.TRANSITIONAL,
-                    "cluster.finding.offline",
-                    node.name(),
-                    commands.start()));
+                    Finding.Kind.TRANSITIONAL, "cluster.finding.offline", node.name()).about(Topic.NODE, node.name()).withStep(NextStep.POWER_ON));
           }
         }
         case PENDING ->
             findings.add(
-                Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.pending", node.name()));
+                Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.pending", node.name()).about(Topic.NODE, node.name()));
         case SHUTTING_DOWN ->
-            findings.add(Finding.of("cluster.finding.shutting-down", node.name()));
-        case MAINTENANCE -> findings.add(Finding.of("cluster.finding.maintenance", node.name()));
+            findings.add(Finding.of("cluster.finding.shutting-down", node.name()).about(Topic.NODE, node.name()));
+        case MAINTENANCE -> findings.add(Finding.of("cluster.finding.maintenance", node.name()).about(Topic.NODE, node.name()));
         case STANDBY ->
             findings.add(
-                Finding.of(Finding.Kind.STANDBY_MODE, "cluster.finding.standby", node.name()));
+                Finding.of(Finding.Kind.STANDBY_MODE, "cluster.finding.standby", node.name()).about(Topic.NODE, node.name()).withStep(NextStep.BRING_ONLINE));
         case ONLINE, UNKNOWN -> {}
       }
     }
     findings.addAll(FenceDeviceFindings.of(status, view));
     view.failedActions().stream()
         .filter(failed -> !FenceDeviceFindings.isFenceDevice(status, failed.resource()))
-        .forEach(failed -> findings.add(FailureText.finding(failed)));
+        .forEach(failed -> findings.add(FailureText.finding(failed).about(Topic.RESOURCES).withStep(NextStep.CLEAN_UP)));
     findings.addAll(PromotionFindings.of(status, view));
     ofResources(status, view, unavailablePeer.isPresent(), findings);
     findings.addAll(ForeignFindings.of(status, view.service()));
@@ -174,7 +177,7 @@ public final class Findings {
               "cluster.finding.left-behind",
               constraint.id(),
               constraint.resource(),
-              commands.undoMove(constraint.resource())));
+              commands.undoMove(constraint.resource())).about(Topic.CONSTRAINT).withStep(NextStep.CLEAN_UP));
     }
   }
 
@@ -195,7 +198,7 @@ public final class Findings {
         view.primitives().filter(Primitive::blocked).map(Primitive::id).collect(Collectors.toSet());
     blocked.stream()
         .sorted()
-        .forEach(id -> findings.add(Finding.of("cluster.finding.blocked", id)));
+        .forEach(id -> findings.add(Finding.of("cluster.finding.blocked", id).withStep(NextStep.CLEAN_UP)));
     if (!view.maintenanceMode()) {
       view.primitives()
           .filter(each -> !each.managed() && !blocked.contains(each.id()))
@@ -214,7 +217,7 @@ public final class Findings {
     if (view.isUnderWay()) {
       findings.add(
           Finding.of(
-              Finding.Kind.TRANSITIONAL, "cluster.finding.group-under-way", service.group()));
+              Finding.Kind.TRANSITIONAL, "cluster.finding.group-under-way", service.group()).about(Topic.RESOURCES));
       return;
     }
     if (explained || TransientState.restarted(status).isPresent()) {
@@ -230,6 +233,6 @@ public final class Findings {
             promoted && silent
                 ? "cluster.finding.group-stopped-silently"
                 : "cluster.finding.group-stopped",
-            service.group()));
+            service.group()).about(Topic.RESOURCES).withStep(NextStep.CLEAN_UP));
   }
 }

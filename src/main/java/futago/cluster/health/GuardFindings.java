@@ -5,6 +5,7 @@ import futago.cluster.model.Finding;
 import futago.cluster.model.GuardReport;
 import futago.cluster.model.GuardReport.Network;
 import futago.cluster.model.NodeReport;
+import futago.cluster.model.Topic;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,7 +28,7 @@ final class GuardFindings {
   static List<Finding> ofLostClients(ClusterStatus status) {
     return status.nodes().stream()
         .filter(report -> hasLostClients(report.node(), status))
-        .map(report -> lostClients(report.node(), report.guard().orElseThrow()))
+        .map(report -> lostClients(report.node(), report.guard().orElseThrow()).about(Topic.CLIENT_NETWORK, report.node()))
         .toList();
   }
 
@@ -46,7 +47,7 @@ final class GuardFindings {
     Stream<Finding> stopped =
         status.nodes().stream()
             .filter(report -> report.guard().filter(guard -> !guard.running()).isPresent())
-            .map(report -> Finding.of("cluster.finding.guard-stopped", report.node()));
+            .map(report -> Findings.ofStoppedService("cluster.finding.guard-stopped", report.node()));
     return Stream.concat(
             stopped, silentTargets(status).map(Stream::of).orElseGet(() -> filteredPings(status)))
         .toList();

@@ -3,6 +3,7 @@ package futago.cluster.health;
 import futago.cluster.model.ClientAccess;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.Tone;
@@ -17,7 +18,7 @@ import java.util.Optional;
 ///
 /// @param summary the summary and its remedy
 /// @param tone the severity
-/// @param rest the other findings, most severe first
+/// @param rest the findings with other causes, most severe first
 public record Headline(Finding summary, Tone tone, List<Finding> rest) {
   public Headline {
     rest = List.copyOf(rest);
@@ -55,18 +56,14 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
 
   /// Returns the headline for a cluster with real data, which is not well without backups.
   public Headline requiringBackups(ClusterSpec spec, ClusterStatus status) {
-    if (summary.kind() != Finding.Kind.ALL_WELL || spec.backup().isPresent()) {
+    if (summary.kind() != Finding.Kind.ALL_WELL
+        || spec.backup().isPresent()
+        || !status.service().builtByFutago()) {
       return this;
-    }
-    if (!status.service().builtByFutago()) {
-      return new Headline(
-          new Finding(summary.what(), Message.of("cluster.now.own-backups"), summary.kind()),
-          tone,
-          rest);
     }
     String on = status.groupOn().orElseThrow();
     return new Headline(
-        Finding.of("cluster.now.no-backups", on, TransientState.peerOf(on, status)),
+        Finding.of("cluster.now.no-backups", on, TransientState.peerOf(on, status)).withStep(NextStep.SET_UP_BACKUPS),
         Tone.WARN,
         rest);
   }
@@ -101,7 +98,10 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
         new Finding(
             lead.equals(first.what()) ? lead : Message.of("cluster.now.but", lead, first.what()),
             remedy,
-            first.kind()),
+            first.kind(),
+            first.subject(),
+            first.step(),
+            first.details().stream().filter(detail -> !detail.equals(lead)).toList()),
         tone,
         findings.stream()
             .filter(each -> !each.equals(first) && !each.what().equals(lead))
@@ -110,11 +110,28 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
 
   private static Headline healthy(ClusterStatus status) {
     String on = status.groupOn().orElseThrow();
-    return new Headline(
-        Finding.of(
-            Finding.Kind.ALL_WELL, "cluster.now.well", on, TransientState.peerOf(on, status)),
-        Tone.GOOD,
-        List.of());
+    Message well = Message.of("cluster.now.well", on, TransientState.peerOf(on, status));
+    return new Headline(nextPrecaution(well, status), Tone.GOOD, List.of());
+  }
+
+  /// There is nothing to do only for a cluster with protection and backups.
+  private static Finding nextPrecaution(Message well, ClusterStatus status) {
+    if (!status.service().builtByFutago()) {
+      return allWell(well, "cluster.now.own-backups", NextStep.NONE);
+    }
+    if (!status.isManagedWithCorosync()) {
+      return allWell(well, "cluster.now.practice-only", NextStep.NONE);
+    }
+    if (!status.hasProtection()) {
+      return allWell(well, "cluster.now.unprotected", NextStep.PROTECT);
+    }
+    return status.backups().isEmpty()
+        ? allWell(well, "cluster.now.no-backups.cure", NextStep.SET_UP_BACKUPS)
+        : allWell(well, "cluster.now.well.cure", NextStep.NONE);
+  }
+
+  private static Finding allWell(Message well, String remedy, NextStep step) {
+    return new Finding(well, Message.of(remedy), Finding.Kind.ALL_WELL).withStep(step);
   }
 
   /// Describes client access in a short sentence. A query's result takes precedence over

@@ -35,12 +35,31 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
     if (logs.read().isEmpty()) {
       return NONE;
     }
-    List<Timeline.Period> periods = Timeline.of(logs);
+    List<Timeline.Period> periods = afterBuildTests(Timeline.of(logs), logs);
     return new History(
         Stream.concat(withFencing(periods, logs).stream(), DiskIncidents.of(logs).stream())
             .sorted(Comparator.comparing(Incident::start))
             .toList(),
         Stream.of(30, 365).map(days -> uptime(days, periods, logs.now())).toList());
+  }
+
+  private static List<Timeline.Period> afterBuildTests(
+      List<Timeline.Period> periods, HistoryLogs logs) {
+    Instant end =
+        incidents(periods, logs).stream()
+            .filter(incident -> incident.cause() == OutageCause.BUILD_TEST && !incident.ongoing())
+            .map(Incident::end)
+            .reduce(Instant.MIN, (_, last) -> last);
+    return periods.stream()
+        .dropWhile(period -> period.start().isBefore(end) || period.state() != Timeline.State.UP)
+        .toList();
+  }
+
+  /// Returns the last outage, which might not be over.
+  public Optional<Incident> lastOutage() {
+    return incidents.reversed().stream()
+        .filter(incident -> incident.ongoing() || incident.seconds() > 0)
+        .findFirst();
   }
 
   /// Whether the nodes record a history.
@@ -130,7 +149,7 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
 
   private static boolean isDuring(Incident outage, Instant time) {
     return !time.isBefore(outage.start().minus(CLUE_DELAY))
-        && !time.isAfter(outage.start().plusSeconds(outage.seconds()).plus(CLUE_DELAY));
+        && !time.isAfter(outage.end().plus(CLUE_DELAY));
   }
 
   private static Uptime uptime(int days, List<Timeline.Period> periods, Instant now) {

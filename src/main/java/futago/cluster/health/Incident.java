@@ -37,6 +37,15 @@ public record Incident(
         Optional.of(fencing));
   }
 
+  public Instant end() {
+    return start.plusSeconds(seconds);
+  }
+
+  /// Returns the same incident with the duration that a client has measured.
+  public Incident lasting(long measuredSeconds) {
+    return new Incident(start, measuredSeconds, ongoing, cause, from, to, fencing);
+  }
+
   Incident with(Fencing during) {
     return new Incident(start, seconds, ongoing, cause, from, to, Optional.of(during));
   }
@@ -55,15 +64,17 @@ public record Incident(
             .map(each -> Message.of("cluster.now.but", cause.describe(from), each.describe()))
             .orElseGet(() -> cause.describe(from));
     Message downtime =
-        seconds == 0 && !ongoing
-            ? Message.of("history.brief")
-            : Message.of(
-                ongoing ? "history.still-down" : "history.down",
-                TransientState.formatDuration(Duration.ofSeconds(seconds)));
+        ongoing ? Message.of("history.still-down") : duration();
     Message both = Message.of("cluster.now.but", what, downtime);
     return to.filter(node -> !node.equals(from))
         .map(node -> Message.of("cluster.now.but", both, Message.of("history.moved", node)))
         .orElse(both);
+  }
+
+  private Message duration() {
+    return seconds == 0
+        ? Message.of("history.brief")
+        : Message.of("history.down", TransientState.formatDuration(Duration.ofSeconds(seconds)));
   }
 
   /// The severity for display.

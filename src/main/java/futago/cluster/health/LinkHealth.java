@@ -3,6 +3,7 @@ package futago.cluster.health;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NetworkLink;
+import futago.cluster.model.Topic;
 import futago.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ record LinkHealth(String addresses, boolean works) {
     return Optional.of(
         networks.getFirst().works()
             ? Finding.of("cluster.finding.second-network-down", networks.getLast().addresses())
-            : Finding.of("cluster.finding.first-network-down", networks.getFirst().addresses()));
+            : Finding.of("cluster.finding.first-network-down", networks.getFirst().addresses())).map(finding -> finding.about(Topic.LINKS));
   }
 
   Message describe() {

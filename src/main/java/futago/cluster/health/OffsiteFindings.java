@@ -2,6 +2,7 @@ package futago.cluster.health;
 
 import futago.cluster.model.Backups;
 import futago.cluster.model.Finding;
+import futago.cluster.model.Topic;
 import futago.platform.program.OffsiteError;
 import futago.text.Message;
 import java.util.Optional;
@@ -13,7 +14,7 @@ public final class OffsiteFindings {
 
   /// Returns what needs the user's attention.
   public static Optional<Finding> of(Backups backups) {
-    return known(backups).flatMap(OffsiteFindings::of);
+    return known(backups).flatMap(OffsiteFindings::of).map(found -> found.about(Topic.OFFSITE));
   }
 
   private static Optional<Finding> of(Backups.Offsite copy) {

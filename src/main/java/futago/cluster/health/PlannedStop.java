@@ -8,14 +8,12 @@ import java.util.Optional;
 
 /// Recognizes a cluster that has been stopped, or is being stopped.
 public final class PlannedStop {
-  /// The message key of the finding that nothing runs on either node.
-  public static final String STOPPED = "power.finding.stopped";
 
   private PlannedStop() {}
 
   static Optional<Finding> of(ClusterStatus status) {
     if (isComplete(status)) {
-      return Optional.of(Finding.of(STOPPED));
+      return Optional.of(Finding.of(Finding.Kind.STOPPED, "power.finding.stopped"));
     }
     return status
         .pacemaker()

@@ -5,7 +5,6 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.NodeReport;
 import futago.text.Message;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,9 +43,7 @@ public record PollMemory(
   ///
   /// @param seen when it was last seen on the node
   /// @param since when it was first seen on the node, after running on the peer
-  /// @param down the downtime before that
-  public record Serving(
-      String node, Instant seen, Optional<Instant> since, Optional<Duration> down) {}
+  public record Serving(String node, Instant seen, Optional<Instant> since) {}
 
   public PollMemory {
     nodes = Map.copyOf(nodes);
@@ -89,13 +86,10 @@ public record PollMemory(
   }
 
   private Serving serving(String node, Instant now) {
-    return service
-        .map(before ->
-            before.node().equals(node)
-                ? new Serving(node, now, before.since(), before.down())
-                : new Serving(
-                    node, now, Optional.of(now), Optional.of(Duration.between(before.seen(), now))))
-        .orElseGet(() -> new Serving(node, now, Optional.empty(), Optional.empty()));
+    return new Serving(
+        node,
+        now,
+        service.flatMap(before -> before.node().equals(node) ? before.since() : Optional.of(now)));
   }
 
   /// Returns a copy with the given running user action.

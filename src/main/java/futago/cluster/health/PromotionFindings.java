@@ -3,11 +3,13 @@ package futago.cluster.health;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.model.Role;
 import futago.cluster.model.Service;
+import futago.cluster.model.Topic;
 import futago.platform.ManualCommands;
 import java.util.List;
 
@@ -32,7 +34,7 @@ public final class PromotionFindings {
         "cluster.finding.no-promotion",
         node,
         service.drbd(),
-        ManualCommands.of(status.platform()).cleanUp(service.drbdClone()));
+        ManualCommands.of(status.platform()).cleanUp(service.drbdClone())).about(Topic.TAKEOVER).withStep(NextStep.CLEAN_UP);
   }
 
   /// Whether DRBD is running unpromoted on the node. An instance in transition has no score yet.

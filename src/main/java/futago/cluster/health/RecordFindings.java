@@ -8,6 +8,7 @@ import futago.cluster.model.NodeReport;
 import futago.cluster.model.PacemakerService;
 import futago.cluster.model.RecordReport;
 import futago.cluster.model.RecordReport.Standing;
+import futago.cluster.model.Topic;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ public final class RecordFindings {
     return report
         .record()
         .filter(record -> !record.running() && report.pacemaker() == PacemakerService.RUNNING)
-        .map(_ -> Finding.of("cluster.finding.record-stopped", report.node()));
+        .map(_ -> Findings.ofStoppedService("cluster.finding.record-stopped", report.node()));
   }
 
   /// Present if the node is an up-to-date standby that reaches the record, but could not claim it.
@@ -42,7 +43,7 @@ public final class RecordFindings {
         .flatMap(NodeReport::record)
         .filter(record -> record.running() && !record.unreachable())
         .filter(record -> !record.allowsTakeoverBy(node))
-        .map(record -> ofObstacle(node, record));
+        .map(record -> ofObstacle(node, record).about(Topic.STANDING, node));
   }
 
   private static Finding ofObstacle(String node, RecordReport record) {

@@ -4,33 +4,39 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.Finding;
 import futago.cluster.model.HealthReport.Warning;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.Rollback;
+import futago.cluster.model.Topic;
+import futago.cluster.model.WarningType;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Findings about a data disk that has gone back in time.
 final class RollbackFindings {
   /// The warnings that explain why DRBD is not replicating, most severe first.
-  private static final List<String> OBSTACLES =
-      List.of(Warning.ROLLBACK_CONFLICT, Warning.ROLLBACK_SILENT, Warning.ROLLBACK_OLDER);
+  private static final List<WarningType> OBSTACLES =
+      List.of(WarningType.ROLLBACK_CONFLICT, WarningType.ROLLBACK_SILENT, WarningType.ROLLBACK_OLDER);
 
   private RollbackFindings() {}
 
   static boolean isObstacle(Warning warning) {
-    return OBSTACLES.stream().anyMatch(warning::hasKey);
+    return OBSTACLES.contains(warning.type());
   }
 
   /// What keeps DRBD from replicating. Each finding appears once, even if both nodes report it.
   static List<Finding> ofObstacles(ClusterStatus status) {
     return OBSTACLES.stream()
-        .flatMap(key -> ClientFindings.warnings(status).filter(each -> each.hasKey(key)).limit(1))
-        .map(Warning::finding)
+        .flatMap(type -> ClientFindings.warnings(status).filter(each -> each.type() == type).limit(1))
+        .map(warning ->
+            warning.type() == WarningType.ROLLBACK_CONFLICT
+                ? warning.finding().about(Topic.SPLIT_BRAIN).withStep(NextStep.COMPARE)
+                : warning.finding())
         .toList();
   }
 
   /// Whether DRBD is waiting for a comparison that one node does not answer.
   static boolean isComparisonUnanswered(ClusterStatus status) {
-    return ClientFindings.warnings(status).anyMatch(each -> each.hasKey(Warning.ROLLBACK_SILENT));
+    return ClientFindings.warnings(status).anyMatch(each -> each.type() == WarningType.ROLLBACK_SILENT);
   }
 
   /// Explains the full resynchronization, until both disks are UpToDate.
@@ -44,7 +50,7 @@ final class RollbackFindings {
     }
     return recent(status)
         .filter(rollback -> !rollback.resynchronized())
-        .map(rollback -> Finding.of("health.rollback.resynchronizing", rollback.node()))
+        .map(rollback -> Finding.of("health.rollback.resynchronizing", rollback.node()).about(Topic.COPY, rollback.node()))
         .toList();
   }
 

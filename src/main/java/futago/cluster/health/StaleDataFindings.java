@@ -4,10 +4,11 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.DrbdFenceConstraint;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeCondition;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.model.StaleData;
-import futago.platform.ManualCommands;
+import futago.cluster.model.Topic;
 import futago.text.Message;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -54,10 +55,6 @@ public final class StaleDataFindings {
             .isEmpty();
   }
 
-  /// Whether a stale-data finding covers the given node.
-  static boolean covers(String node, ClusterStatus status) {
-    return isReported(status) && status.oldData().orElseThrow().node().equals(node);
-  }
 
   /// Whether stale data explains the DRBD disk and connection states. A node that is
   /// resynchronizing has its own finding.
@@ -76,14 +73,13 @@ public final class StaleDataFindings {
         "cluster.finding.old-data",
         old.node(),
         old.newestOn().orElse(""),
-        since(status),
-        ManualCommands.of(status.platform()).start());
+        since(status)).about(Topic.CONNECTION);
   }
 
   /// The finding that a leftover constraint blocks failover although the nodes are in sync.
   public static Finding ofLeftOver(DrbdFenceConstraint fence) {
     return Finding.of(
-        Finding.Kind.TRANSITIONAL, "cluster.finding.fence-left", fence.newestOn(), fence.id());
+        Finding.Kind.TRANSITIONAL, "cluster.finding.fence-left", fence.newestOn(), fence.id()).about(Topic.CONSTRAINT).withStep(NextStep.CLEAN_UP);
   }
 
   /// The fencing constraint that DRBD should have removed, because the nodes are in sync.

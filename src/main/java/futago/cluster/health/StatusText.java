@@ -54,7 +54,14 @@ public record StatusText(Function<Message, String> translate, ZoneId zone) {
   /// What is happening now, and what to do.
   public List<String> now(ClusterHealth health) {
     Finding now = health.headline().summary();
-    return List.of(translate.apply(now.what()), translate.apply(now.remedy()));
+    return Stream.concat(
+            Stream.of(translate.apply(now.what()), translate.apply(now.remedy())),
+            details(now, "  - "))
+        .toList();
+  }
+
+  private Stream<String> details(Finding cause, String prefix) {
+    return cause.details().stream().map(each -> prefix + TerminalText.clean(translate.apply(each)));
   }
 
   /// Nodes, data and resources.
@@ -110,6 +117,7 @@ public record StatusText(Function<Message, String> translate, ZoneId zone) {
     for (Finding finding : health.headline().rest()) {
       lines.add("  * " + TerminalText.clean(translate.apply(finding.what())));
       lines.add("    " + TerminalText.clean(translate.apply(finding.remedy())));
+      details(finding, "      - ").forEach(lines::add);
     }
     return List.copyOf(lines);
   }

@@ -5,8 +5,10 @@ import futago.cluster.model.DataDisk;
 import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.StaleData;
+import futago.cluster.model.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +38,7 @@ public final class StorageFindings {
     status
         .dataDisk()
         .filter(DataDisk::isFull)
-        .map(disk -> Finding.of("storage.full", StorageMessages.size(disk.availableBytes())))
+        .map(disk -> Finding.of("storage.full", StorageMessages.size(disk.availableBytes())).about(Topic.FULL_DISK).withStep(NextStep.MAKE_ROOM))
         .ifPresent(findings::add);
     status.nodes().stream()
         .map(NodeReport::node)
@@ -60,7 +62,7 @@ public final class StorageFindings {
         .filter(DrbdDevice::hasLostDisk)
         .map(device ->
             Finding.of(
-                "storage.disk-failed", node, device.disk().toString(), status.drbdResource()));
+                "storage.disk-failed", node, device.disk().toString(), status.drbdResource()).about(Topic.COPY, node));
   }
 
   /// Present while a reconnection of DRBD would overwrite differing blocks unchecked.

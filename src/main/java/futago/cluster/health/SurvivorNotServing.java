@@ -3,6 +3,7 @@ package futago.cluster.health;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
@@ -10,6 +11,7 @@ import futago.cluster.model.RecordReport;
 import futago.cluster.model.RecordReport.Agreement;
 import futago.cluster.model.RecordReport.Standing;
 import futago.cluster.model.StaleData;
+import futago.cluster.model.Topic;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -146,7 +148,9 @@ public record SurvivorNotServing(String node, String unavailablePeer, Data data)
   /// Why the database is down, and what to do.
   Finding finding(ClusterStatus status) {
     return Finding.of(
-        key(status), node, unavailablePeer, StaleDataFindings.since(status), status.drbdResource());
+        key(status), node, unavailablePeer, StaleDataFindings.since(status), status.drbdResource())
+        .about(Topic.SURVIVOR)
+        .withStep(TransientState.isMember(unavailablePeer, status) ? NextStep.NONE : NextStep.POWER_ON);
   }
 
   private String key(ClusterStatus status) {

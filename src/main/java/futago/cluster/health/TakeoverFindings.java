@@ -4,10 +4,12 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.Finding;
 import futago.cluster.model.HealthReport;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
-import futago.cluster.model.Requirement;
 import futago.cluster.model.Takeover;
+import futago.cluster.model.Topic;
+import futago.cluster.model.WarningType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,24 +50,24 @@ public final class TakeoverFindings {
   private static List<Finding> of(Takeover takeover) {
     var findings = new ArrayList<Finding>();
     if (takeover.isBlocked() && takeover.constraints().isEmpty()) {
-      findings.add(Finding.of("health.no-takeover", takeover.standby(), takeover.active()));
+      findings.add(Finding.of("health.no-takeover", takeover.standby(), takeover.active()).about(Topic.TAKEOVER).withStep(NextStep.CLEAN_UP));
     } else if (takeover.isBlocked()) {
       takeover
           .constraints()
-          .forEach(id -> findings.add(Finding.of("health.banned", takeover.standby(), id)));
+          .forEach(id -> findings.add(Finding.of("health.banned", takeover.standby(), id).about(Topic.TAKEOVER)));
     }
     takeover
         .unmonitored()
         .forEach(
-            each -> findings.add(Finding.of("health.unmonitored", each.resource(), each.node())));
+            each -> findings.add(Finding.of("health.unmonitored", each.resource(), each.node()).withStep(NextStep.CLEAN_UP)));
     return findings;
   }
 
   /// Present if PostgreSQL would not start with the configuration that it has now.
   public static Optional<Finding> ofConfiguration(ClusterStatus status) {
     return ClientFindings.warnings(status)
+        .filter(warning -> warning.type() == WarningType.CONFIGURATION)
         .map(HealthReport.Warning::finding)
-        .filter(finding -> finding.what().key().equals(HealthReport.Warning.CONFIGURATION))
         .findFirst();
   }
 
@@ -76,8 +78,7 @@ public final class TakeoverFindings {
             && status.report(node).filter(report -> !report.mayClaimRecord()).isPresent())
         || status.report(node).flatMap(NodeReport::health).stream()
             .flatMap(health -> health.warnings().stream())
-            .map(HealthReport.Warning::finding)
-            .anyMatch(Requirement::isUnmet);
+            .anyMatch(warning -> warning.type() == WarningType.UNMET);
   }
 
   /// Listed last, because it says nothing about the cluster itself.
@@ -88,7 +89,7 @@ public final class TakeoverFindings {
         .filter(
             takeover -> takeover.scheduler() == Takeover.Answer.UNKNOWN && !takeover.isBlocked())
         .map(takeover ->
-            Finding.of("health.takeover-unknown", takeover.standby(), takeover.active()));
+            Finding.of("health.takeover-unknown", takeover.standby(), takeover.active()).about(Topic.TAKEOVER));
   }
 
   /// While the database's own device is not replicating, the same cause affects the others.

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Merges the logs of both nodes into periods, evaluated by the same rules as the live status.
+/// `alert/story.sh` does the same.
 final class Timeline {
   /// The nodes notice a change up to a few seconds apart. A longer disagreement is a network fault.
   private static final Duration LONGEST_LAG = Duration.ofSeconds(30);
@@ -23,6 +24,8 @@ final class Timeline {
   enum State {
     UP,
     DOWN,
+    /// Only the standby gets no answer. That is the start of an outage if one follows.
+    DOUBTFUL,
     UNOBSERVED
   }
 
@@ -48,8 +51,20 @@ final class Timeline {
 
   /// The periods since the database was first up.
   static List<Period> of(HistoryLogs logs) {
-    return new Timeline(logs)
-        .periods().stream().dropWhile(period -> period.state() != State.UP).toList();
+    return settled(new Timeline(logs).periods()).stream()
+        .dropWhile(period -> period.state() != State.UP)
+        .toList();
+  }
+
+  private static List<Period> settled(List<Period> periods) {
+    var settled = new ArrayList<Period>();
+    State next = State.UP;
+    for (Period period : periods.reversed()) {
+      State doubted = next == State.DOWN ? State.DOWN : State.UP;
+      next = period.state() == State.DOUBTFUL ? doubted : period.state();
+      settled.add(new Period(period.start(), period.end(), next, period.active(), period.symptom()));
+    }
+    return settled.reversed();
   }
 
   private List<Period> periods() {
@@ -77,7 +92,8 @@ final class Timeline {
                     : Stream.empty())
             .toList();
     ClientAccess access = ClientAccess.of(checks);
-    if (access == ClientAccess.PARTIAL) {
+    boolean isDisputed = access == ClientAccess.PARTIAL;
+    if (isDisputed) {
       // If only the standby gets no answer for long, the fault might be its own cable.
       boolean lagging = Duration.between(start, end).compareTo(LONGEST_LAG) < 0;
       access =
@@ -91,7 +107,8 @@ final class Timeline {
     }
     if (access != ClientAccess.UNKNOWN) {
       lastActive = active(checks);
-      return new Period(start, end, State.UP, lastActive, OutageCause.UNKNOWN);
+      State state = isDisputed ? State.DOUBTFUL : State.UP;
+      return new Period(start, end, state, lastActive, OutageCause.UNKNOWN);
     }
     boolean bothOff = nodesOff() == logs.nodes().size();
     return new Period(

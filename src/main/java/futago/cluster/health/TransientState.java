@@ -6,12 +6,14 @@ import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerService;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.model.Tone;
+import futago.cluster.model.Topic;
 import futago.text.Message;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +21,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Recognizes transient states, such as a node that has just stopped responding, a failover, or a
 /// node that is rejoining. The cluster recovers from them automatically, so the user at most has to
@@ -50,28 +53,37 @@ record TransientState(ClusterStatus status, PollMemory past) {
     }
     Optional<Finding> cutOff = cutOffWithoutProtection();
     if (cutOff.isPresent()) {
-      return Optional.of(
-          new Headline(
-              cutOff.get(), Tone.WARN, findings.stream().filter(each -> !isUsual(each)).toList()));
+      return Optional.of(explaining(cutOff.get(), Tone.WARN, findings));
     }
     return summary()
         .flatMap(this::inLineWithClients)
         .map(summary ->
-            new Headline(
+            explaining(
                 summary,
                 summary.kind() == Finding.Kind.WITHOUT_STANDBY ? Tone.WARN : Tone.BUSY,
-                findings.stream().filter(each -> !isUsual(each)).toList()));
+                findings));
+  }
+
+  /// Makes the findings that are usual in a transient state its details.
+  private Headline explaining(Finding summary, Tone tone, List<Finding> findings) {
+    List<Message> details =
+        findings.stream()
+            .filter(this::isUsual)
+            .flatMap(usual ->
+                usual.isAbout(Topic.NODE)
+                    ? usual.details().stream()
+                    : Stream.concat(Stream.of(usual.what()), usual.details().stream()))
+            .toList();
+    return new Headline(
+        summary.withDetails(details), tone, findings.stream().filter(each -> !isUsual(each)).toList());
   }
 
   /// A node that is rejoining becomes a member before its DRBD starts. One that waits with an
   /// up-to-date disk outside the cluster has been cut off, and is about to take over.
   private Optional<Finding> cutOffWithoutProtection() {
-    boolean isProtected =
-        status.witness().isPresent()
-            || status.currentView().flatMap(PacemakerView::fencingDelay).isPresent();
     return status
         .groupOn()
-        .filter(_ -> !isProtected && !status.clientAccess().isFailing())
+        .filter(_ -> !status.hasProtection() && !status.clientAccess().isFailing())
         .flatMap(on -> status.report(peerOf(on, status)))
         .filter(
             peer -> !isMember(peer.node(), status) && peer.pacemaker() == PacemakerService.RUNNING)
@@ -144,7 +156,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
           findings);
     }
     if (findings.stream().allMatch(finding -> finding.what().key().equals("remote.switched-off"))) {
-      return new Headline(Finding.of("cluster.now.both-off"), Tone.BAD, List.of());
+      return new Headline(Finding.of("cluster.now.both-off").withStep(NextStep.POWER_ON), Tone.BAD, List.of());
     }
     Optional<Instant> lastContact =
         past.nodes().values().stream().map(PollMemory.Contact::last).max(Instant::compareTo);
@@ -237,7 +249,9 @@ record TransientState(ClusterStatus status, PollMemory past) {
         past.silent(offline)
             .map(PollMemory.Contact::last)
             .or(() -> status.oldData().flatMap(old -> old.since()));
+    // Until DRBD runs on a node that has just booted, nobody knows whether its data is current.
     if (SurvivorNotServing.of(status).isPresent()
+        || status.report(survivor).filter(own -> own.hasCompleteAnswer() && own.drbd().isEmpty()).isPresent()
         || (since.isPresent() && !isRecent(since, LONGEST))) {
       return false;
     }
@@ -261,7 +275,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
         takeover(offline, survivor)
             .orElseGet(() -> Message.of("cluster.now.alone", survivor, missing(offline))),
         Message.of("cluster.now.alone.cure", offline),
-        Finding.Kind.WITHOUT_STANDBY);
+        Finding.Kind.WITHOUT_STANDBY).withStep(NextStep.POWER_ON);
   }
 
   private Finding afterFencing(Fencing fencing) {
@@ -286,11 +300,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
                 .flatMap(gone -> each.since().filter(gone.last()::isBefore))
                 .isPresent())
         .map(each ->
-            Message.of(
-                "cluster.now.took-over",
-                survivor,
-                time(each.since().orElseThrow()),
-                formatDuration(each.down().orElseThrow())));
+            Message.of("cluster.now.took-over", survivor, time(each.since().orElseThrow()), offline));
   }
 
   /// The headline while the standby node is rejoining or resynchronizing.
@@ -338,11 +348,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
         .filter(_ -> status.service().hasDatabase())
         .filter(view -> isWanted(view) && (view.isUnderWay() || isRecent(seen, STEP)))
         .map(_ ->
-            Finding.of(
-                Finding.Kind.OUTAGE,
-                "cluster.now.moving",
-                seen.<Object>map(each -> Message.of("cluster.now.down-for", ago(each)))
-                    .orElse("")));
+            Finding.of(Finding.Kind.OUTAGE, "cluster.now.moving"));
   }
 
   /// The start of a sentence that says that a node is offline, and for how long.

@@ -2,11 +2,13 @@ package futago.cluster.health;
 
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.model.RecordReport;
 import futago.cluster.model.RecordReport.Agreement;
+import futago.cluster.model.Topic;
 import futago.cluster.model.WitnessVote;
 import futago.text.Message;
 import java.util.List;
@@ -27,7 +29,18 @@ public final class WitnessFindings {
         .witness()
         .filter(
             _ -> SurvivorNotServing.of(status).filter(left -> left.awaitsWitness(status)).isEmpty())
-        .flatMap(witness -> of(witness, status, view));
+        .flatMap(witness -> of(withoutOutvoted(witness, view), status, view))
+        .map(finding -> finding.about(Topic.WITNESS));
+  }
+
+  /// In a partition, the witness does its job by voting for one node only.
+  private static WitnessVote withoutOutvoted(WitnessVote witness, PacemakerView view) {
+    List<String> missedBy =
+        witness.missedBy().stream()
+            .filter(node ->
+                witness.givenTo().isEmpty() || view.node(node).filter(NodeState::online).isPresent())
+            .toList();
+    return new WitnessVote(witness.address(), witness.givenTo(), missedBy);
   }
 
   private static Optional<Finding> of(
@@ -35,7 +48,7 @@ public final class WitnessFindings {
     String address = witness.address();
     if (servesWithoutQuorum(status, view)) {
       return Optional.of(
-          Finding.of("cluster.finding.witness-alone", address, status.groupOn().orElseThrow()));
+          Finding.of("cluster.finding.witness-alone", address, status.groupOn().orElseThrow()).withStep(NextStep.POWER_ON));
     }
     List<NodeReport> cutOff =
         status.nodes().stream()
@@ -45,14 +58,14 @@ public final class WitnessFindings {
       return cutOff.stream().findFirst().map(report -> ofSilentRecord(address, report));
     }
     if (startsWithout(status, view)) {
-      return Optional.of(Finding.of("cluster.finding.witness-awaited", address));
+      return Optional.of(Finding.of("cluster.finding.witness-awaited", address).withStep(NextStep.POWER_ON));
     }
     String nodes = String.join(", ", witness.missedBy());
     if (!view.quorum()) {
-      return Optional.of(Finding.of("cluster.finding.witness-needed", address, nodes));
+      return Optional.of(Finding.of("cluster.finding.witness-needed", address, nodes).withStep(NextStep.POWER_ON));
     }
     if (cutOff.isEmpty()) {
-      return Optional.of(Finding.of("cluster.finding.witness-missed", address, nodes));
+      return Optional.of(Finding.of("cluster.finding.witness-missed", address, nodes).withStep(NextStep.APPLY));
     }
     boolean hasLeave =
         status
@@ -63,7 +76,7 @@ public final class WitnessFindings {
     return Optional.of(
         Finding.of(
             hasLeave ? "cluster.finding.witness-down-leave" : "cluster.finding.witness-down",
-            address));
+            address).withStep(NextStep.POWER_ON));
   }
 
   private static Finding ofSilentRecord(String address, NodeReport report) {
@@ -72,7 +85,7 @@ public final class WitnessFindings {
         "cluster.finding.record-silent",
         address,
         report.node(),
-        error.isEmpty() ? Message.of("cluster.text.record-timeout") : error);
+        error.isEmpty() ? Message.of("cluster.text.record-timeout") : error).withStep(NextStep.APPLY);
   }
 
   /// Whether a finding about the witness explains the lack of quorum.

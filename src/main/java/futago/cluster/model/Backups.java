@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The state of the cluster's backups, as the nodes report it. All times are by the nodes' clocks.
@@ -138,6 +139,16 @@ public record Backups(
               Collections.max(List.of(from, other.from)), Collections.min(List.of(to, other.to)));
       return Optional.of(common).filter(_ -> common.has(common.from));
     }
+  }
+
+  /// Whether the repository is on the machine with that address.
+  public boolean areOn(String address) {
+    return isOn(to, address);
+  }
+
+  /// Whether a repository's URL names that address.
+  public static boolean isOn(String repository, String address) {
+    return repository.matches("\\w+://([^/]*@)?\\[?" + Pattern.quote(address) + "]?([:/].*)?");
   }
 
   /// The current time on the active node.

@@ -186,6 +186,17 @@ public record ClusterStatus(
     return splitBrain && nodes.stream().anyMatch(NodeReport::hasRollbackConflict);
   }
 
+  /// Whether the backups become unreachable together with the witness.
+  public boolean hasBackupsOnWitness() {
+    return witness.stream()
+        .anyMatch(vote -> backups.filter(all -> all.areOn(vote.address())).isPresent());
+  }
+
+  /// Whether a witness or fencing prevents a split brain.
+  public boolean hasProtection() {
+    return witness.isPresent() || currentView().flatMap(PacemakerView::fencingDelay).isPresent();
+  }
+
   /// Whether Pacemaker is running and has been given its resources.
   public boolean hasResources() {
     return pacemaker.filter(view -> view.primitives().findAny().isPresent()).isPresent();

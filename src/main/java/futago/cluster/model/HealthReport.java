@@ -24,7 +24,7 @@ public record HealthReport(
   /// A service that is installed but not working.
   public static final HealthReport STOPPED = withoutResult(false);
 
-  /// A service that has not written its status yet.
+  /// A service that runs, but has no current result.
   public static final HealthReport STARTING = withoutResult(true);
 
   public HealthReport {
@@ -43,24 +43,5 @@ public record HealthReport(
   }
 
   /// A condition that leads to an outage.
-  public record Warning(Finding finding, boolean urgent) {
-    /// The key of the warning that PostgreSQL would not start with its configuration.
-    public static final String CONFIGURATION = "health.warning.configuration";
-
-    /// The keys of the warnings that PostgreSQL had to be ended by force.
-    public static final String FORCED_STOP = "health.warning.forced-stop";
-
-    public static final String EMPTIED = "health.warning.emptied";
-
-    /// The keys of the warnings that `futago-rollback` is holding DRBD back.
-    public static final String ROLLBACK_CONFLICT = "health.rollback.conflict";
-
-    public static final String ROLLBACK_OLDER = "health.rollback.older";
-    public static final String ROLLBACK_SILENT = "health.rollback.silent";
-
-    /// Whether the finding has this message key.
-    public boolean hasKey(String key) {
-      return finding.what().key().equals(key);
-    }
-  }
+  public record Warning(WarningType type, Finding finding, boolean urgent) {}
 }

@@ -63,7 +63,7 @@ public record NodeReport(
   public boolean hasRollbackConflict() {
     return health.stream()
         .flatMap(report -> report.warnings().stream())
-        .anyMatch(warning -> warning.hasKey(HealthReport.Warning.ROLLBACK_CONFLICT));
+        .anyMatch(warning -> warning.type() == WarningType.ROLLBACK_CONFLICT);
   }
 
   /// Whether the node reports this standing in the witness's record.

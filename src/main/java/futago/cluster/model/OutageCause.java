@@ -1,6 +1,7 @@
 package futago.cluster.model;
 
 import futago.text.Message;
+import java.util.Locale;
 
 /// Why the database was unavailable or has moved. If several causes apply, the one declared first
 /// is the best explanation.
@@ -13,6 +14,8 @@ public enum OutageCause {
   NODE_STOPPED("history.cause.node-stopped"),
   STANDBY("history.cause.standby"),
   STOPPED("history.cause.stopped"),
+  /// The build's test of the switchover, before the cluster has clients. It is not listed.
+  BUILD_TEST("history.cause.switchover"),
   SWITCHOVER("history.cause.switchover"),
   DATABASE_FAILED("history.cause.database-failed"),
   RESOURCE_FAILED("history.cause.resource-failed"),
@@ -34,6 +37,11 @@ public enum OutageCause {
 
   OutageCause(String key) {
     this.key = key;
+  }
+
+  /// The word for it in the history of `futago-health`.
+  public String code() {
+    return name().replace('_', '-').toLowerCase(Locale.ROOT);
   }
 
   /// The cause as a sentence about the node that was active.

@@ -6,7 +6,8 @@ import java.util.Optional;
 /// Something that a node needs in order to serve the database. `postgresql/unmet.sh` defines the
 /// kinds, and what the name and the value mean for each.
 public record Requirement(String kind, String name, String value) {
-  private static final Map<String, String> TEXTS =
+  /// The message key for each kind.
+  public static final Map<String, String> TEXTS =
       Map.ofEntries(
           Map.entry("program", "health.unmet.program"),
           Map.entry("owner", "health.unmet.owner"),
@@ -33,10 +34,6 @@ public record Requirement(String kind, String name, String value) {
         : Optional.empty();
   }
 
-  /// Whether the finding comes from [#unmetOn].
-  public static boolean isUnmet(Finding finding) {
-    return TEXTS.containsValue(finding.what().key());
-  }
 
   /// Says that the node does not meet this requirement; empty for an unknown kind.
   public Optional<Finding> unmetOn(String node) {

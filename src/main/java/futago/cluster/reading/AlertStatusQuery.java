@@ -2,6 +2,7 @@ package futago.cluster.reading;
 
 import futago.cluster.model.Alerts;
 import futago.cluster.model.Finding;
+import futago.cluster.model.Subject;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.platform.program.AlertProgram;
@@ -80,7 +81,11 @@ public final class AlertStatusQuery {
         lacking,
         channels,
         findings.stream()
-            .map(found -> finding(found.group(3), found.group(4).split("\t", -1)))
+            .map(found -> {
+              Subject subject = Subject.ofProblem(found.group(1), output.keySet());
+              return finding(found.group(3), found.group(4).split("\t", -1))
+                  .about(subject.topic(), subject.node());
+            })
             .toList(),
         findings.stream().anyMatch(found -> Integer.parseInt(found.group(2)) >= URGENT));
   }

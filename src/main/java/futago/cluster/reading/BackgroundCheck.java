@@ -19,18 +19,19 @@ final class BackgroundCheck<T> {
   private static final Duration AFTER_SUCCESS = Duration.ofSeconds(10);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
 
-  /// A result that could not be renewed for this long proves nothing.
-  private static final Duration LIFETIME = Duration.ofSeconds(25);
 
   private final InstantSource clock;
   private final Predicate<T> isSuccess;
+  private final Duration lifetime;
   private Object situation = "";
   private Optional<Finished<T>> latest = Optional.empty();
   private Optional<FutureTask<Finished<T>>> running = Optional.empty();
 
   private record Finished<T>(T result, Instant time) {}
 
-  BackgroundCheck(InstantSource clock, Predicate<T> isSuccess) {
+  /// @param lifetime how long a result counts if it cannot be renewed
+  BackgroundCheck(InstantSource clock, Predicate<T> isSuccess, Duration lifetime) {
+    this.lifetime = lifetime;
     this.clock = clock;
     this.isSuccess = isSuccess;
   }
@@ -82,7 +83,7 @@ final class BackgroundCheck<T> {
   }
 
   private Optional<T> valid() {
-    return latest.filter(last -> isYoungerThan(last, LIFETIME)).map(Finished::result);
+    return latest.filter(last -> isYoungerThan(last, lifetime)).map(Finished::result);
   }
 
   private boolean isYoungerThan(Finished<T> finished, Duration age) {

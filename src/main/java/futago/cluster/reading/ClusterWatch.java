@@ -10,7 +10,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +24,9 @@ import java.util.concurrent.TimeoutException;
 /// is still arriving, and otherwise as not responding. Its peer's answer is returned immediately,
 /// and the late answer is used when it arrives. A dead node therefore causes no delay, and a
 /// returning node has time to complete the SSH login.
+///
+/// No answer is not a change: a busy node's last answer stands for a while, as long as its peer
+/// reports nothing new. The status then has the time of that answer.
 ///
 /// While nothing changes, the nodes are polled alternately. That halves the load on them, and
 /// either node reports a change in the cluster.
@@ -37,6 +42,8 @@ public final class ClusterWatch implements AutoCloseable {
 
   /// The minimum wait for the node whose turn it is, before its peer is queried too.
   private static final Duration TURN_TIMEOUT = Duration.ofMillis(250);
+
+  private static final Duration MAX_ANSWER_AGE = Duration.ofMinutes(1);
 
   private final ClusterSpec spec;
   private final ClusterNodes nodes;
@@ -111,8 +118,15 @@ public final class ClusterWatch implements AutoCloseable {
     for (Watched each : watched) {
       answers.add(each.answer(now + each.effectiveGracePeriod().toNanos() - System.nanoTime()));
     }
+    Instant oldest = asOf;
+    boolean hasNews = watched.stream().anyMatch(Watched::hasNews);
+    for (int i = 0; i < answers.size(); i++) {
+      Dated known = watched.get(i).lastKnown(new Dated(answers.get(i), asOf), taken, hasNews);
+      answers.set(i, known.answer());
+      oldest = Collections.min(List.of(oldest, known.time()));
+    }
     boolean isBeingChanged = !holdsLocks && answers.stream().anyMatch(NodeAnswer::locked);
-    return evidence.complete(StatusAssembly.of(spec, asOf, answers, isBeingChanged));
+    return evidence.complete(StatusAssembly.of(spec, oldest, answers, isBeingChanged));
   }
 
   /// Queries the node whose turn it is, if both nodes are idle.
@@ -156,6 +170,8 @@ public final class ClusterWatch implements AutoCloseable {
     }
   }
 
+  private record Dated(NodeAnswer answer, Instant time) {}
+
   /// A node and its latest query.
   private final class Watched {
     private final String node;
@@ -164,6 +180,7 @@ public final class ClusterWatch implements AutoCloseable {
     private Thread thread = Thread.ofVirtual().unstarted(() -> {});
     private boolean pending;
     private boolean late;
+    private Optional<Dated> last = Optional.empty();
     private volatile long askedAt;
     private volatile Duration lastTook = Duration.ZERO;
 
@@ -254,6 +271,22 @@ public final class ClusterWatch implements AutoCloseable {
       } catch (ExecutionException e) {
         throw new IllegalStateException(e.getCause());
       }
+    }
+
+    boolean hasNews() {
+      return !pending && !poll.wasUnchanged();
+    }
+
+    /// Returns the last answer in place of a missing one, if the node is only busy.
+    Dated lastKnown(Dated current, Instant now, boolean peerHasNews) {
+      NodeReport report = current.answer().report();
+      boolean isBusy = report.isSlow() || (late && lastTook.compareTo(gracePeriod.dividedBy(2)) > 0);
+      last =
+          report.answered()
+              ? Optional.of(current)
+              : last.filter(known ->
+                  isBusy && !peerHasNews && now.isBefore(known.time().plus(MAX_ANSWER_AGE)));
+      return last.orElse(current);
     }
 
     /// Whether a part of the answer to the latest query has arrived within the grace period. A node

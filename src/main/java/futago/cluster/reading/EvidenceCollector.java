@@ -31,6 +31,12 @@ final class EvidenceCollector implements AutoCloseable {
   /// While Pacemaker shows no database, only a success this recent contradicts it.
   private static final long RECENT_SECONDS = 2;
 
+  /// A result that could not be renewed for this long proves nothing. The scheduler's answer
+  /// changes only with the configuration, and takes long on a busy node.
+  private static final Duration CLIENT_LIFETIME = Duration.ofSeconds(25);
+
+  private static final Duration TAKEOVER_LIFETIME = Duration.ofMinutes(2);
+
   private final ClusterSpec spec;
   private final ClusterNodes nodes;
   private final Duration firstResultTimeout;
@@ -43,13 +49,13 @@ final class EvidenceCollector implements AutoCloseable {
     this.spec = spec;
     this.nodes = nodes;
     this.firstResultTimeout = firstResultTimeout;
-    this.takeover = new BackgroundCheck<>(clock, Takeover::isVerified);
+    this.takeover = new BackgroundCheck<>(clock, Takeover::isVerified, TAKEOVER_LIFETIME);
     for (NodeSpec node : spec.nodes()) {
       clients.put(
           node.name(),
           new BackgroundCheck<>(
               clock,
-              check -> check.map(each -> each.result() == ClientCheck.Result.OK).orElse(true)));
+              check -> check.map(each -> each.result() == ClientCheck.Result.OK).orElse(true), CLIENT_LIFETIME));
     }
   }
 
@@ -141,7 +147,7 @@ final class EvidenceCollector implements AutoCloseable {
       throws InterruptedException {
     boolean active = status.groupOn().equals(Optional.of(report.node())) || report.isPrimary();
     Probe probe = ClientCheckQuery.probe(spec, status, active);
-    return ask(report.node(), List.of(probe))
+    return ask(report.node(), List.of(probe), DEADLINE)
         .flatMap(facts -> ClientCheckQuery.parse(report, active, facts.of(probe).output()));
   }
 
@@ -168,7 +174,7 @@ final class EvidenceCollector implements AutoCloseable {
 
   /// Runs the simulation on the standby, which has less load.
   private Takeover ask(FailoverQuery question) throws InterruptedException {
-    return ask(question.standby(), question.probes())
+    return ask(question.standby(), question.probes(), TAKEOVER_LIFETIME.dividedBy(2))
         .map(question::parse)
         .orElseGet(() ->
             new Takeover(
@@ -180,11 +186,11 @@ final class EvidenceCollector implements AutoCloseable {
   }
 
   /// Empty if the node does not answer, which the next poll reports.
-  private Optional<Facts> ask(String node, List<Probe> probes) throws InterruptedException {
+  private Optional<Facts> ask(String node, List<Probe> probes, Duration deadline) throws InterruptedException {
     ProbeScript script = ProbeScript.of(probes);
     try {
       return script
-          .answers(nodes.get(node).run(script.lean().within(DEADLINE)).output())
+          .answers(nodes.get(node).run(script.lean().within(deadline)).output())
           .map(answers -> new Facts(node, answers));
     } catch (RemoteException e) {
       return Optional.empty();

@@ -5,6 +5,7 @@ import futago.cluster.model.Finding;
 import futago.cluster.model.HealthReport;
 import futago.cluster.model.Requirement;
 import futago.cluster.model.ServerState;
+import futago.cluster.model.WarningType;
 import futago.command.Probe;
 import futago.platform.program.HealthProgram;
 import java.util.HashMap;
@@ -38,39 +39,16 @@ final class HealthStatusQuery {
           "[ ! -e %s ] || systemctl is-active %s.service"
               .formatted(HealthProgram.UNIT, HealthProgram.SERVICE));
 
-  private static final String UNMET = "unmet-";
-
-  /// The warnings that `futago-alert` reports too.
-  private static final Map<String, String> WARNINGS =
-      Map.ofEntries(
-          Map.entry("connections", "health.warning.connections"),
-          Map.entry("wraparound", "health.warning.wraparound"),
-          Map.entry("invalid-index", "health.warning.invalid-index"),
-          Map.entry("slot", "health.warning.slot"),
-          Map.entry("configuration", HealthReport.Warning.CONFIGURATION),
-          Map.entry("fallback", "health.warning.fallback"),
-          Map.entry("limited", "health.warning.limited"),
-          Map.entry("local-login", "health.warning.local-login"),
-          Map.entry("unchecked", "health.warning.unchecked"),
-          Map.entry("read-only", "health.warning.read-only"),
-          Map.entry("inodes", "health.warning.inodes"),
-          Map.entry("rollback-conflict", HealthReport.Warning.ROLLBACK_CONFLICT),
-          Map.entry("rollback-silent", HealthReport.Warning.ROLLBACK_SILENT),
-          Map.entry("rollback-unprotected", "health.rollback.unprotected"),
-          Map.entry("rollback-stopped", "health.rollback.stopped"),
-          Map.entry("forced-stop", HealthReport.Warning.FORCED_STOP),
-          Map.entry("emptied", HealthReport.Warning.EMPTIED));
+  private static final String UNMET = WarningType.UNMET.code() + "-";
 
   private HealthStatusQuery() {}
 
   /// Empty for a node without the service.
   static Optional<HealthReport> parse(String node, String status, String unit) {
     Map<String, String> fields = fields(status);
-    if (fields.containsKey("uptime")) {
+    if (secondsSince("uptime", fields) <= STALE_SECONDS) {
       return Optional.of(
-          secondsSince("uptime", fields) > STALE_SECONDS
-              ? HealthReport.STOPPED
-              : new HealthReport(
+          new HealthReport(
                   true,
                   ClientCheck.parse(
                       node, fields.getOrDefault("state", ""), fields.getOrDefault("detail", "")),
@@ -80,8 +58,9 @@ final class HealthStatusQuery {
                   HealthEvents.rollback(node, status),
                   HealthEvents.thaw(node, status)));
     }
+    // A service that runs without a current result might only be slow. If it hangs, systemd restarts it.
     return switch (unit.strip()) {
-      case "" -> Optional.empty();
+      case "" -> Optional.of(HealthReport.STOPPED).filter(_ -> fields.containsKey("uptime"));
       case "active" -> Optional.of(HealthReport.STARTING);
       default -> Optional.of(HealthReport.STOPPED);
     };
@@ -118,19 +97,18 @@ final class HealthStatusQuery {
     if (words.size() < 4 || !words.getFirst().equals("warning")) {
       return Optional.empty();
     }
-    return finding(words.get(1), words.subList(3, words.size()))
-        .map(finding -> new HealthReport.Warning(finding, words.get(2).equals("now")));
-  }
-
-  private static Optional<Finding> finding(String code, List<String> values) {
+    String code = words.get(1);
+    List<String> values = words.subList(3, words.size());
+    boolean isUrgent = words.get(2).equals("now");
     if (code.startsWith(UNMET) && values.size() == 3) {
       return new Requirement(code.substring(UNMET.length()), values.get(1), values.get(2))
-          .unmetOn(values.getFirst());
+          .unmetOn(values.getFirst())
+          .map(finding -> new HealthReport.Warning(WarningType.UNMET, finding, isUrgent));
     }
-    if (code.equals("rollback-older") && values.size() == 2) {
-      return Optional.of(
-          Finding.of(HealthReport.Warning.ROLLBACK_OLDER, values.getFirst(), values.getLast()));
-    }
-    return Optional.ofNullable(WARNINGS.get(code)).map(key -> Finding.of(key, values.toArray()));
+    return Stream.of(WarningType.values())
+        .filter(type -> type != WarningType.UNMET && type.code().equals(code))
+        .findFirst()
+        .map(type ->
+            new HealthReport.Warning(type, Finding.of(type.key(), values.toArray()), isUrgent));
   }
 }

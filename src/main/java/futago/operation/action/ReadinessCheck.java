@@ -1,8 +1,8 @@
 package futago.operation.action;
 
 import futago.cluster.model.Finding;
-import futago.cluster.model.HealthReport;
 import futago.cluster.model.Requirement;
+import futago.cluster.model.WarningType;
 import futago.engine.Guard;
 import futago.operation.ClusterContext;
 import futago.remote.RemoteException;
@@ -44,7 +44,7 @@ public record ReadinessCheck(ClusterContext cluster, String programs, String act
     return lines.stream()
         .map(line -> line.split("\\|", 4))
         .filter(parts -> parts.length == 4 && parts[0].equals("error"))
-        .map(parts -> Finding.of(HealthReport.Warning.CONFIGURATION, parts[1], parts[2], parts[3]))
+        .map(parts -> Finding.of(WarningType.CONFIGURATION.key(), parts[1], parts[2], parts[3]))
         .findFirst();
   }
 

@@ -34,13 +34,10 @@ public record AlertFiles(ClusterSpec spec) {
   static final List<String> ALL =
       Stream.concat(
               parts(
-                  "settings",
-                  "words",
-                  "common",
-                  "check-pacemaker",
+                  "settings", "tables", "words", "common", "load", "check-pacemaker",
                   "check-replication",
                   "check-witness",
-                  "check-database",
+                  "check-survivor", "check-database",
                   "check-disks",
                   "check-backups",
                   "support",
@@ -48,7 +45,7 @@ public record AlertFiles(ClusterSpec spec) {
                   "check-others",
                   "ledger",
                   "problems",
-                  "news",
+                  "causes", "story", "news",
                   "events",
                   "message",
                   "peer",
@@ -72,7 +69,7 @@ public record AlertFiles(ClusterSpec spec) {
       parts("settings", "words", "common", "formats", "replies", "transport", "outbox", "channels");
 
   private static final Pattern KEY =
-      Pattern.compile("[\"' ]((?:alerts|backups|cluster|health|storage)\\.[a-z.-]+)(?=[\"' ])");
+      Pattern.compile("[\"' ]((?:alerts|backups|cluster|health|history|slide|storage)\\.[a-z.-]+)(?=[\"' ])");
 
   private static List<String> parts(String... names) {
     return Stream.of(names).map(name -> PARTS + "/" + name + ".sh").toList();
@@ -127,9 +124,9 @@ public record AlertFiles(ClusterSpec spec) {
   }
 
   /// Returns the messages that the program refers to, and their remedies, with the placeholders
-  /// unfilled.
+  /// unfilled. A remedy names the GUI's buttons, because not every recipient has a terminal.
   private List<Map<String, String>> messages(String program) {
-    Texts texts = Texts.in(Locale.of(spec.alerts().language()));
+    Texts texts = Texts.forWindow(Locale.of(spec.alerts().language()));
     Object[] placeholders = IntStream.range(0, 10).mapToObj(at -> "{" + at + "}").toArray();
     return KEY.matcher(program)
         .results()

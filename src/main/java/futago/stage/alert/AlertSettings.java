@@ -39,6 +39,9 @@ record AlertSettings(ClusterSpec spec, List<AlertChannel> channels) {
     lists()
         .forEach((name, list) ->
             values.put(name, list.stream().map(Shell::quote).collect(Collectors.joining(" "))));
+    values.putAll(new AlertTables(spec).values());
+    values.put("protected", spec.witness().isPresent() || spec.hasFenceDevices());
+    values.put("pause", spec.failover().timeouts().pauseSeconds());
     values.put("directory", AlertFiles.PARTS);
     values.put("library", NodeLibrary.text("node", "clock", "drbd").strip());
     values.put("device", Shell.quote(spec.drbd().device()));

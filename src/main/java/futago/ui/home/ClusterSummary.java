@@ -2,7 +2,6 @@ package futago.ui.home;
 
 import futago.cluster.health.BackupMessages;
 import futago.cluster.health.Headline;
-import futago.cluster.health.PlannedStop;
 import futago.cluster.health.ServiceState;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
@@ -28,7 +27,7 @@ public record ClusterSummary(
 
   /// Whether the cluster exists, but runs on neither node.
   public boolean isStopped() {
-    return message.arguments().contains(Message.of(PlannedStop.STOPPED));
+    return findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.STOPPED);
   }
 
   /// Shows the progress of an unfinished installation instead of problems. Until Pacemaker has its

@@ -36,6 +36,10 @@ public final class BackupModel {
 
   /// Updates the model with the backup status that was read at the given time.
   public void update(Backups read, Instant taken) {
+    // Only the active node lists the backups, and its silence does not change them.
+    if (read.clocks().size() < 2 && read.activeNode().isEmpty() && backups.get().isPresent()) {
+      return;
+    }
     backups.set(Optional.of(read));
     findings.set(BackupFindings.of(read, taken));
   }

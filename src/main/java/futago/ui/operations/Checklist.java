@@ -15,6 +15,7 @@ import futago.cluster.model.Backups;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.PacemakerView;
+import futago.cluster.model.Topic;
 import futago.operation.update.NodeUpdates;
 import futago.operation.update.PendingUpdates;
 import futago.platform.ResourceNames;
@@ -25,7 +26,6 @@ import futago.ui.operations.Check.Badge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Judges each item of the checklist.
@@ -36,10 +36,6 @@ record Checklist(
     ClusterSpec spec, Optional<ClusterStatus> status, Optional<PendingUpdates> pending) {
   /// The share of free space below which the disk needs attention.
   private static final double LOW_SPACE = 0.1;
-
-  /// The findings of `futago-alert` about updates.
-  private static final Set<String> ABOUT_UPDATES =
-      Set.of("alerts.updates", "alerts.reboot", "alerts.fetch", "alerts.key");
 
   Check protection() {
     if (!Advice.of(spec).isSafe()) {
@@ -192,10 +188,9 @@ record Checklist(
     }
     return status.flatMap(ClusterStatus::alerts).stream()
         .flatMap(alerts -> alerts.findings().stream())
-        .map(Finding::what)
-        .filter(what -> ABOUT_UPDATES.contains(what.key()))
+        .filter(finding -> finding.isAbout(Topic.UPDATES) || finding.isAbout(Topic.REBOOT))
         .findFirst()
-        .map(what -> new Check(Badge.PENDING, what))
+        .map(finding -> new Check(Badge.PENDING, finding.what()))
         .orElse(new Check(Badge.UNCHECKED, Message.of("checklist.updates.unchecked")));
   }
 

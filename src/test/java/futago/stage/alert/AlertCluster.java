@@ -22,7 +22,7 @@ public final class AlertCluster {
   final AlertNode bob;
   private final Path directory;
   private final Set<AlertNode> off = new HashSet<>();
-  private long now = 1_800_000_000;
+  private long now;
 
   /// A delivered message and its delivery time.
   public record Sent(long time, int severity, String text) {
@@ -39,8 +39,12 @@ public final class AlertCluster {
 
   /// @param fields the alert-related fields of `cluster.json`
   AlertCluster(Path directory, String fields) throws Exception {
+    this(directory, AlertExample.spec(fields), 1_800_000_000);
+  }
+
+  AlertCluster(Path directory, ClusterSpec spec, long start) throws Exception {
     this.directory = directory;
-    ClusterSpec spec = AlertExample.spec(fields);
+    this.now = start;
     alice = new AlertNode(directory, "alice").install(spec);
     bob = new AlertNode(directory, "bob").install(spec);
     advance(0);

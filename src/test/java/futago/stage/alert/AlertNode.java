@@ -11,6 +11,7 @@ import futago.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,7 @@ public record AlertNode(Path cluster, String name, List<String> commandPrefix) {
   private static final Pattern DEVICE = Pattern.compile("cs:(\\w+) ro:\\S+ ds:(\\S+)");
 
   /// The simulated boot time, in epoch seconds.
-  private static final long BOOT = 1_700_000_000;
+  static final long BOOT = 1_700_000_000;
 
   record Result(int status, String output, String error) {}
 
@@ -101,13 +102,24 @@ public record AlertNode(Path cluster, String name, List<String> commandPrefix) {
   public void checks(String state, long since) throws IOException {
     if (!Files.exists(file("client-check"))
         || !Files.readString(file("client-check")).startsWith(state + ",")) {
-      write("client-check", "%s,%d,0 0\n".formatted(state, since - BOOT));
+      write("client-check", "%s,%d\n".formatted(state, since - BOOT));
+      logs(since, state.isEmpty() ? "unobserved" : "check " + state);
     }
+  }
+
+  /// Adds a record to the history of `futago-health`.
+  void logs(long time, String record) throws IOException {
+    Files.writeString(
+        file("run/futago-health/history"),
+        time + " " + record + "\n",
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
   }
 
   /// `futago-health` reports that the active node has recovered from an outage.
   void recovers(long start, long end) throws IOException {
-    write("client-check", "ok true ok,%d,%d %d\n".formatted(end - BOOT, start - BOOT, end - BOOT));
+    checks("no-answer true ok", start);
+    checks("ok true ok", end);
   }
 
   /// Simulates a power loss, which discards all in-memory state.
