@@ -1,5 +1,6 @@
 package futago.ui.cluster;
 
+import futago.text.Message;
 import futago.ui.theme.KeyRepeatGuard;
 import futago.ui.theme.Language;
 import futago.ui.theme.Menus;
@@ -18,8 +19,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 
-/// The cluster actions: the switchover, a menu of the others and, if the status calls for one, the
-/// remedy. An unavailable action is dimmed but stays focusable, so that a screen reader can
+/// The cluster actions: the switchover, a menu of the others and the headline's next step. An unavailable action is dimmed but stays focusable, so that a screen reader can
 /// announce the reason.
 final class ActionBar extends HBox {
 
@@ -31,11 +31,13 @@ final class ActionBar extends HBox {
   private final Button remedy = Widgets.noShrink(Widgets.styled(new Button(), "primary"));
   private final MenuButton more =
       Widgets.noShrink(Widgets.styled(new MenuButton(), "#action-more"));
-  private Optional<String> remedyId = Optional.empty();
+  private final MainButton.Elsewhere elsewhere;
+  private Optional<MainButton> main = Optional.empty();
   private boolean usedMouse;
 
-  ActionBar(ActionModel model, Language language) {
+  ActionBar(ActionModel model, MainButton.Elsewhere elsewhere, Language language) {
     super(8);
+    this.elsewhere = elsewhere;
     this.model = model;
     this.language = language;
     getChildren().addAll(switchover, more, remedy);
@@ -51,7 +53,7 @@ final class ActionBar extends HBox {
     switchover.visibleProperty().bind(model.loaded());
     more.visibleProperty().bind(model.loaded());
     model.loaded().addListener((_, _, _) -> passFocusOn());
-    language.observe(this::update, model.offers(), model.remedy(), model.operation().state());
+    language.observe(this::update, model.offers(), model.nextStep(), model.operation().state());
   }
 
   /// Focuses the first button as soon as it is visible.
@@ -66,24 +68,22 @@ final class ActionBar extends HBox {
   }
 
   private void update() {
-    fill(switchover, model.offers().get().getFirst());
+    ActionOffer move = model.offers().get().getFirst();
+    fill(switchover, move.id(), move.label(), obstacle(move), () -> model.choose(move));
     // The button stays the same while an action runs.
     if (!model.isBusy()) {
-      remedyId = model.remedy().get().map(ActionOffer::id);
+      main = MainButton.of(model.nextStep().getValue(), model, elsewhere);
     }
-    Optional<ActionOffer> offer =
-        model.offers().get().stream()
-            .filter(each -> remedyId.equals(Optional.of(each.id())))
-            .findFirst();
-    Widgets.setShown(remedy, offer.isPresent());
+    Widgets.setShown(remedy, main.isPresent());
     remedy.setId(null);
-    offer.ifPresent(each -> fill(remedy, each));
+    main.ifPresent(each ->
+        fill(remedy, each.id(), each.label(), each.offer().map(this::obstacle).orElse(""), each.press()));
   }
 
   private List<MenuItem> others() {
     return model.offers().get().stream()
         .skip(1)
-        .filter(offer -> !remedyId.equals(Optional.of(offer.id())))
+        .filter(offer -> main.filter(each -> each.id().equals(offer.id())).isEmpty())
         .map(this::item)
         .toList();
   }
@@ -97,11 +97,10 @@ final class ActionBar extends HBox {
         : offer.obstacle().stream().map(language::format).collect(Collectors.joining("\n"));
   }
 
-  private void fill(Button button, ActionOffer offer) {
-    button.setId("action-" + offer.id());
-    button.setText(language.format(offer.label()));
-    button.setOnAction(_ -> model.choose(offer));
-    String obstacle = obstacle(offer);
+  private void fill(Button button, String id, Message label, String obstacle, Runnable press) {
+    button.setId("action-" + id);
+    button.setText(language.format(label));
+    button.setOnAction(_ -> press.run());
     Widgets.toggleStyle(button, "unavailable", !obstacle.isEmpty());
     button.setAccessibleHelp(obstacle);
     // The tooltip shows a long node name in full.

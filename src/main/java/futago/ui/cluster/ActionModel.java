@@ -1,6 +1,7 @@
 package futago.ui.cluster;
 
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.SplitBrainSide;
 import futago.cluster.model.Tone;
 import futago.operation.OperationResult;
@@ -14,6 +15,7 @@ import futago.ui.theme.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.value.ObservableValue;
 
@@ -24,9 +26,9 @@ public final class ActionModel {
   private final OperationModel operation;
   private final SplitBrainComparison comparison;
   private final Value<List<ActionOffer>> offers = new Value<>(List.of());
-  private final Value<Optional<ActionOffer>> remedy = new Value<>(Optional.empty());
   private final Value<Optional<ActionOffer>> awaitingNodeName = new Value<>(Optional.empty());
   private final ObservableValue<Boolean> loaded;
+  private final ObservableValue<NextStep> nextStep;
   private boolean savingPossible = true;
 
   /// @param model the cluster state to observe
@@ -37,6 +39,7 @@ public final class ActionModel {
     this.offerFactory = new ActionOffers(model, worker.cluster());
     this.operation = new OperationModel(worker);
     this.comparison = new SplitBrainComparison(worker.cluster(), fxExecutor);
+    this.nextStep = model.headline().map(now -> now.map(it -> it.summary().step()).orElse(NextStep.NONE));
     this.loaded = model.phase().map(phase -> phase != ClusterModel.Phase.LOADING);
     worker
         .notices()
@@ -65,9 +68,25 @@ public final class ActionModel {
     return offers;
   }
 
-  /// The action that the current status calls for, if any.
-  ReadOnlyObjectProperty<Optional<ActionOffer>> remedy() {
-    return remedy;
+  /// The headline's next step.
+  ObservableValue<NextStep> nextStep() {
+    return nextStep;
+  }
+
+  /// The cluster action that takes a step; empty if there is none, or if it is not possible.
+  Optional<ActionOffer> offerFor(NextStep step) {
+    return offers.get().stream()
+        .filter(offer -> offer.step() == step && step != NextStep.NONE)
+        .filter(offer -> offer.isPossible() || canGuide(offer))
+        .findFirst();
+  }
+
+  /// The first cluster action that any finding calls for.
+  Optional<ActionOffer> remedy() {
+    return model.headline().get().stream()
+        .flatMap(now -> Stream.concat(Stream.of(now.summary()), now.rest().stream()))
+        .flatMap(finding -> offerFor(finding.step()).stream())
+        .findFirst();
   }
 
   /// The selected action, from its confirmation to its result.
@@ -199,6 +218,5 @@ public final class ActionModel {
 
   private void refreshOffers() {
     offers.set(offerFactory.all());
-    remedy.set(offerFactory.remedy(offers.get()).filter(_ -> !model.building().get()));
   }
 }

@@ -1,5 +1,6 @@
 package futago.ui.cluster;
 
+import futago.cluster.model.NextStep;
 import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;
 import futago.text.Message;
@@ -14,6 +15,19 @@ record ActionOffer(String id, Message label, ActionRequest request, Proposal pro
   /// Whether the action can run now.
   boolean isPossible() {
     return proposal.runnable().isPresent();
+  }
+
+  /// The step of a remedy that this action takes.
+  NextStep step() {
+    return switch (request) {
+      case ActionRequest.Repair _ -> NextStep.COMPARE;
+      case ActionRequest.MakeRoom _ -> NextStep.MAKE_ROOM;
+      case ActionRequest.Online _ -> NextStep.BRING_ONLINE;
+      case ActionRequest.Maintenance it when !it.on() -> NextStep.END_MAINTENANCE;
+      case ActionRequest.Reconnect _ -> NextStep.RECONNECT;
+      case ActionRequest.Cleanup _ -> NextStep.CLEAN_UP;
+      default -> NextStep.NONE;
+    };
   }
 
   /// Whether the action discards data, so that the user must type the name of the affected node.

@@ -1,8 +1,5 @@
 package futago.ui.cluster;
 
-import futago.cluster.health.ServiceState;
-import futago.cluster.health.StaleDataFindings;
-import futago.cluster.health.StorageFindings;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeState;
@@ -17,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /// Builds the list of actions for the cluster's current status.
 record ActionOffers(ClusterModel model, ClusterContext cluster) {
@@ -48,41 +44,6 @@ record ActionOffers(ClusterModel model, ClusterContext cluster) {
     all.add(forEitherNode(node -> repair(node, false)));
     all.add(forEitherNode(this::serve));
     return List.copyOf(all);
-  }
-
-  /// Returns the action that the current status calls for, if any.
-  Optional<ActionOffer> remedy(List<ActionOffer> all) {
-    List<Predicate<ActionOffer>> calls =
-        List.of(
-            offer ->
-                offer.request() instanceof ActionRequest.Repair
-                    && model.status().filter(ClusterStatus::splitBrain).isPresent(),
-            offer -> offer.request() instanceof ActionRequest.ServeOldData && offer.isPossible(),
-            offer ->
-                offer.request() instanceof ActionRequest.MakeRoom
-                    && offer.isPossible()
-                    && model.status().filter(StorageFindings::isFull).isPresent(),
-            offer -> offer.request() instanceof ActionRequest.Online,
-            offer -> offer.request() instanceof ActionRequest.Maintenance it && !it.on(),
-            offer -> offer.request() instanceof ActionRequest.Reconnect && offer.isPossible(),
-            offer ->
-                offer.request() instanceof ActionRequest.Cleanup
-                    && offer.isPossible()
-                    && model.status().filter(ActionOffers::needsCleanup).isPresent());
-    return calls.stream().flatMap(call -> all.stream().filter(call)).findFirst();
-  }
-
-  /// A cleanup is always possible, but it is suggested only if something is wrong.
-  private static boolean needsCleanup(ClusterStatus status) {
-    boolean isRecovering =
-        status
-            .currentView()
-            .filter(view -> !view.isUnderWay() && view.nodes().stream().allMatch(NodeState::online))
-            .isEmpty();
-    return (ServiceState.of(status) == ServiceState.DOWN && !isRecovering)
-        || status.currentView().filter(view -> !view.leftBehind().isEmpty()).isPresent()
-        || StaleDataFindings.leftOver(status).isPresent()
-        || status.currentView().filter(view -> !view.failedActions().isEmpty()).isPresent();
   }
 
   /// Plans the same request again against the current status.

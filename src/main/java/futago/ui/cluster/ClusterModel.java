@@ -2,6 +2,7 @@ package futago.ui.cluster;
 
 import futago.cluster.health.Headline;
 import futago.cluster.health.History;
+import futago.cluster.health.Incident;
 import futago.cluster.health.PollMemory;
 import futago.cluster.health.ServiceState;
 import futago.cluster.model.ClusterStatus;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,9 @@ public final class ClusterModel {
   private final Value<Tone> tone = new Value<>(Tone.PLAIN);
   private Verdict.Clients clients = Verdict.Clients.UNKNOWN;
   private boolean needsBackups;
+  private final Map<Instant, Duration> measuredOutages = new HashMap<>();
+  private final StatusDiff changes = new StatusDiff();
+  private Duration lastInterval = Duration.ZERO;
   private Instant lastSeen;
   private boolean silent;
   private PollMemory past = PollMemory.NONE;
@@ -156,11 +161,26 @@ public final class ClusterModel {
   List<EventEntry> events() {
     Stream<EventEntry> recorded =
         history.get().incidents().reversed().stream()
+            .map(this::asMeasured)
             .map(
                 incident -> new EventEntry(incident.start(), incident.describe(), incident.tone()));
     return Stream.concat(observedEvents.get().stream(), recorded)
         .sorted(Comparator.comparing(EventEntry::when).reversed())
         .toList();
+  }
+
+  /// Notes an outage that the test client has measured. The events then give that duration.
+  void noteMeasuredOutage(Instant end, Duration length) {
+    measuredOutages.put(end.minus(length), length);
+  }
+
+  private Incident asMeasured(Incident incident) {
+    return measuredOutages.entrySet().stream()
+        .filter(outage -> outage.getKey().isBefore(incident.end()))
+        .filter(outage -> outage.getKey().plus(outage.getValue()).isAfter(incident.start()))
+        .map(outage -> incident.lasting(Math.round(outage.getValue().toMillis() / 1000.0)))
+        .findFirst()
+        .orElse(incident);
   }
 
   /// The age of the diagram; empty until a node responds.
@@ -187,8 +207,9 @@ public final class ClusterModel {
     Observation now = Observation.of(read, past);
     assessed = Optional.of(now.health().headline());
     if (!silent) {
+      lastInterval = latest.get().isEmpty() ? Duration.ZERO : Duration.between(lastSeen, clock.instant());
       lastSeen = clock.instant();
-      latest.get().ifPresent(before -> add(StatusDiff.between(before.status(), read, lastSeen)));
+      add(changes.next(read, lastSeen));
       latest
           .get()
           .flatMap(before -> StatusDiff.fencing(before, now, lastSeen))
@@ -272,8 +293,9 @@ public final class ClusterModel {
     if (latest.get().isEmpty()) {
       phase.set(silent ? Phase.SILENT : Phase.LOADING);
     } else {
-      age.set(Optional.of(old.isNegative() ? Duration.ZERO : old));
-      phase.set(silent || old.compareTo(maxAge) > 0 ? Phase.STALE : Phase.LIVE);
+      Duration shown = Duration.between(status().orElseThrow().taken(), clock.instant());
+      age.set(Optional.of(shown.isNegative() ? Duration.ZERO : shown));
+      phase.set(silent || old.compareTo(toleratedAge()) > 0 ? Phase.STALE : Phase.LIVE);
     }
     building.set(build.filter(this::explainsStatus).isPresent());
     Optional<Verdict> verdict =
@@ -285,6 +307,12 @@ public final class ClusterModel {
     Optional<Headline> shown = verdict.map(Verdict::headline).or(() -> headlineWithoutVerdict(old));
     tone.set(verdict.map(Verdict::tone).or(() -> shown.map(Headline::tone)).orElse(Tone.PLAIN));
     headline.set(shown);
+  }
+
+  /// Busy nodes are polled less often, which must not make the headline alternate.
+  private Duration toleratedAge() {
+    return Duration.ofMillis(
+        Math.clamp(3 * lastInterval.toMillis(), maxAge.toMillis(), 5 * maxAge.toMillis()));
   }
 
   private Optional<Headline> headlineWithoutVerdict(Duration old) {

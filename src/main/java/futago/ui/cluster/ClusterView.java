@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import javafx.beans.value.ChangeListener;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -39,12 +40,12 @@ public final class ClusterView extends Columns {
   /// The actions that the view delegates.
   ///
   /// @param report generates a report of the cluster
-  /// @param protection shows the recommended split-brain protection
+  /// @param openRow opens the row of the Operations page that has this ID
   /// @param practiceControls the fault controls of a practice cluster
   /// @param logs shows the details of the headline
   public record Callbacks(
       Runnable report,
-      Runnable protection,
+      Consumer<String> openRow,
       Optional<PracticeControls> practiceControls,
       IncidentLogs logs) {}
 
@@ -62,7 +63,7 @@ public final class ClusterView extends Columns {
       Clock clock) {
     super(336);
     this.model = model;
-    bar = new ActionBar(actions, language);
+    bar = new ActionBar(actions, new MainButton.Elsewhere(callbacks.openRow(), callbacks.practiceControls()), language);
     this.live = live;
     diagram = new DiagramView(language, live.clock(), reducedMotion);
     live.addWriteListener(diagram::showWrite);
@@ -73,7 +74,7 @@ public final class ClusterView extends Columns {
             model,
             panel,
             probeView,
-            new EventsView(model, language, clock.getZone(), callbacks.protection()),
+            new EventsView(model, language, clock.getZone(), () -> callbacks.openRow().accept("protection")),
             language);
     Button reportButton =
         Widgets.iconOnly(

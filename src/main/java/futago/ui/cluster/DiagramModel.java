@@ -13,6 +13,7 @@ import futago.ui.diagram.Observation;
 import futago.ui.probe.Downtime;
 import futago.ui.probe.ProbeModel;
 import futago.ui.theme.Value;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class DiagramModel {
     this.probe = probe;
     this.controls = controls;
     this.clock = clock;
-    downtime = new Downtime(probe, cluster.outages(), clock, speed);
+    downtime = new Downtime(probe, cluster.outages(), cluster.history(), clock, speed);
     Stream.of(
             cluster.latest(),
             cluster.faults(),
@@ -62,6 +63,9 @@ public final class DiagramModel {
         .shown()
         .addListener((_, before, now) -> {
           update();
+          if (now.outages() > 0 && !now.down() && (before.down() || now.outages() > before.outages())) {
+            cluster.noteMeasuredOutage(clock.instant(), Duration.ofMillis(now.lastOutageMillis()));
+          }
           if (now.acknowledged() > before.acknowledged()) {
             writeListeners.forEach(listener -> listener.accept(Optional.empty()));
           }

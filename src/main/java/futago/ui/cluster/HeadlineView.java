@@ -5,15 +5,15 @@ import futago.cluster.model.Finding;
 import futago.cluster.model.Tone;
 import futago.text.Message;
 import futago.ui.theme.Language;
-import futago.ui.theme.TwoLines;
 import futago.ui.theme.Widgets;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
-/// The cluster's headline in at most two lines. What does not fit is shown on request.
+/// The cluster's headline and its next step. What does not fit is shown on request.
 final class HeadlineView extends HBox {
   private final ClusterModel model;
   private final Language language;
@@ -26,15 +26,14 @@ final class HeadlineView extends HBox {
     super(10);
     this.model = model;
     this.language = language;
-    what.setWrapText(true);
     details.setOnAction(_ ->
         logs.show(
-            summary(),
+            Stream.concat(Stream.of(summary()), model.headline().get().stream().flatMap(now -> now.rest().stream())).toList(),
             model
                 .status()
                 .filter(_ -> model.tone().get() != Tone.GOOD && !model.building().get())));
     Widgets.setChildren(
-        this, Widgets.dot(), Widgets.growWidth(new TwoLines(what, remedy)), details);
+        this, Widgets.dot(), Widgets.growWidth(new HeadlineLines(what, remedy)), details);
     Widgets.styled(this, "#now").setAlignment(Pos.CENTER_LEFT);
     setMinHeight(USE_PREF_SIZE);
     language.observe(this::update, model.headline(), model.tone(), model.latest());

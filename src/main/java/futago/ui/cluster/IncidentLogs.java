@@ -9,8 +9,10 @@ import futago.cluster.model.OutageCause;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.NodeLog;
 import futago.spec.ClusterSpec;
+import futago.text.Message;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -43,13 +45,16 @@ public record IncidentLogs(
             new IncidentLogView(this, node, NodeLog.time(incident.start()))));
   }
 
-  /// Opens a dialog with the whole headline and, if something is wrong, the log.
-  void show(Finding finding, Optional<ClusterStatus> troubled) {
-    var all =
-        new VBox(
-            10,
-            Widgets.wrappingLabel(language.format(finding.what()), "finding-what"),
-            Widgets.wrappingLabel(language.format(finding.remedy())));
+  /// Opens a dialog with the findings, their details and, if something is wrong, the log.
+  void show(List<Finding> findings, Optional<ClusterStatus> troubled) {
+    var all = new VBox(10);
+    for (Finding finding : findings) {
+      all.getChildren().add(Widgets.wrappingLabel(language.format(finding.what()), "finding-what"));
+      all.getChildren().add(Widgets.wrappingLabel(language.format(finding.remedy())));
+      for (Message detail : finding.details()) {
+        all.getChildren().add(Widgets.wrappingLabel(language.format("alerts.detail", detail), "faint"));
+      }
+    }
     troubled.ifPresent(status -> all.getChildren().add(logOf(status)));
     dialog.accept(language.format("ui.cluster.details"), all);
   }

@@ -9,12 +9,14 @@ import futago.practice.workshop.PracticeException;
 import futago.practice.workshop.PracticeHosts;
 import futago.remote.RemoteException;
 import futago.spec.NodeSpec;
+import futago.spec.WitnessSpec;
 import futago.text.Message;
 import futago.ui.diagram.Faults;
 import futago.ui.theme.Value;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -37,6 +39,7 @@ public final class PracticeControls implements AutoCloseable {
   private final ExecutorService worker =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("practice").factory());
   private final Value<List<String>> off = new Value<>(List.of());
+  private final Value<Boolean> isWitnessOff = new Value<>(false);
   private final Value<NetworkCut> cut = new Value<>(NetworkCut.NONE);
   private final Value<Integer> kills = new Value<>(0);
   private final Value<Optional<Message>> failure = new Value<>(Optional.empty());
@@ -66,9 +69,9 @@ public final class PracticeControls implements AutoCloseable {
     this.locked = locked;
     this.fxExecutor = fxExecutor;
     this.clock = clock;
-    Stream.of(off, cut)
+    Stream.of(off, isWitnessOff, cut)
         .forEach(
-            fault -> fault.subscribe(_ -> cluster.setFaults(new Faults(off.get(), cut.get()))));
+            fault -> fault.subscribe(_ -> cluster.setFaults(new Faults(off.get(), isWitnessOff.get(), cut.get()))));
   }
 
   List<String> nodes() {
@@ -82,6 +85,30 @@ public final class PracticeControls implements AutoCloseable {
   /// The nodes that are powered off.
   public ReadOnlyObjectProperty<List<String>> off() {
     return off;
+  }
+
+  boolean hasWitness() {
+    return cluster.spec().witness().isPresent();
+  }
+
+  ReadOnlyObjectProperty<Boolean> isWitnessOff() {
+    return isWitnessOff;
+  }
+
+  /// The nodes that are powered off, the one that was powered off last first, and then the witness.
+  public List<String> machinesOff() {
+    return Stream.concat(
+            off.get().stream().sorted(Comparator.comparingInt(node -> -powerCuts.lastIndexOf(node))),
+            Stream.of(WitnessSpec.NAME).filter(_ -> isWitnessOff.get()))
+        .toList();
+  }
+
+  /// The label of the button that changes the machine's power state.
+  Message powerLabel(String machine) {
+    boolean isOff = machinesOff().contains(machine);
+    return machine.equals(WitnessSpec.NAME)
+        ? Message.of(isOff ? "ui.power.witness-on" : "ui.power.witness-off")
+        : Message.of(isOff ? "ui.power.on" : "ui.power.off", machine);
   }
 
   public ReadOnlyObjectProperty<NetworkCut> cut() {
@@ -117,9 +144,9 @@ public final class PracticeControls implements AutoCloseable {
     return locked;
   }
 
-  /// Powers a node on or off.
+  /// Powers a node or the witness on or off.
   public void power(String node, boolean on) {
-    if (!on) {
+    if (!on && nodes().contains(node)) {
       powerCuts.add(node);
     }
     cluster.addEvent(
@@ -207,7 +234,11 @@ public final class PracticeControls implements AutoCloseable {
 
   private void readPower() {
     List<String> now = nodes().stream().filter(node -> !hosts.isOn(node)).toList();
-    fxExecutor.execute(() -> off.set(now));
+    boolean lacksWitness = hasWitness() && !hosts.isOn(WitnessSpec.NAME);
+    fxExecutor.execute(() -> {
+      off.set(now);
+      isWitnessOff.set(lacksWitness);
+    });
   }
 
   @Override

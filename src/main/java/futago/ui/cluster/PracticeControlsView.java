@@ -1,6 +1,7 @@
 package futago.ui.cluster;
 
 import futago.practice.workshop.NetworkCut;
+import futago.spec.WitnessSpec;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Menus;
@@ -12,6 +13,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 
@@ -43,6 +45,9 @@ final class PracticeControlsView extends HBox {
         working,
         Widgets.spacer(),
         power(model.nodes().getLast(), model, language));
+    if (model.hasWitness()) {
+      getChildren().add(getChildren().indexOf(working), witnessPower(model, language));
+    }
     setAlignment(Pos.CENTER);
     setSpacing(4);
     disableProperty().bind(model.locked());
@@ -82,17 +87,32 @@ final class PracticeControlsView extends HBox {
   }
 
   private static Node power(String node, PracticeControls model, Language language) {
-    ObservableValue<Boolean> isOff = model.off().map(off -> off.contains(node));
+    return Widgets.button(
+        Icon.POWER.of(16),
+        language.bindText(() -> language.format(model.powerLabel(node)), model.off()),
+        () -> toggle(node, model),
+        "#power-" + node,
+        "small");
+  }
+
+  /// The row has room only for the machine's name.
+  private static Node witnessPower(PracticeControls model, Language language) {
     Button button =
         Widgets.button(
             Icon.POWER.of(16),
-            language.bindText(
-                () -> language.format(isOff.getValue() ? "ui.power.on" : "ui.power.off", node),
-                isOff),
-            () -> model.power(node, isOff.getValue()),
-            "#power-" + node,
+            language.bind("diagram.witness"),
+            () -> toggle(WitnessSpec.NAME, model),
+            "#power-witness",
             "small");
-
+    ObservableValue<String> action =
+        language.bindText(() -> language.format(model.powerLabel(WitnessSpec.NAME)), model.isWitnessOff());
+    button.setTooltip(new Tooltip());
+    button.getTooltip().textProperty().bind(action);
+    button.accessibleTextProperty().bind(action);
     return button;
+  }
+
+  private static void toggle(String machine, PracticeControls model) {
+    model.power(machine, model.machinesOff().contains(machine));
   }
 }

@@ -13,54 +13,87 @@ import futago.cluster.model.FailedAction;
 import futago.cluster.model.NodeCondition;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
+import futago.cluster.model.PacemakerService;
 import futago.cluster.model.PacemakerView;
 import futago.cluster.model.Role;
 import futago.cluster.model.Tone;
+import futago.cluster.model.WitnessVote;
 import futago.text.Message;
 import futago.ui.diagram.Observation;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Derives events by comparing two consecutive cluster statuses.
+/// Derives events from consecutive statuses. No answer is not a change: each part is compared with
+/// its last real observation.
 final class StatusDiff {
-  private final ClusterStatus before;
-  private final ClusterStatus now;
-  private final Instant when;
+  private final Map<String, Boolean> isLost = new HashMap<>();
+  private final Map<String, DrbdRole> roles = new HashMap<>();
+  private final Map<String, List<String>> started = new HashMap<>();
   private final List<EventEntry> found = new ArrayList<>();
+  private Optional<Replication.State> link = Optional.empty();
+  private Optional<Boolean> splitBrain = Optional.empty();
+  private Optional<Message> witness = Optional.empty();
 
-  private StatusDiff(ClusterStatus before, ClusterStatus now, Instant when) {
-    this.before = before;
-    this.now = now;
-    this.when = when;
+  /// The last status with a view that can be trusted.
+  private Optional<ClusterStatus> viewed = Optional.empty();
+
+  private ClusterStatus now;
+  private Instant when;
+
+  /// Returns the events since the earlier statuses, in the order in which a cluster goes through
+  /// them.
+  ///
+  /// @param detected the time at which the change was detected
+  List<EventEntry> next(ClusterStatus status, Instant detected) {
+    now = status;
+    when = detected;
+    found.clear();
+    now.nodes().forEach(this::answers);
+    drbd();
+    if (now.currentView().filter(this::knowsEveryPrimary).isPresent()) {
+      viewed.ifPresent(this::pacemaker);
+      witness();
+      viewed = Optional.of(now);
+    }
+    now.nodes().stream()
+        .filter(report -> !report.resources().isEmpty())
+        .forEach(report -> started.put(report.node(), started(report)));
+    return List.copyOf(found);
   }
 
-  /// Returns the events between two statuses, in the order in which a cluster goes through them.
-  ///
-  /// @param when the time at which the change was detected
-  static List<EventEntry> between(ClusterStatus before, ClusterStatus now, Instant when) {
-    var changes = new StatusDiff(before, now, when);
-    changes.answers();
-    changes.drbd();
-    changes.clients();
-    Optional<PacemakerView> then = before.currentView();
-    Optional<PacemakerView> view = now.currentView();
-    if (then.isPresent() && view.isPresent()) {
-      if (!now.partitioned() || then.get().seenFrom().equals(view.get().seenFrom())) {
-        changes.nodes(then.get(), view.get());
-      }
-      changes.failures(then.get(), view.get());
-      if (before.partitioned() || now.partitioned()) {
-        changes.resourcesOfEachNode();
-      } else {
-        changes.resources(then.get(), view.get());
-      }
+  /// While a cut-off active node elects itself, only the other side has a view.
+  private boolean knowsEveryPrimary(PacemakerView view) {
+    return now.partitioned()
+        || now.nodes().stream()
+            .filter(NodeReport::isPrimary)
+            .filter(report -> report.pacemaker() == PacemakerService.RUNNING)
+            .allMatch(report -> view.node(report.node()).filter(NodeState::online).isPresent());
+  }
+
+  private void pacemaker(ClusterStatus before) {
+    PacemakerView then = before.currentView().orElseThrow();
+    PacemakerView view = now.currentView().orElseThrow();
+    clients(before);
+    if (!now.partitioned() || then.seenFrom().equals(view.seenFrom()) || isFromActiveNode(view)) {
+      nodes(then, view);
     }
-    return List.copyOf(changes.found);
+    failures(then, view);
+    if (before.partitioned() || now.partitioned()) {
+      resourcesOfEachNode();
+    } else {
+      resources(then, view);
+    }
+  }
+
+  private boolean isFromActiveNode(PacemakerView view) {
+    return now.isolatedNode().filter(node -> !node.equals(view.seenFrom())).isPresent();
   }
 
   /// Returns the event for fencing that the earlier observation did not show.
@@ -79,54 +112,83 @@ final class StatusDiff {
     found.add(new EventEntry(when, Message.of(key, arguments), tone));
   }
 
-  private void answers() {
-    for (int i = 0; i < now.nodes().size(); i++) {
-      NodeReport report = now.nodes().get(i);
-      NodeReport earlier = before.nodes().get(i);
-      if (report.answered() != earlier.answered() || report.isSlow() != earlier.isSlow()) {
-        if (report.answered()) {
-          add(Tone.GOOD, "ui.cluster.event.answers", report.node());
-        } else if (report.isSlow()) {
-          add(Tone.WARN, "ui.cluster.event.slow", report.node());
-        } else {
-          add(Tone.WARN, "ui.cluster.event.silent", report.node());
-        }
+  /// A node that Pacemaker lists as online is only late.
+  private void answers(NodeReport report) {
+    boolean isMember =
+        now.currentView().flatMap(view -> view.node(report.node())).filter(NodeState::online).isPresent();
+    if (!report.answered() && (report.isSlow() || isMember)) {
+      return;
+    }
+    Boolean was = isLost.put(report.node(), !report.answered());
+    if (was != null && was == report.answered()) {
+      if (was) {
+        add(Tone.GOOD, "ui.cluster.event.answers", report.node());
+      } else {
+        add(Tone.WARN, "ui.cluster.event.silent", report.node());
+        roles.remove(report.node());
       }
     }
   }
 
   private void drbd() {
-    if (now.splitBrain() && !before.splitBrain()) {
+    if (now.splitBrain() && splitBrain.equals(Optional.of(false))) {
       add(Tone.BAD, "ui.cluster.event.split-brain");
     }
-    Replication then = Replication.of(before);
-    Replication link = Replication.of(now);
-    if (then.state() != link.state()) {
-      switch (link.state()) {
-        case CONNECTED ->
-            add(
-                Tone.GOOD,
-                then.state() == Replication.State.SYNCING
-                    ? "ui.cluster.event.synced"
-                    : "ui.cluster.event.connected");
-        case SYNCING -> add(Tone.BUSY, "ui.cluster.event.syncing");
-        case WAITING, CUT -> add(Tone.WARN, "ui.cluster.event.disconnected");
-        case UNKNOWN -> {}
-      }
+    if (now.splitBrain() || now.nodes().stream().allMatch(NodeReport::hasCompleteAnswer)) {
+      splitBrain = Optional.of(now.splitBrain());
     }
-    for (int i = 0; i < now.nodes().size(); i++) {
-      role(now.nodes().get(i).node(), before.nodes().get(i).drbd(), now.nodes().get(i).drbd());
+    Replication.State state = Replication.of(now).state();
+    if (state != Replication.State.UNKNOWN) {
+      Replication.State simplified =
+          state == Replication.State.CUT ? Replication.State.WAITING : state;
+      link.filter(then -> then != simplified).ifPresent(then -> link(then, simplified));
+      link = Optional.of(simplified);
+    }
+    now.nodes().stream().filter(NodeReport::hasCompleteAnswer).forEach(this::role);
+  }
+
+  private void link(Replication.State then, Replication.State state) {
+    switch (state) {
+      case CONNECTED ->
+          add(
+              Tone.GOOD,
+              then == Replication.State.SYNCING
+                  ? "ui.cluster.event.synced"
+                  : "ui.cluster.event.connected");
+      case SYNCING -> add(Tone.BUSY, "ui.cluster.event.syncing");
+      case WAITING, CUT, UNKNOWN -> add(Tone.WARN, "ui.cluster.event.disconnected");
     }
   }
 
-  private void role(String node, Optional<DrbdDevice> then, Optional<DrbdDevice> device) {
-    boolean was = then.map(DrbdDevice::role).equals(Optional.of(DrbdRole.PRIMARY));
-    boolean is = device.map(DrbdDevice::role).equals(Optional.of(DrbdRole.PRIMARY));
-    if (is && !was) {
-      add(Tone.GOOD, "ui.cluster.event.promoted", node);
-    } else if (was && device.isPresent() && !is) {
-      add(Tone.PLAIN, "ui.cluster.event.demoted", node);
+  private void role(NodeReport report) {
+    DrbdRole role = report.drbd().map(DrbdDevice::role).orElse(DrbdRole.UNKNOWN);
+    DrbdRole was = roles.put(report.node(), role);
+    if (was != null && was != role && role == DrbdRole.PRIMARY) {
+      add(Tone.GOOD, "ui.cluster.event.promoted", report.node());
+    } else if (was == DrbdRole.PRIMARY && role == DrbdRole.SECONDARY) {
+      add(Tone.PLAIN, "ui.cluster.event.demoted", report.node());
     }
+  }
+
+  private void witness() {
+    List<String> givenTo = now.witness().map(WitnessVote::givenTo).orElse(List.of());
+    List<String> missedBy = now.witness().map(WitnessVote::missedBy).orElse(List.of());
+    Message lost = Message.of("ui.cluster.event.witness-lost");
+    Message back = Message.of("ui.cluster.event.witness-back");
+    if (givenTo.isEmpty() && !missedBy.isEmpty()) {
+      witness(lost, witness.isPresent(), Tone.WARN);
+    } else if (givenTo.size() == 1 && now.partitioned()) {
+      witness(Message.of("ui.cluster.event.witness-chose", givenTo.getFirst()), witness.isPresent(), Tone.GOOD);
+    } else if (!givenTo.isEmpty() && missedBy.isEmpty()) {
+      witness(back, witness.equals(Optional.of(lost)), Tone.GOOD);
+    }
+  }
+
+  private void witness(Message state, boolean isEvent, Tone tone) {
+    if (isEvent && !witness.equals(Optional.of(state))) {
+      found.add(new EventEntry(when, state, tone));
+    }
+    witness = Optional.of(state);
   }
 
   private void nodes(PacemakerView then, PacemakerView view) {
@@ -173,8 +235,12 @@ final class StatusDiff {
   /// In a partition, each side's view is valid only for its own node.
   private void resourcesOfEachNode() {
     for (NodeReport report : now.nodes()) {
-      List<String> was = started(before, report.node());
-      List<String> is = started(now, report.node());
+      // A node that knows its resources runs at least DRBD.
+      if (report.resources().isEmpty() || !started.containsKey(report.node())) {
+        continue;
+      }
+      List<String> was = started.get(report.node());
+      List<String> is = started(report);
       Optional<String> here = Optional.of(report.node());
       was.stream()
           .filter(id -> !is.contains(id))
@@ -185,15 +251,15 @@ final class StatusDiff {
     }
   }
 
-  private static List<String> started(ClusterStatus status, String node) {
-    return status.report(node).orElseThrow().resources().stream()
+  private static List<String> started(NodeReport report) {
+    return report.resources().stream()
         .filter(resource -> resource.role() == Role.STARTED)
         .map(Primitive::id)
         .toList();
   }
 
   /// Reports a client outage that Pacemaker has not detected.
-  private void clients() {
+  private void clients(ClusterStatus before) {
     if (now.groupOn().isPresent()
         && now.groupOn().equals(before.groupOn())
         && ServiceState.of(before) != ServiceState.DOWN) {
@@ -220,7 +286,7 @@ final class StatusDiff {
   private static Map<String, Optional<String>> locations(PacemakerView view) {
     var locations =
         new TreeMap<String, Optional<String>>(
-            java.util.Comparator.<String>comparingInt(view.service().members()::indexOf)
+            Comparator.<String>comparingInt(view.service().members()::indexOf)
                 .thenComparing(id -> id));
     view.primitives()
         .map(Primitive::id)

@@ -2,7 +2,6 @@ package futago.ui.cluster;
 
 import futago.operation.OperationResult;
 import futago.operation.Proposal;
-import futago.operation.action.ActionRequest;
 import futago.ui.plan.OperationState;
 import java.util.List;
 import java.util.Optional;
@@ -24,15 +23,14 @@ public final class UnattendedActions {
 
   /// Whether the status calls for an action.
   public boolean hasRemedy() {
-    return actions.remedy().get().isPresent();
+    return actions.remedy().isPresent();
   }
 
   /// Starts the action that the status calls for, if it is possible now.
   ///
   /// @param victims the nodes whose writes a split-brain repair may discard, in order of preference
   public void remedy(List<String> victims) {
-    actions.remedy().get().stream()
-        .filter(offer -> !(offer.request() instanceof ActionRequest.ServeOldData))
+    actions.remedy().stream()
         .flatMap(offer ->
             offer.needsNodeName()
                 ? victims.stream().map(node -> actions.forNode(offer, node))

@@ -3,6 +3,7 @@ package futago.ui.cluster;
 import futago.cluster.health.Headline;
 import futago.cluster.health.ServiceState;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.Tone;
 import futago.practice.workshop.NetworkCut;
 import futago.spec.Advice;
@@ -45,7 +46,7 @@ record Verdict(
   Optional<Headline> outageCorrection() {
     ServiceState service = faults.serviceIn(seen.status());
     if (faults.off().size() == spec.nodes().size()) {
-      return say("cluster.now.both-off", Tone.BAD);
+      return say("cluster.now.both-off", Tone.BAD, NextStep.POWER_ON);
     }
     if (is(Finding.Kind.OUTAGE)) {
       return say("cluster.now.client-writes", Tone.BUSY)
@@ -67,7 +68,10 @@ record Verdict(
       return Optional.empty();
     }
     if (faults.off().contains(spec.peerOf(active()).name())) {
-      return say("cluster.now.standby-off", Tone.WARN);
+      return say("cluster.now.standby-off", Tone.WARN, NextStep.POWER_ON);
+    }
+    if (faults.isWitnessOff() && faults.cut() == NetworkCut.NONE) {
+      return say("cluster.now.witness-off", Tone.WARN, NextStep.POWER_ON);
     }
     boolean canSplit = faults.cut() == NetworkCut.ALL && !Advice.of(spec).isSafe();
     return say(canSplit ? "cluster.now.cut-unprotected" : "cluster.now.cut", Tone.WARN)
@@ -87,8 +91,12 @@ record Verdict(
   }
 
   private Optional<Headline> say(String key, Tone tone) {
+    return say(key, tone, NextStep.NONE);
+  }
+
+  private Optional<Headline> say(String key, Tone tone, NextStep step) {
     return Optional.of(
         new Headline(
-            Finding.of(key, active().name(), spec.peerOf(active()).name()), tone, polled().rest()));
+            Finding.of(key, active().name(), spec.peerOf(active()).name()).withStep(step), tone, polled().rest()));
   }
 }

@@ -2,6 +2,7 @@ package futago.ui.diagram;
 
 import futago.cluster.model.Tone;
 import futago.ui.theme.Language;
+import futago.ui.theme.Scaled;
 import futago.ui.theme.Widgets;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -34,6 +35,13 @@ abstract class Canvas extends Pane {
   final Label label(double x, double y, double width, double height, String... names) {
     Label label = Widgets.styled(Widgets.truncatingLabel("", "diagram-text"), names);
     return place(label, x, y, width, height);
+  }
+
+  /// Adds a label that is drawn smaller if its text does not fit.
+  final Label shrinkingLabel(double x, double y, double width, double height, String... names) {
+    Label label = Widgets.styled(Widgets.label("", "diagram-text"), names);
+    place(new Scaled(label, (room, _) -> Math.min(1, room / (label.prefWidth(-1) + 1))), x, y, width, height);
+    return label;
   }
 
   final <T extends Region> T place(T part, double x, double y, double width, double height) {

@@ -89,7 +89,11 @@ final class ClientView extends Canvas {
     if (downtime.millis() == 0) {
       return "diagram.downtime.none";
     }
-    return downtime.measured() ? "diagram.downtime.measured" : "diagram.downtime.polled";
+    return switch (downtime.source()) {
+      case CLIENT -> "diagram.downtime.measured";
+      case NODES -> "diagram.downtime.recorded";
+      case POLLS -> "diagram.downtime.polled";
+    };
   }
 
   private void count() {

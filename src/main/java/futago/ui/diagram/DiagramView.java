@@ -21,6 +21,7 @@ public final class DiagramView extends StackPane {
   private final List<HostView> hosts;
   private final ClientView clients;
   private final LinksView links;
+  private final WitnessView witness;
   private final FencingView fencing;
   private final WriteView writes;
   private final Scaled scaled = new Scaled(new StackPane(canvas), this::scaleAt);
@@ -37,6 +38,7 @@ public final class DiagramView extends StackPane {
     hosts = List.of(new HostView(language), new HostView(language));
     clients = new ClientView(language, clock);
     links = new LinksView(language);
+    witness = new WitnessView(language);
     fencing = new FencingView(language);
     writes = new WriteView(language);
     for (int i = 0; i < hosts.size(); i++) {
@@ -45,7 +47,7 @@ public final class DiagramView extends StackPane {
       hosts.get(i).setMaxSize(Canvas.HOST_WIDTH, Canvas.HOST_BOTTOM - Canvas.HOST_TOP);
     }
     canvas.getChildren().addAll(hosts);
-    canvas.getChildren().addAll(links, clients, fencing, writes);
+    canvas.getChildren().addAll(links, witness, clients, fencing, writes);
     canvas.setVisible(false);
     getChildren().add(scaled);
     setMinSize(0, 0);
@@ -97,6 +99,7 @@ public final class DiagramView extends StackPane {
     }
     clients.show(diagram);
     links.show(diagram);
+    witness.show(diagram);
     fencing.show(diagram);
   }
 

@@ -8,8 +8,13 @@ import java.util.List;
 /// The faults that are known without asking the nodes, as on a practice cluster.
 ///
 /// @param off the nodes that are powered off
-public record Faults(List<String> off, NetworkCut cut) {
-  public static final Faults NONE = new Faults(List.of(), NetworkCut.NONE);
+public record Faults(List<String> off, boolean isWitnessOff, NetworkCut cut) {
+  public static final Faults NONE = new Faults(List.of(), false, NetworkCut.NONE);
+
+  /// Whether DRBD cannot mirror the disk.
+  boolean stopReplication() {
+    return !off.isEmpty() || cut != NetworkCut.NONE;
+  }
 
   /// What clients get, given these faults and a status that might be older.
   public ServiceState serviceIn(ClusterStatus status) {

@@ -153,7 +153,7 @@ record HostBuilder(NodeSpec node, Observation seen, Faults faults) {
   }
 
   private Host.Disk diskOfStandby() {
-    if (!faults.equals(Faults.NONE)) {
+    if (faults.stopReplication()) {
       return Host.Disk.NOT_MIRRORED;
     }
     if (health().drbd().filter(device -> device.disk() == DrbdDisk.UP_TO_DATE).isPresent()) {

@@ -32,11 +32,11 @@ final class HostView extends Canvas {
   HostView(Language language) {
     super(language);
     Widgets.styled(this, "diagram-host");
-    name = place(Widgets.label("", "host-name"), 16, 4, 130, 42);
+    name = shrinkingLabel(16, 4, 172, 42, "host-name");
     name.setTooltip(details);
-    state = label(146, 4, 168, 42, "host-state");
+    state = shrinkingLabel(194, 4, 120, 42, "host-state");
     address = label(14, 46, 164, 52, "resource", "virtual-ip");
-    database = label(184, 46, 132, 52, "resource", "database");
+    database = shrinkingLabel(184, 46, 132, 52, "resource", "database");
     symbol = icon(HOST_WIDTH / 2, 66, 60, "host-symbol");
     disk = label(14, 104, INNER_WIDTH, 170, "disk");
     for (int row = 0; row < ROWS; row++) {

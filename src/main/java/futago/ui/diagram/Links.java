@@ -3,11 +3,9 @@ package futago.ui.diagram;
 import futago.cluster.health.Replication;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.NetworkLink;
-import futago.cluster.model.WitnessVote;
 import futago.practice.workshop.NetworkCut;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
-import java.util.List;
 import java.util.Optional;
 
 /// What connects the two nodes, as the diagram draws it.
@@ -17,19 +15,18 @@ import java.util.Optional;
 /// @param isCut whether DRBD's network is known to be cut
 /// @param clientNetwork whether the client network works; empty unless DRBD has a network of its
 ///   own
-/// @param votes the nodes that have the witness's vote; empty without a witness
 public record Links(
     Replication.State replication,
     Replication.Direction direction,
     Message label,
     boolean isCut,
     Optional<Boolean> clientNetwork,
-    Optional<List<String>> votes) {
+    Optional<Witness> witness) {
 
   static Links of(ClusterSpec spec, Observation seen, Faults faults) {
     Replication drbd = seen.health().replication();
     boolean cut = faults.cut() != NetworkCut.NONE;
-    boolean interrupted = cut || !faults.off().isEmpty();
+    boolean interrupted = faults.stopReplication();
     Replication.State state =
         interrupted && !seen.status().splitBrain() ? Replication.State.WAITING : drbd.state();
     return new Links(
@@ -42,11 +39,7 @@ public record Links(
                     && faults.off().isEmpty()
                     && clientNetworkWorks(seen.status()))
             .filter(_ -> spec.hasReplicationNetwork()),
-        spec.witness()
-            .map(_ ->
-                seen.status().witness().map(WitnessVote::givenTo).orElse(List.of()).stream()
-                    .filter(node -> !faults.off().contains(node))
-                    .toList()));
+        spec.witness().map(witness -> Witness.of(witness, seen.status(), faults)));
   }
 
   private static boolean clientNetworkWorks(ClusterStatus status) {
@@ -63,8 +56,15 @@ public record Links(
               .map(done -> Message.of("diagram.link.syncing-percent", done.intValue()))
               .orElseGet(() -> Message.of("diagram.link.syncing"));
       case WAITING, CUT ->
-          Message.of(status.splitBrain() ? "diagram.link.split-brain" : "diagram.link.waiting");
+          Message.of(interruption(status));
       case UNKNOWN -> Message.of("diagram.link.unknown");
     };
+  }
+
+  private static String interruption(ClusterStatus status) {
+    if (status.hasRollbackConflict()) {
+      return "diagram.link.conflict";
+    }
+    return status.splitBrain() ? "diagram.link.split-brain" : "diagram.link.waiting";
   }
 }

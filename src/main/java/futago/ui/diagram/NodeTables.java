@@ -27,7 +27,7 @@ public record NodeTables(Map<String, List<GuestBook.Entry>> onDisk, GuestBookSta
     var all = new HashMap<>(read.tables().isEmpty() ? Map.of() : onDisk);
     all.putAll(read.tables());
     boolean mirrored =
-        faults.equals(Faults.NONE)
+        !faults.stopReplication()
             && read.tables().size() == 1
             && status.nodes().stream()
                 .allMatch(report -> report.drbd().filter(DrbdDevice::isSameOnBoth).isPresent());

@@ -116,7 +116,7 @@ final class ClusterController {
       WindowContext context,
       NodeTime time,
       Executor fxExecutor,
-      Runnable protection,
+      Consumer<String> openRow,
       Optional<PracticeHosts> practice,
       SecretResolver secrets,
       BiConsumer<String, Region> dialog) {
@@ -158,7 +158,7 @@ final class ClusterController {
     this.callbacks =
         new ClusterView.Callbacks(
             this::report,
-            protection,
+            openRow,
             practice.map(hosts ->
                 new PracticeControls(
                     hosts,

@@ -145,7 +145,7 @@ final class OpenCluster {
             shared.context(),
             time,
             shared.fxExecutor(),
-            this::showProtection,
+            this::openRow,
             practice.map(Practice::hosts),
             shared.connectTask().connector().secrets().resolver(),
             shared.frame().dialogs()::showContent);
@@ -320,8 +320,8 @@ final class OpenCluster {
     new BundleSaver(shared, spec, environment.nodes(), time).save();
   }
 
-  private void showProtection() {
-    controller.checklist().open("protection");
+  private void openRow(String id) {
+    controller.checklist().open(id);
     shared.frame().showPage(ClusterPage.CARE);
   }
 

@@ -20,11 +20,13 @@ import futago.ui.workshop.GuestBookModel;
 import futago.ui.workshop.SqlPanel;
 import futago.ui.workshop.Workshop;
 import futago.ui.workshop.WorkshopState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
@@ -137,21 +139,30 @@ final class WorkshopController {
 
   /// Creates the invitation that follows the build of a practice cluster.
   Optional<Node> invitation() {
-    return exercises.map(tab ->
-        new VBox(
-            6,
-            Widgets.wrappingLabel(language.bind("workshop.invitation")),
-            Widgets.button(
-                language.bind("workshop.invitation.row"),
-                () -> cluster.view().select(sql),
-                "#start-guest-book",
-                "small",
-                "primary"),
-            Widgets.button(
-                language.bind("workshop.invitation.exercises"),
-                () -> cluster.view().select(tab),
-                "#start-exercises",
-                "small")));
+    return exercises.map(tab -> {
+      List<Button> buttons = new ArrayList<>();
+      workshop.flatMap(this::witnessButton).ifPresent(buttons::add);
+      buttons.add(
+          Widgets.button(language.bind("workshop.invitation.row"), () -> cluster.view().select(sql), "#start-guest-book", "small"));
+      buttons.add(
+          Widgets.button(language.bind("workshop.invitation.exercises"), () -> cluster.view().select(tab), "#start-exercises", "small"));
+      Widgets.styled(buttons.getFirst(), "primary");
+      var box = new VBox(6, Widgets.wrappingLabel(language.bind("workshop.invitation")));
+      box.getChildren().addAll(buttons);
+      return box;
+    });
+  }
+
+  private Optional<Button> witnessButton(Workshop practice) {
+    return practice
+        .recommendedProtection()
+        .filter(_ -> practice.spec().witness().isEmpty())
+        .map(witness -> {
+          Button button =
+              Widgets.button(language.bind("workshop.invitation.witness"), () -> practice.add(witness), "#start-witness", "small");
+          button.disableProperty().bind(practice.canProtect().map(possible -> !possible));
+          return button;
+        });
   }
 
   void close() {

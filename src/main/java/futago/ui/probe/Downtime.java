@@ -1,5 +1,7 @@
 package futago.ui.probe;
 
+import futago.cluster.health.History;
+import futago.cluster.health.Incident;
 import futago.ui.theme.Value;
 import java.time.Duration;
 import java.time.Instant;
@@ -7,9 +9,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.value.ObservableValue;
 
-/// The current or the last outage: measured by the test client if it was writing, and otherwise
-/// estimated from polling. Use on the JavaFX thread only.
+/// The current or the last outage: measured by the test client if it was writing, otherwise as the
+/// nodes have recorded it, and estimated from polling only if they record nothing. Use on the JavaFX thread only.
 public final class Downtime {
   /// A write that hangs is reported only when it times out, so silence counts as an outage too.
   private static final Duration LONGEST_SILENCE = Duration.ofMillis(1500);
@@ -22,6 +25,7 @@ public final class Downtime {
 
   private final ProbeModel probe;
   private final PolledOutages polled;
+  private final ObservableValue<History> history;
   private final InstantSource clock;
   private final Duration longestSilence;
   private final Value<Reading> reading = new Value<>(Reading.NONE);
@@ -29,32 +33,44 @@ public final class Downtime {
   private Instant lastWrite = Instant.MIN;
   private int polledWhenMeasured;
 
+  /// Where a figure comes from.
+  public enum Source {
+    CLIENT,
+    NODES,
+    /// It is only an upper bound.
+    POLLS
+  }
+
   /// What the counter shows.
   ///
   /// @param millis the duration of the last outage that is over; 0 for none
   /// @param since the start of the outage that is in progress
-  /// @param measured whether the figure is the test client's, and not an upper bound
-  public record Reading(long millis, Optional<Instant> since, boolean measured) {
-    public static final Reading NONE = new Reading(0, Optional.empty(), false);
+  public record Reading(long millis, Optional<Instant> since, Source source) {
+    public static final Reading NONE = new Reading(0, Optional.empty(), Source.POLLS);
+
+    public boolean measured() {
+      return source == Source.CLIENT;
+    }
 
     /// Returns a reading that no longer counts.
     public Reading stoppedAt(Instant now) {
       return since
           .map(start ->
-              new Reading(Duration.between(start, now).toMillis(), Optional.empty(), measured))
+              new Reading(Duration.between(start, now).toMillis(), Optional.empty(), source))
           .orElse(this);
     }
   }
 
   /// @param clock the nodes' clock
   /// @param speed the nodes' seconds per real second
-  public Downtime(ProbeModel probe, PolledOutages polled, InstantSource clock, double speed) {
+  public Downtime(ProbeModel probe, PolledOutages polled, ObservableValue<History> history, InstantSource clock, double speed) {
+    this.history = history;
     this.probe = probe;
     this.polled = polled;
     this.clock = clock;
     longestSilence =
         Duration.ofMillis((long) (LONGEST_SILENCE.toMillis() * Math.max(1, speed / 2)));
-    Stream.of(probe.state(), probe.timeline().shown(), polled.shown())
+    Stream.of(probe.state(), probe.timeline().shown(), polled.shown(), history)
         .forEach(source -> source.addListener((_, _, _) -> update()));
   }
 
@@ -94,24 +110,36 @@ public final class Downtime {
     if (probe.isBusy() || pollsLagBehind()) {
       polledWhenMeasured = polls.outages();
     }
-    var measured = new Reading(client.lastOutageMillis(), Optional.empty(), true);
+    var measured = new Reading(client.lastOutageMillis(), Optional.empty(), Source.CLIENT);
     if (isMeasuring()) {
       boolean stalled = client.down() || lastWrite.plus(longestSilence).isBefore(now);
-      reading.set(stalled ? new Reading(0, Optional.of(lastWrite), true) : measured);
+      reading.set(stalled ? new Reading(0, Optional.of(lastWrite), Source.CLIENT) : measured);
     } else if (acknowledged > 0
         && !client.down()
         && polls.outages() == polledWhenMeasured
         && (probe.isBusy() || pollsLagBehind() || !polls.down())) {
       reading.set(measured);
     } else if (polls.down()) {
-      Instant since = reading.get().since().orElse(now.minusMillis(polls.lastOutageMillis()));
-      reading.set(new Reading(0, Optional.of(since), false));
+      Instant since =
+          history.getValue().lastOutage().filter(Incident::ongoing).map(Incident::start)
+              .or(reading.get()::since)
+              .orElse(now.minusMillis(polls.lastOutageMillis()));
+      reading.set(new Reading(0, Optional.of(since), Source.POLLS));
     } else {
-      reading.set(
-          hasRecentOutage(polls)
-              ? new Reading(polls.lastOutageMillis(), Optional.empty(), false)
-              : Reading.NONE);
+      reading.set(lastOutage().filter(_ -> hasRecentOutage(polls)).orElse(Reading.NONE));
     }
+  }
+
+  /// The last outage that the polls have seen end. Empty until the nodes' record of it is read.
+  Optional<Reading> lastOutage() {
+    AvailabilityTimeline polls = polled.shown().get();
+    if (!history.getValue().isRecorded()) {
+      return Optional.of(new Reading(polls.lastOutageMillis(), Optional.empty(), Source.POLLS));
+    }
+    return history.getValue().lastOutage()
+        .filter(outage -> !outage.ongoing())
+        .filter(outage -> polled.lastOutageStart().filter(start -> outage.end().plus(LONGEST_POLL).isAfter(start)).isPresent())
+        .map(outage -> new Reading(1000 * outage.seconds(), Optional.empty(), Source.NODES));
   }
 
   private static boolean hasRecentOutage(AvailabilityTimeline polls) {

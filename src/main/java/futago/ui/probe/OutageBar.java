@@ -89,10 +89,16 @@ public final class OutageBar extends HBox {
     if (strip.outages() == 0) {
       return language.format(strip.intervals().isEmpty() ? "ui.outages.unseen" : "ui.outages.none");
     }
-    String time =
-        language.format(
-            Duration.ofSeconds(Math.max(1, Math.ceilDiv(strip.lastOutageMillis(), 1000))));
-    return language.format(strip.down() ? "ui.outages.now" : "ui.outages.last", time);
+    if (strip.down()) {
+      return language.format("ui.outages.down");
+    }
+    return downtime.lastOutage().map(this::describe).orElse(language.format("ui.outages.over"));
+  }
+
+  private String describe(Downtime.Reading outage) {
+    return language.format(
+        outage.source() == Downtime.Source.NODES ? "ui.outages.recorded" : "ui.outages.last",
+        language.format(Duration.ofSeconds(Math.max(1, Math.ceilDiv(outage.millis(), 1000)))));
   }
 
   private void offer(String key, String id, Runnable action) {

@@ -34,6 +34,13 @@ public final class PolledOutages {
     return shown;
   }
 
+  Optional<Instant> lastOutageStart() {
+    return intervals.reversed().stream()
+        .filter(each -> !each.available())
+        .findFirst()
+        .map(outage -> first.orElseThrow().plusMillis(outage.fromMillis()));
+  }
+
   /// Whether the last poll could not determine the status.
   boolean isUnknown() {
     return gap && first.isPresent();

@@ -33,6 +33,9 @@ public final class ProtectionButtons extends VBox {
                   id,
                   "small"));
     }
+    if (workshop.recommendedProtection().filter(offered::contains).isPresent()) {
+      Widgets.styled(buttons.getChildren().get(offered.indexOf(Protection.WITNESS)), "primary");
+    }
     ObservableValue<Boolean> blocked = workshop.canProtect().map(possible -> !possible);
     buttons.disableProperty().bind(blocked);
     Label reason =

@@ -117,9 +117,10 @@ public final class Recovery {
       workshop.controls().cut(NetworkCut.NONE);
       return Optional.of(Message.of("workshop.recovery.reconnect"));
     }
-    now.off().forEach(node -> workshop.controls().power(node, true));
-    return Optional.of(Message.of("workshop.recovery.power-on", String.join(", ", now.off())))
-        .filter(_ -> !now.off().isEmpty());
+    List<String> off = workshop.controls().machinesOff();
+    off.forEach(machine -> workshop.controls().power(machine, true));
+    return Optional.of(Message.of("workshop.recovery.power-on", String.join(", ", off)))
+        .filter(_ -> !off.isEmpty());
   }
 
   private Optional<Message> finishBuild(Situation now) {

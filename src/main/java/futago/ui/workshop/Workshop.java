@@ -12,6 +12,7 @@ import futago.text.Message;
 import futago.ui.cluster.PracticeControls;
 import futago.ui.cluster.UnattendedActions;
 import futago.ui.theme.Value;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -183,15 +184,17 @@ public final class Workshop {
     return hosts.equippedSpec().witness().isPresent() && !hosts.equippedSpec().hasFenceDevices();
   }
 
-  /// The protections that the hosts are equipped for and the cluster does not use yet.
+  /// The protections that the hosts are equipped for and the cluster does not use yet. The
+  /// recommended one is first.
   List<Protection> missingProtections() {
     return Protection.in(hosts.equippedSpec()).stream()
         .filter(each -> !Protection.in(spec).contains(each))
+        .sorted(Comparator.comparing(each -> each != Protection.WITNESS))
         .toList();
   }
 
   /// Whether the cluster is healthy and idle, so that a protection can be added.
-  ReadOnlyObjectProperty<Boolean> canProtect() {
+  public ReadOnlyObjectProperty<Boolean> canProtect() {
     return canProtect;
   }
 
@@ -200,7 +203,7 @@ public final class Workshop {
     return hosts.equippedSpec().witness().map(_ -> Protection.WITNESS);
   }
 
-  void add(Protection protection) {
+  public void add(Protection protection) {
     Set<Protection> wanted = Protection.in(spec);
     wanted.add(protection);
     change(wanted, protection.addition());

@@ -30,11 +30,20 @@ public final class Drbd {
     this.flavour = flavour;
     this.record = new FutagoRecord(this);
     wire.join(this);
+    machine.files().trouble().suspendWhile(this::suspendsWrites);
     machine.onPower(on -> {
       if (!on) {
         powerLost();
       }
     });
+  }
+
+  private boolean suspendsWrites() {
+    synchronized (timeline) {
+      return all().stream()
+          .filter(replica -> replica.role == DiskRole.PRIMARY && !replica.connection.established())
+          .anyMatch(replica -> replica.waitsForFencing() || timeline.now().isBefore(replica.peerTimesOut));
+    }
   }
 
   Network network() {
@@ -237,7 +246,7 @@ public final class Drbd {
     synchronized (timeline) {
       for (Replica replica : all()) {
         replica.noteChanges();
-        wire.drop(replica);
+        wire.lose(replica);
         if (replica.backing != null) {
           replica.backing.part();
           replica.backing.heldBy("");

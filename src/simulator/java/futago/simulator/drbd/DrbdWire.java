@@ -10,11 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /// The replication link between the two sides of a resource: connects them, detects connection loss
 /// and runs resyncs. All machines share one instance. Guarded by the timeline's monitor.
 public final class DrbdWire {
   private static final Duration TICK = Duration.ofSeconds(1);
+
+  /// How long a write waits for a silent peer, as measured in the lab.
+  private static final Duration PEER_TIMEOUT = Duration.ofMillis(6500);
 
   private final Network network;
   private final Timeline timeline;
@@ -48,7 +52,7 @@ public final class DrbdWire {
     for (Drbd node : nodes) {
       for (Replica replica : node.all()) {
         if (replica.connection.established() && !reaches(replica, replica.peer)) {
-          drop(replica);
+          lose(replica);
         } else if (replica.connection == Cstate.WF_CONNECTION) {
           tryConnect(replica);
         } else if (replica.connection == Cstate.SYNC_SOURCE) {
@@ -210,6 +214,16 @@ public final class DrbdWire {
       timeline.work(
           Duration.ZERO, () -> Fencing.call(here, source.config.name(), "unfence-peer"), _ -> {});
     }
+  }
+
+  /// Drops a connection that has gone silent, which real DRBD notices only after a timeout.
+  void lose(Replica replica) {
+    if (replica.connection.established()) {
+      Stream.of(replica, replica.peer)
+          .filter(side -> side.role == DiskRole.PRIMARY)
+          .forEach(side -> side.peerTimesOut = timeline.now().plus(PEER_TIMEOUT));
+    }
+    drop(replica);
   }
 
   /// Drops the connection of a replica, whose machine might have lost power. Both sides return to

@@ -42,6 +42,9 @@ final class Replica {
   /// The number of disconnects so far.
   int partings;
 
+  /// Until when writes wait for a peer that has gone silent.
+  Instant peerTimesOut = Instant.MIN;
+
   boolean discard;
 
   /// The remaining and total KiB of the resync.

@@ -3,6 +3,7 @@ package futago.simulator.machine;
 import java.nio.file.FileSystemException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /// Injected disk faults. Each applies below a directory, as if a faulty disk were mounted there.
 public final class DiskTrouble {
@@ -21,6 +22,17 @@ public final class DiskTrouble {
   }
 
   private final Map<String, Kind> below = new ConcurrentHashMap<>();
+
+  private volatile BooleanSupplier isSuspended = () -> false;
+
+  /// Makes commits wait while the condition holds.
+  public void suspendWhile(BooleanSupplier condition) {
+    isSuspended = condition;
+  }
+
+  public boolean isSuspended() {
+    return isSuspended.getAsBoolean();
+  }
 
   /// Injects a fault below a directory.
   public void begin(String directory, Kind kind) {

@@ -4,6 +4,7 @@ import futago.simulator.machine.Addresses;
 import futago.simulator.machine.Machine;
 import futago.simulator.machine.PacketFilter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
 public record LanClient(Login login, Session session) {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(15);
 
   /// The connection parameters.
   ///
@@ -55,6 +57,13 @@ public record LanClient(Login login, Session session) {
   public List<List<String>> execute(String statement)
       throws PostgresException, InterruptedException {
     Machine machine = session.server().cluster.machine();
+    Instant deadline = machine.clock().instant().plus(COMMIT_TIMEOUT);
+    while (statement.startsWith("INSERT") && machine.isOn() && machine.files().trouble().isSuspended()) {
+      if (machine.clock().instant().isAfter(deadline)) {
+        throw PostgresException.noConnection("Read timed out");
+      }
+      machine.clock().sleep(Duration.ofMillis(100));
+    }
     if (!login.machine().equals(Optional.of(machine))) {
       machine.clock().sleep(SOCKET_TIMEOUT);
       throw PostgresException.noConnection("Read timed out");
