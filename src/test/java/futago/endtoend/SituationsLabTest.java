@@ -173,6 +173,19 @@ class SituationsLabTest {
 
   private void addFaultsWithAfterEffects() {
     fault("clock-jump", "shift_clock +5", 15, "shift_clock -5");
+    trials.put("split-brain", () -> {
+      CLUSTER.lab().powerOff(standby);
+      Instant parted = Instant.now().minusSeconds(2);
+      CLUSTER.application().awaitWrites();
+      CLUSTER.lab().powerOff(active);
+      CLUSTER.application().acceptLossSince(parted);
+      CLUSTER.lab().powerOn(standby);
+      CLUSTER.succeeds("serve-old-data", "--on", standby, "--wait", "3m");
+      save("stale-data-chosen", 10);
+      CLUSTER.lab().powerOn(active);
+      save("split-brain", 60);
+      CLUSTER.succeeds("repair", "--discard", active, "--wait", "5m");
+    });
     trials.put("blank-disk", () -> {
       machines.run(standby, "systemctl stop pacemaker && blkdiscard -fz /dev/mapper/data && sync");
       CLUSTER.lab().powerOff(standby);

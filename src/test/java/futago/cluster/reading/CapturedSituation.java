@@ -1,15 +1,24 @@
 package futago.cluster.reading;
 
+import futago.cluster.health.History;
+import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Service;
 import futago.command.Content;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.command.ProbeScript;
+import futago.remote.OutputListener;
+import futago.remote.RemoteException;
+import futago.remote.RemoteNode;
+import futago.remote.ScriptedNode;
 import futago.spec.ClusterSpec;
+import futago.spec.SpecReader;
+import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What both nodes of the lab's recommended cluster answered at one moment. Its file has the time
@@ -44,6 +54,8 @@ public record CapturedSituation(Instant time, Map<String, Facts.Answer> answers)
       List.of(
           Probe.unchecked("history", "tail -n 40 /run/futago-health/history"),
           Probe.unchecked("data.found", "cat /run/futago-alert/data.found"),
+          Probe.unchecked("kernel-log", "dmesg | grep -E 'Split-Brain|Handshake' | tail -n 3"),
+          Probe.unchecked("chosen", "stat -c %Y /run/futago-forced.used"),
           HealthStatusQuery.STATUS);
 
   /// How a node has responded.
@@ -131,6 +143,45 @@ public record CapturedSituation(Instant time, Map<String, Facts.Answer> answers)
     });
     Files.createDirectories(DIRECTORY);
     Files.writeString(DIRECTORY.resolve(name + ".txt"), text);
+  }
+
+  public static ClusterSpec spec() throws Exception {
+    return SpecReader.read(DIRECTORY.resolve("cluster.json"));
+  }
+
+  /// Returns nodes that replay their answers.
+  public ClusterNodes nodes() throws Exception {
+    return new ClusterNodes(spec(), node -> () -> replaying(node.name()));
+  }
+
+  public ClusterStatus status() throws Exception {
+    try (ClusterNodes nodes = nodes()) {
+      return new ClusterReader(spec(), nodes, InstantSource.fixed(time)).read();
+    }
+  }
+
+  /// The history of the nodes that can be reached.
+  public History history() {
+    Map<String, String> logs =
+        NODES.stream()
+            .filter(node -> connection(node) != Connection.SILENT)
+            .collect(Collectors.toMap(node -> node, node -> answer(node, "history").output()));
+    return History.of(HistoryReader.parse(NODES, logs, List.of(), time));
+  }
+
+  private RemoteNode replaying(String node) throws RemoteException {
+    if (connection(node) == Connection.SILENT) {
+      throw CapturedNode.unreachable(node);
+    }
+    return new ScriptedNode(node)
+        .whenAsked((run, output) -> {
+          if (connection(node) == Connection.ANSWERS) {
+            return ScriptedNode.answer(run, probe -> answer(node, probe));
+          }
+          output.line(OutputListener.Stream.OUT, "the start of the answer");
+          Message late = Message.of("cluster.no-answer", node);
+          throw new RemoteException(node, RemoteException.Kind.DEADLINE_PASSED, late, late, null);
+        });
   }
 
   public Connection connection(String node) {

@@ -51,7 +51,7 @@ class ClusterModelTest {
       String off, NetworkCut cut, Tone tone, String text) {
     model.update(CapturedCluster.status("healthy"));
 
-    model.setFaults(new Faults(Stream.ofNullable(off).toList(), cut));
+    model.setFaults(new Faults(Stream.ofNullable(off).toList(), false, cut));
     model.update(CapturedCluster.status("healthy"));
 
     assertThat(banner()).contains(text);

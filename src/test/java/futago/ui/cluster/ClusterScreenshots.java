@@ -59,7 +59,7 @@ class ClusterScreenshots {
               probe,
               new ClusterView.Callbacks(
                   () -> {},
-                  () -> {},
+                  _ -> {},
                   Optional.empty(),
                   new IncidentLogs(
                       CapturedCluster.spec(),

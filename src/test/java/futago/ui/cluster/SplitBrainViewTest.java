@@ -52,8 +52,9 @@ class SplitBrainViewTest {
 
   @Test
   void theEventsDoNotStopADatabaseThatKeptRunning() {
-    List<EventEntry> events =
-        StatusDiff.between(CapturedCluster.status("healthy"), partitioned(), Instant.EPOCH);
+    var changes = new StatusDiff();
+    changes.next(CapturedCluster.status("healthy"), Instant.EPOCH);
+    List<EventEntry> events = changes.next(partitioned(), Instant.EPOCH);
 
     assertThat(events)
         .map(event -> ENGLISH.format(event.what()))

@@ -17,7 +17,9 @@ class StatusDiffTest {
 
   private static List<String> between(ClusterStatus before, ClusterStatus now) {
     Texts texts = Texts.in(Locale.ENGLISH);
-    return StatusDiff.between(before, now, NOW).stream()
+    var changes = new StatusDiff();
+    changes.next(before, NOW);
+    return changes.next(now, NOW).stream()
         .map(happening -> texts.format(happening.what()))
         .toList();
   }

@@ -92,7 +92,7 @@ public class DiagramBuilderTest {
   @Test
   void aKnownPowerCutIsDrawnBeforeAnyPollNoticesIt() {
     Diagram diagram =
-        of(CapturedCluster.status("healthy"), new Faults(List.of("alice"), NetworkCut.NONE));
+        of(CapturedCluster.status("healthy"), new Faults(List.of("alice"), false, NetworkCut.NONE));
 
     assertThat(diagram.hosts())
         .map(DiagramBuilderTest::describe)
@@ -119,7 +119,7 @@ public class DiagramBuilderTest {
         new HostBuilder(
             duringTheRace.node(),
             duringTheRace.seen(),
-            new Faults(List.of("alice"), NetworkCut.ALL));
+            new Faults(List.of("alice"), false, NetworkCut.ALL));
 
     assertThat(duringTheRace.build(true, List.of()).state()).isEqualTo(Host.State.BEING_FENCED);
     assertThat(afterTheRace.build(true, List.of()).state()).isNotEqualTo(Host.State.BEING_FENCED);

@@ -3,9 +3,11 @@ package futago.ui.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.client.ProbeTarget;
+import futago.cluster.health.History;
 import futago.text.Message;
 import futago.ui.HeldWindow;
 import futago.ui.probe.ProbeModel.State;
+import futago.ui.theme.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -50,7 +52,7 @@ class ProbeModelTest {
   void aLatePollDoesNotReopenAnOutageThatTheClientSawEnd() {
     var now = new AtomicReference<>(Instant.EPOCH);
     var polls = new PolledOutages(Duration.ofMinutes(1));
-    var downtime = new Downtime(model, polls, now::get, 1);
+    var downtime = new Downtime(model, polls, new Value<>(History.NONE), now::get, 1);
     polls.runs("alice", now.get().minusSeconds(5));
     database.database().down(1_000, 2_900);
     database.holdAt(Duration.ofSeconds(5));
@@ -63,7 +65,7 @@ class ProbeModelTest {
 
     polls.down(now.updateAndGet(time -> time.plusSeconds(5)));
     assertThat(downtime.reading().get())
-        .isEqualTo(new Downtime.Reading(2_100, Optional.empty(), true));
+        .isEqualTo(new Downtime.Reading(2_100, Optional.empty(), Downtime.Source.CLIENT));
 
     polls.down(now.updateAndGet(time -> time.plusSeconds(20)));
     assertThat(downtime.reading().get().since()).isPresent();
