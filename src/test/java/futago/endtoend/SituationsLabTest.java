@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("lifecycle")
 class SituationsLabTest {
   private static final String WITNESS = WitnessSpec.NAME;
+  private static final int CAPTURE_SECONDS = 35;
   private static final String DROP_REPLICATION =
       PacketDrops.begin("ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788");
 
@@ -132,12 +133,12 @@ class SituationsLabTest {
       save("replication-down-then-active-off", 25);
       machines.run(standby, PacketDrops.END);
     });
-    fault("packet-loss", "lose_packets client 20 45", 15, "");
+    expiringFault("packet-loss", "lose_packets client 20", 15);
   }
 
   private void addProgramFaults() {
     fault("postgres-killed", "kill_daemon postgres", 15, "");
-    fault("connections-exhausted", "exhaust_connections 45", 30, "");
+    expiringFault("connections-exhausted", "exhaust_connections", 30);
     fault("out-of-memory", "start_huge_query", 25, "await_recovery_in_place");
     fault("corosync-killed", "kill_daemon corosync", 30, "");
     fault("corosync-frozen", "freeze_daemon corosync", 25, "thaw_daemon");
@@ -162,13 +163,13 @@ class SituationsLabTest {
       machines.run(active, "fsfreeze --unfreeze /mnt/pgsql-data");
     });
     fault("system-disk-full", "fill_system_disk", 45, "free_system_disk");
-    fault("system-disk-hung", "hang_system_disk 50", 15, "");
+    expiringFault("system-disk-hung", "hang_system_disk", 15);
     trials.put("system-disk-failed", () -> {
       call("fail_system_disk");
       save("system-disk-failed", 40);
       CLUSTER.lab().powerOff(active);
     });
-    fault("data-disk-full", "fill_data_disk", 45, "free_data_disk");
+    fault("data-disk-full", "fill_data_disk", 60, "free_data_disk");
   }
 
   private void addFaultsWithAfterEffects() {
@@ -210,6 +211,21 @@ class SituationsLabTest {
     });
   }
 
+  /// Adds a fault that takes its duration as its last argument.
+  private void expiringFault(String name, String inject, int seconds) {
+    trials.put(name, () -> {
+      int lifetime = seconds + CAPTURE_SECONDS;
+      call(inject + " " + lifetime);
+      Instant end = Instant.now().plusSeconds(lifetime + 3);
+      save(name, seconds);
+      awaitMoment(name + " has ended", end);
+    });
+  }
+
+  private static void awaitMoment(String what, Instant moment) throws Exception {
+    LabCluster.await(what, Duration.ofMinutes(5), () -> Instant.now().isAfter(moment));
+  }
+
   private void call(String function) throws Exception {
     String script = Files.readString(LabMachines.RESOURCES.resolve("faults.sh"));
     machines.run(active, Shell.quote(List.of("bash", "-c", script, "faults")) + " " + function);
@@ -217,8 +233,7 @@ class SituationsLabTest {
 
   /// Takes a snapshot after the situation has lasted for that long.
   private void save(String name, int seconds) throws Exception {
-    Instant due = Instant.now().plusSeconds(seconds);
-    LabCluster.await(name + " has lasted", Duration.ofMinutes(5), () -> Instant.now().isAfter(due));
+    awaitMoment(name + " has lasted", Instant.now().plusSeconds(seconds));
     CapturedSituation snapshot = CapturedSituation.take(SpecReader.parse(CLUSTER.spec().toString()), this::runScript);
     if ("write".equals(System.getProperty("futago.golden"))) {
       snapshot.write(name);

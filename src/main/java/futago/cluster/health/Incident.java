@@ -64,17 +64,15 @@ public record Incident(
             .map(each -> Message.of("cluster.now.but", cause.describe(from), each.describe()))
             .orElseGet(() -> cause.describe(from));
     Message downtime =
-        ongoing ? Message.of("history.still-down") : duration();
+        seconds == 0 && !ongoing
+            ? Message.of("history.brief")
+            : Message.of(
+                ongoing ? "history.still-down" : "history.down",
+                TransientState.formatDuration(Duration.ofSeconds(seconds)));
     Message both = Message.of("cluster.now.but", what, downtime);
     return to.filter(node -> !node.equals(from))
         .map(node -> Message.of("cluster.now.but", both, Message.of("history.moved", node)))
         .orElse(both);
-  }
-
-  private Message duration() {
-    return seconds == 0
-        ? Message.of("history.brief")
-        : Message.of("history.down", TransientState.formatDuration(Duration.ofSeconds(seconds)));
   }
 
   /// The severity for display.

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -293,7 +294,9 @@ public final class ClusterModel {
     if (latest.get().isEmpty()) {
       phase.set(silent ? Phase.SILENT : Phase.LOADING);
     } else {
-      Duration shown = Duration.between(status().orElseThrow().taken(), clock.instant());
+      // The status can repeat a busy node's earlier answer.
+      Instant taken = Collections.min(List.of(lastSeen, status().orElseThrow().taken()));
+      Duration shown = Duration.between(taken, clock.instant());
       age.set(Optional.of(shown.isNegative() ? Duration.ZERO : shown));
       phase.set(silent || old.compareTo(toleratedAge()) > 0 ? Phase.STALE : Phase.LIVE);
     }
