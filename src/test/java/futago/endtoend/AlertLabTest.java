@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -42,17 +41,6 @@ class AlertLabTest {
           LabAlertReceiver.PASSWORD,
           "FUTAGO_ALERT_3",
           "http://192.168.137.9/alive/canary-T1");
-
-  /// The titles of the alert about an outage and of its resolution.
-  private static final List<String> OUTAGE_TITLES =
-      List.of(
-          "The database is down",
-          "The database is rejecting new connections",
-          "Clients cannot write",
-          "Clients might be unable to connect",
-          "New connections to",
-          "The database was unavailable",
-          "Resolved: the database is accepting writes again");
 
   /// Lists a node's open problems, except channel failures.
   private static final String OPEN_PROBLEMS =
@@ -108,28 +96,20 @@ class AlertLabTest {
     assertAlertAndResolution(
         () -> cluster.lab().powerOff(standby),
         () -> cluster.lab().powerOn(standby),
-        standby + " is not a member",
+        standby + " is offline",
         "Act today",
         "The database is running on");
   }
 
-  /// A failover takes about as long as an outage must last to get an alert of its own. An outage
-  /// leads every message, so it can also be the title of the alert about the node.
   @Test
   @Order(3)
   void theActiveNodeLosesPower() throws Exception {
     String active = inspector.active();
-    String nodeAlert = active + " is not a member";
-    Predicate<String> isAboutOutage =
-        text ->
-            OUTAGE_TITLES.stream().anyMatch(text::startsWith) && !text.contains("\n" + nodeAlert);
     assertAlertAndResolution(
-        isAboutOutage.negate(),
         () -> cluster.lab().powerOff(active),
         () -> cluster.lab().powerOn(active),
-        nodeAlert,
+        active + " failed at ",
         "Sent by " + TwoHosts.peerOf(active));
-    assertThat(post.mails()).filteredOn(isAboutOutage).hasSizeLessThanOrEqualTo(2);
   }
 
   @Test
@@ -245,13 +225,6 @@ class AlertLabTest {
   /// Injects a fault and fixes it, expecting one alert and one resolution on each channel.
   private static void assertAlertAndResolution(LabAction inject, LabAction repair, String... words)
       throws Exception {
-    assertAlertAndResolution(_ -> true, inject, repair, words);
-  }
-
-  /// @param counts selects the messages that must be the alert and its resolution
-  private static void assertAlertAndResolution(
-      Predicate<String> counts, LabAction inject, LabAction repair, String... words)
-      throws Exception {
     awaitSettled();
     post.empty();
     inject.run();
@@ -259,8 +232,7 @@ class AlertLabTest {
         "the alert arrives",
         LONG,
         () ->
-            post.webhookMessages().stream().anyMatch(counts)
-                && post.mails().stream().anyMatch(counts));
+            !post.webhookMessages().isEmpty() && !post.mails().isEmpty());
     repair.run();
     inspector.awaitHealthy(LONG);
     await("the resolution arrives", LONG, () -> post.mails().getLast().startsWith("Resolved"));
@@ -268,7 +240,6 @@ class AlertLabTest {
     log(String.join("\n---\n", post.mails()));
     assertThat(post.mails())
         .isEqualTo(post.webhookMessages())
-        .filteredOn(counts)
         .hasSize(2)
         .first()
         .asString()
@@ -277,7 +248,7 @@ class AlertLabTest {
 
   private static List<String> messagesAboutMoves() throws Exception {
     return post.webhookMessages().stream()
-        .filter(text -> text.contains("The database has moved"))
+        .filter(text -> text.contains("took over at"))
         .toList();
   }
 

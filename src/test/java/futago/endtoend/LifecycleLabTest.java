@@ -155,7 +155,7 @@ class LifecycleLabTest {
             CLUSTER.alerts().stream()
                 .skip(earlierAlerts)
                 .anyMatch(alert ->
-                    alert.matches(".*(database is down|has moved from %s).*".formatted(active))));
+                    alert.matches(".*(database is down|%s took over).*".formatted(standby))));
     if (CLUSTER.hasFenceDevices()) {
       assertFencingIsReported(earlierAlerts);
     }

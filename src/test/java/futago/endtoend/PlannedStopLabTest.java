@@ -60,7 +60,7 @@ class PlannedStopLabTest {
     assertAlertsRun();
     assertThat(CLUSTER.alerts().stream().skip(alertsBefore))
         .noneMatch(
-            alert -> alert.matches(".*(is down|was unavailable|is not a member|is not running).*"));
+            alert -> alert.matches(".*(is down|is offline|is not running).*"));
   }
 
   @Test

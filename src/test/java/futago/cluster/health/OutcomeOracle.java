@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /// @param end when the client stopped trying
 public record OutcomeOracle(List<Instant> writes, Instant end) {
   private static final Duration LONG_OUTAGE = Duration.ofSeconds(30);
-  private static final Duration ALERT_DEADLINE = Duration.ofMinutes(2);
+  private static final Duration ALERT_DEADLINE = Duration.ofMinutes(3);
 
   /// A pause in the client's writes that counts as an interruption.
   private static final Duration INTERRUPTION = Duration.ofSeconds(1);
@@ -42,13 +42,18 @@ public record OutcomeOracle(List<Instant> writes, Instant end) {
     public boolean reportsOutage() {
       return urgency.equals("now")
           && text.matches(
-              "(?s)(\\[Delayed[^]]*] )?(The database (is down|was unavailable|is rejecting)|Clients"
+              "(?s)(\\[Delayed[^]]*] )?(The database (is down|is rejecting)|Clients"
                   + " (cannot|might)|New connections to).*");
     }
 
     /// Returns whether the alert reports the end of an outage.
     public boolean endsOutage() {
-      return text.contains("Resolved: the database is accepting writes again");
+      return text.contains("he database is accepting writes again");
+    }
+
+    /// Returns whether the alert tells of an outage that is over.
+    boolean tellsOfOutage() {
+      return text.contains(" took over after ") || text.contains(" without service.");
     }
   }
 
@@ -68,7 +73,7 @@ public record OutcomeOracle(List<Instant> writes, Instant end) {
     return gaps(LONG_OUTAGE);
   }
 
-  /// Returns the time by which the last urgent alert must arrive.
+  /// Returns the time by which the last alert about an outage must arrive.
   public Instant alertDeadline() {
     return longOutages().stream()
         .map(OutcomeOracle::deadline)
@@ -109,7 +114,7 @@ public record OutcomeOracle(List<Instant> writes, Instant end) {
     }
     longOutages().stream()
         .filter(gap -> !isReported(gap, alerts))
-        .forEach(gap -> wrong.add("no urgent alert for " + gap));
+        .forEach(gap -> wrong.add("no alert for " + gap));
     return wrong;
   }
 
@@ -125,7 +130,7 @@ public record OutcomeOracle(List<Instant> writes, Instant end) {
     return stillOpen
         || alerts.stream()
             .anyMatch(alert ->
-                alert.reportsOutage()
+                (alert.reportsOutage() || alert.tellsOfOutage())
                     && !alert.time().isBefore(gap.start())
                     && !alert.time().isAfter(deadline(gap)));
   }

@@ -91,6 +91,7 @@ public final class AlertCluster {
       off.remove(node);
     } else if (off.add(node)) {
       node.dies();
+      node.logs(now, "off");
     }
   }
 

@@ -118,7 +118,7 @@ public record AlertNode(Path cluster, String name, List<String> commandPrefix) {
 
   /// `futago-health` reports that the active node has recovered from an outage.
   void recovers(long start, long end) throws IOException {
-    checks("no-answer true ok", start);
+    checks("stalled true ok", start);
     checks("ok true ok", end);
   }
 

@@ -28,7 +28,8 @@ class AlertProgramTest {
     var cluster = new AlertCluster(directory).healthy();
 
     cluster.checks("no-answer true ok", "no-answer false ok");
-    List<AlertCluster.Sent> sent = cluster.during(20);
+    assertThat(cluster.after(10, 70)).as("while the cluster might recover by itself").isEmpty();
+    List<AlertCluster.Sent> sent = cluster.after(10);
     assertThat(only(sent))
         .startsWith(
             "The database is down: clients get no response from 192.168.137.201.\nAct now:");
@@ -37,7 +38,8 @@ class AlertProgramTest {
 
     cluster.checks("ok true ok", "ok false ok");
     assertThat(only(cluster.after(10, 20, 10, 60)))
-        .startsWith("Resolved: the database is accepting writes again.");
+        .startsWith("Resolved: the database is accepting writes again.")
+        .contains("after 11 min without service");
   }
 
   @Test
@@ -50,10 +52,11 @@ class AlertProgramTest {
     assertThat(only(cluster.after(10)))
         .isEqualTo(
             """
-            bob is not a member of the cluster, so it cannot take over.
-            Act today: Power on bob and start the cluster services on it ("systemctl start corosync pacemaker").
+            bob is offline, so there is no standby.
+            Act today: Power on bob, or repair its network. It then rejoins by itself.
 
             The database is running on alice.
+            Open the cluster in Futago for its current state and the buttons named here, or run "futago status".
 
             Sent by alice in cluster pgha at 2027-01-15 08:01:20 UTC.\
             """);

@@ -80,9 +80,9 @@ class ChecksTest {
 
     assertThat(alice.run("check_data_disk"))
         .contains(
-            "disk:data\t40\t0\tstorage.full\t0 MiB",
+            "disk:full\t40\t0\tstorage.full\t0 MiB",
             "disk:differences\t30\t0\tstorage.differs\t12");
-    assertThat(alice.run("say storage.full.cure")).contains("futago make-room");
+    assertThat(alice.run("say storage.full.cure")).contains("Free up space");
   }
 
   @ParameterizedTest
@@ -96,13 +96,13 @@ class ChecksTest {
     backups("now 1\nwaiting 0\narchived 1798164588 4D\n" + trouble + "\nend");
 
     List<String> line =
-        List.of(alice.run("check_backups").lines().findFirst().orElseThrow().split("\t"));
+        List.of(alice.run("check_backups | grep ^backup:repository").lines().findFirst().orElseThrow().split("\t"));
 
     Finding judged = BackupFindings.of(BackupExample.state(trouble), BackupExample.NOW).getFirst();
     String time = "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d(:\\d\\d)?( [A-Z+][A-Z0-9:+-]*[A-Z0-9])?";
     assertThat(line.get(4).replaceAll(time, "T"))
         .isEqualTo(TEXTS.format(judged.what()).replaceAll(time, "T"));
-    assertThat(line.get(5)).isEqualTo(TEXTS.format(judged.remedy()));
+    assertThat(line.get(5)).isEqualTo(Texts.forWindow(Locale.ENGLISH).format(judged.remedy()));
   }
 
   @ParameterizedTest

@@ -91,13 +91,13 @@ class EventAlertTest {
     }
     assertThat(only(cluster.after(10, 60, 10, 10)))
         .startsWith("The data disk of bob has gone back in time")
-        .contains("Act now", "futago repair")
+        .contains("Act now", "Compare both sides")
         .doesNotContain("reconnect");
 
     cluster.alice.write(NOTICES, "");
     cluster.bob.write(NOTICES, "");
     assertThat(cluster.after(10, 30)).isEmpty();
     cluster.shows("healthy");
-    assertThat(only(cluster.after(10, 20))).startsWith("Resolved: The data disk of bob");
+    assertThat(only(cluster.after(10, 20))).startsWith("Resolved: ").contains("This is over: The data disk of bob");
   }
 }

@@ -46,7 +46,7 @@ class MigrationTest {
         .hasSize(2)
         .allSatisfy(sent ->
             assertThat(sent.text())
-                .startsWith("Resolved: bob is not a member")
-                .contains("Also: The disk / on alice"));
+                .startsWith("Resolved: ")
+                .contains("This is over: bob is not a member", "Also: The disk / on alice"));
   }
 }

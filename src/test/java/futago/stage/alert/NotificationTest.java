@@ -38,14 +38,14 @@ class NotificationTest {
     bobDies();
     assertThat(cluster.after(DAY - 20)).isEmpty();
     assertThat(only(cluster.after(20)))
-        .startsWith("Unresolved since 2027-01-15 08:00:20 UTC: bob is not");
+        .startsWith("Unresolved since 2027-01-15 08:00:20 UTC: bob is offline");
     assertThat(cluster.after(DAY, 5 * DAY)).isEmpty();
     assertThat(cluster.after(DAY)).hasSize(1);
 
     cluster.power(cluster.bob, true);
     cluster.shows("healthy");
     cluster.checks(UP, STANDBY);
-    assertThat(only(cluster.during(100))).startsWith("Resolved: bob is not a member");
+    assertThat(only(cluster.during(100))).startsWith("Resolved: the database is running on alice, and bob would take over again.");
   }
 
   @Test
@@ -53,13 +53,14 @@ class NotificationTest {
     bobDies();
     for (int outage = 0; outage < 7; outage++) {
       cluster.checks("no-answer true ok", "");
-      assertThat(only(cluster.after(10, 10)))
+      assertThat(only(cluster.after(10, 80)))
           .startsWith("The database is down")
-          .contains("Also: bob is not a member");
+          .contains("Also: bob is offline");
       cluster.checks(UP, "");
       assertThat(only(cluster.after(10, 20)))
-          .startsWith("Resolved: the database is accepting")
-          .contains("Also: bob is not a member");
+          .startsWith("The database is accepting writes again.")
+          .doesNotContain("Resolved")
+          .contains("Also: bob is offline");
     }
   }
 
@@ -72,11 +73,11 @@ class NotificationTest {
 
     cluster.flag("partitioned", false);
     cluster.shows("healthy", "both: cs:Connected -> cs:StandAlone");
-    cluster.checks(UP, STANDBY);
+        cluster.checks(UP, STANDBY);
+    cluster.bob.write("kernel-log", "block drbd0: Split-Brain detected but unresolved, dropping connection!");
+
     assertThat(cluster.during(90))
-        .anyMatch(sent ->
-            sent.severity() == 30
-                && sent.text().matches("(?s)DRBD on \\w+ is disconnected and is not trying.*"));
+        .anyMatch(sent -> sent.isUrgent() && sent.text().startsWith("DRBD split brain"));
   }
 
   @Test
@@ -101,14 +102,15 @@ class NotificationTest {
   void whatClientsGetCountsMoreThanPacemaker(String ofAlice, String ofBob, String title)
       throws Exception {
     cluster.checks(ofAlice, ofBob);
-    List<AlertCluster.Sent> sent = cluster.during(30);
+    List<AlertCluster.Sent> sent = cluster.after(10, 20, 10, 50, 10);
+
     assertThat(only(sent)).startsWith(title);
     assertThat(sent.getFirst().isUrgent()).isTrue();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "hung, 30, true, The database is down: PostgreSQL at 192.168.137.201 is hung",
+    "hung, 100, true, The database is down: PostgreSQL at 192.168.137.201 is hung",
     "busy-lock, 30, true, New connections to 192.168.137.201 are waiting for a lock",
     "serving, 80, true, Clients might be unable to connect",
     "serving-others, 150, false, bob cannot reach the database port"
@@ -132,30 +134,24 @@ class NotificationTest {
         .startsWith("bob is not ready to serve the database: the locale ja_JP.UTF-8 (app)");
 
     cluster.bob.write(warnings, "");
-    assertThat(only(cluster.during(40))).startsWith("Resolved: bob is not ready");
+    assertThat(only(cluster.during(40))).startsWith("Resolved: ").contains("This is over: bob is not ready");
   }
 
   @Test
   void anOutageBetweenTwoRoundsIsReported() throws Exception {
     cluster.advance(40);
     cluster.alice.recovers(cluster.now() - 35, cluster.now());
-    assertThat(cluster.during(150))
-        .map(AlertCluster.Sent::text)
-        .satisfiesExactly(
-            first -> assertThat(first).startsWith("The database was unavailable for 35 s."),
-            second -> assertThat(second).startsWith("Resolved: the database is accepting"));
+    assertThat(only(cluster.during(150)))
+        .startsWith("Writes hung on alice. The database was back at 08:00, after 35 s without service.");
   }
 
   @Test
-  void theStandbysNewsDoesNotDelayAnOutageThatItMissed() throws Exception {
+  void aRestartAndItsOutageAreOneMessage() throws Exception {
     cluster.advance(40);
     cluster.alice.recovers(cluster.now() - 35, cluster.now());
     cluster.shows("healthy", RESTARTED);
-    assertThat(cluster.during(80))
-        .map(AlertCluster.Sent::text)
-        .satisfiesExactly(
-            first -> assertThat(first).startsWith("PostgreSQL failed on alice."),
-            second -> assertThat(second).startsWith("The database was unavailable for 35 s."));
+
+    assertThat(only(cluster.during(80))).contains("after 35 s", "PostgreSQL failed on alice.");
   }
 
   @Test
@@ -164,7 +160,7 @@ class NotificationTest {
     assertThat(cluster.after(10, 60)).hasSize(1);
     cluster.shows("healthy");
     cluster.checks("no-answer true ok", NO_ANSWER);
-    assertThat(only(cluster.after(10, 10, 10, 10, 60, 600)))
+    assertThat(only(cluster.after(10, 10, 10, 10, 60, 10, 600)))
         .startsWith("The database is down")
         .doesNotContain("Resolved");
   }
@@ -173,13 +169,15 @@ class NotificationTest {
   void aQuickFailoverIsOneMessageAndItsEndAnother() throws Exception {
     cluster.power(cluster.alice, false);
     cluster.shows("offline-bob", "bob: mirrored");
-    cluster.checks("", UP);
-    assertThat(only(cluster.after(10, 20, 20, 20, 20)))
-        .contains(
-            "alice is not a member",
-            "has moved from alice to bob",
-            "is running on bob",
-            "Sent by bob");
+    cluster.bob.checks(NO_ANSWER, cluster.now());
+    cluster.bob.logs(cluster.now() + 5, "cause node-lost alice");
+    assertThat(cluster.after(10, 20)).isEmpty();
+    cluster.bob.checks(UP, cluster.now());
+    List<AlertCluster.Sent> sent = cluster.after(10, 20, 20, 20, 20);
+    assertThat(only(sent))
+        .startsWith("alice failed at 08:00. bob took over after 30 s. alice is offline, so there is no standby.")
+        .contains("Act today", "is running on bob", "Sent by bob");
+    assertThat(sent.getFirst().isUrgent()).isFalse();
 
     cluster.power(cluster.alice, true);
     cluster.alice.write("crm_mon.xml", "");
@@ -187,8 +185,11 @@ class NotificationTest {
     cluster.flag("partitioned", true);
     assertThat(cluster.after(10, 60, 60)).isEmpty();
     cluster.flag("partitioned", false);
+    cluster.shows("drbd-syncing");
+    assertThat(cluster.after(10, 60, 60, 120)).as("while alice catches up").isEmpty();
     cluster.shows("healthy", "both: mirrored");
-    assertThat(only(cluster.during(100))).startsWith("Resolved: alice is not");
+    assertThat(only(cluster.during(100)))
+        .startsWith("Resolved: the database is running on bob, and alice would take over again.");
   }
 
   @Test
@@ -226,10 +227,11 @@ class NotificationTest {
   void aSwitchoverIsOneMessage() throws Exception {
     cluster.shows("moving-demoted");
     cluster.checks(NO_ANSWER, NO_ANSWER);
+    cluster.bob.logs(cluster.now(), "cause switchover -");
     assertThat(cluster.after(5)).isEmpty();
     cluster.shows("healthy", "both: mirrored");
     cluster.checks(STANDBY, UP);
-    assertThat(only(cluster.during(110))).startsWith("The database has moved from alice to bob.");
+    assertThat(only(cluster.during(110))).startsWith("Planned switchover from alice. bob took over at 08:00, after 5 s");
   }
 
   @Test
@@ -244,14 +246,27 @@ class NotificationTest {
     assertThat(only(cluster.after(10, 60, 60)))
         .startsWith("Pacemaker on bob is not responding to queries");
     cluster.checks("no-answer true ok", NO_ANSWER);
-    assertThat(only(cluster.during(20))).startsWith("The database is down");
+    assertThat(only(cluster.after(10, 80))).startsWith("The database is down");
+  }
+
+  @Test
+  void timeoutsOnBusyNodesAreOneMessageAboutTheLoad() throws Exception {
+    var sent = new ArrayList<AlertCluster.Sent>();
+    for (int minute = 0; minute < 20; minute++) {
+      cluster.bob.run("note_load bob");
+      cluster.bob.flag("crm_mon.hangs", minute % 5 != 0);
+      cluster.bob.flag("crm_simulate.hangs", true);
+      sent.addAll(cluster.after(60));
+    }
+
+    assertThat(only(sent)).startsWith("The CPUs of bob have been fully used");
   }
 
   @Test
   void thePeerStepsInForAHungProgram() throws Exception {
     cluster.bob.define("step() { :; }");
     cluster.checks("no-answer true ok", NO_ANSWER);
-    assertThat(only(cluster.during(90))).contains("Act now", "Sent by alice");
+    assertThat(only(cluster.after(10, 80, 60))).contains("Act now", "Sent by alice");
   }
 
   @Test
@@ -268,7 +283,7 @@ class NotificationTest {
     cluster.bob.write("crm_mon.xml", "");
     for (int outage = 0; outage < 2; outage++) {
       cluster.checks(UP, NO_ANSWER);
-      List<AlertCluster.Sent> sent = cluster.during(30);
+      List<AlertCluster.Sent> sent = cluster.after(10, 80);
       assertThat(only(sent)).startsWith("Clients might be unable to connect: bob gets no response");
       assertThat(sent.getFirst().isUrgent()).isTrue();
       cluster.checks(UP, STANDBY);
@@ -395,7 +410,7 @@ class NotificationTest {
     cluster.shows("standby-bob");
     assertThat(cluster.after(10, 60, 600)).isEmpty();
     cluster.checks("no-answer true ok", NO_ANSWER);
-    assertThat(only(cluster.during(20)))
+    assertThat(only(cluster.after(10, 80)))
         .startsWith("データベースは停止しています")
         .contains("至急対応: ")
         .doesNotContain("スタンバイ");
@@ -422,6 +437,6 @@ class NotificationTest {
   private void bobDies() throws Exception {
     cluster.power(cluster.bob, false);
     cluster.shows("offline-bob");
-    assertThat(only(cluster.after(10, 60))).startsWith("bob is not a member");
+    assertThat(only(cluster.after(10, 60))).startsWith("bob is offline");
   }
 }

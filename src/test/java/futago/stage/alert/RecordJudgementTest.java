@@ -8,6 +8,7 @@ import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.StaleData;
+import futago.cluster.model.Topic;
 import futago.cluster.reading.Captures;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
@@ -116,7 +117,7 @@ class RecordJudgementTest {
     assertThat(againstSwitchover(read("healthy", HOLDER, "behind alice none", true)))
         .contains(
             new Proposal.Refused(
-                Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.record-pending", "bob"),
+                Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.record-pending", "bob").about(Topic.STANDING, "bob"),
                 true));
     assertThat(
             againstSwitchover(

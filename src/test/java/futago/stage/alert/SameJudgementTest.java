@@ -119,7 +119,7 @@ class SameJudgementTest {
         "cluster\\.finding\\.("
             + PLAINER.getOrDefault(line.get(3).replace("cluster.finding.", ""), "")
             + ")";
-    Texts texts = Texts.in(Locale.ENGLISH);
+    Texts texts = Texts.forWindow(Locale.ENGLISH);
     assertThat(judged)
         .as("%s: %s", name, said)
         .anyMatch(finding ->

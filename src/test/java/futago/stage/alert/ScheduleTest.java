@@ -86,6 +86,7 @@ class ScheduleTest {
             notice_events() { :; }
             run_round() { :; }
             run_check() { :; }
+            sample_load() { :; }
             queue_has_work() { false; }
             # The loop waits for the next round with read.
             read() { (((elapsed += %d) < 150)) || exit 0; }

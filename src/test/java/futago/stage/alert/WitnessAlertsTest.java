@@ -102,7 +102,7 @@ class WitnessAlertsTest {
   void theEndOfItsSupportComesWithTheSummary() throws Exception {
     assertThat(run("connected=2; after $((150 * WEEK)); sent")).doesNotContain("security fixes");
     assertThat(run("connected=2; after $((160 * WEEK)); sent"))
-        .contains("Debian 13 on witness is 2030-06-30", "futago replace-node");
+        .contains("Debian 13 on witness is 2030-06-30", "Replace a machine");
   }
 
   private String run(String commands) throws Exception {

@@ -2,11 +2,14 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.health.Incident;
 import futago.cluster.model.Backups;
 import futago.cluster.model.ClusterStatus;
 import futago.practice.lab.Lab;
 import futago.remote.ssh.SshConnector;
 import futago.remote.ssh.SshFiles;
+import futago.text.Texts;
+import futago.ui.cluster.ClusterModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,10 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import javafx.scene.control.PasswordField;
 
 /// Uses the real window on the lab's machines, as the owner of a small office would.
@@ -28,6 +33,8 @@ public final class OfficeWindow implements AutoCloseable {
 
   /// Long enough for a page to poll the nodes several times.
   private static final Duration TIME_ON_A_PAGE = Duration.ofSeconds(15);
+
+  private static final Texts TEXTS = Texts.forWindow(Locale.ENGLISH);
 
   private final TestWindow window;
   private final Journey journey;
@@ -203,6 +210,24 @@ public final class OfficeWindow implements AutoCloseable {
       journey.await(() -> window.has("#node-alice") || window.isReady());
     }
     awaitHeadline("All is well");
+  }
+
+  public String headline() {
+    return window.ask(() -> TEXTS.format(model().headline().get().orElseThrow().summary().what()));
+  }
+
+  /// The events that the window has observed, and the incidents that it has read from the nodes.
+  public List<String> events() {
+    return window.ask(() ->
+        Stream.concat(
+                model().log().stream().map(Map.Entry::getValue),
+                model().history().get().incidents().stream().map(Incident::describe))
+            .map(TEXTS::format)
+            .toList());
+  }
+
+  private ClusterModel model() {
+    return window.frame().cluster().orElseThrow().model();
   }
 
   public void awaitHeadline(String text) throws Exception {
