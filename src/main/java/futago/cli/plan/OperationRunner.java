@@ -201,6 +201,7 @@ public final class OperationRunner implements AutoCloseable {
 
   private void printWaiting(Finding why) {
     print(Message.of("cli.cluster.waiting", why.what(), options.waitTimeout().toSeconds()));
+    print("  " + cli.texts().format(why.remedy()));
   }
 
   /// Prints a message to standard output, or with `--json` to standard error.

@@ -44,7 +44,11 @@ class WaitOptionTest {
     assertThat(result.status()).as(result.toString()).isZero();
     assertThat(result.out())
         .containsSubsequence(
-            "cannot communicate", "Retrying", "changed since the split", "--discard-my-data");
+            "cannot communicate",
+            "Retrying",
+            "Restore the network between the nodes first",
+            "changed since the split",
+            "--discard-my-data");
   }
 
   @ParameterizedTest
