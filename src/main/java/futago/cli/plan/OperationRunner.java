@@ -22,6 +22,7 @@ import futago.slide.Slides;
 import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public final class OperationRunner implements AutoCloseable {
   private final ClusterContext cluster;
   private final PlanOptions options;
   private final Path state;
+  private WaitBudget waitBudget;
   private boolean showsCommands;
 
   /// Reads the spec that the options name. No host is contacted yet.
@@ -54,6 +56,7 @@ public final class OperationRunner implements AutoCloseable {
     this.cluster = cluster;
     this.options = options;
     this.state = state;
+    this.waitBudget = new WaitBudget(cluster, options.waitTimeout());
   }
 
   /// Returns the cluster, for a command that also reads it.
@@ -101,7 +104,7 @@ public final class OperationRunner implements AutoCloseable {
   /// Returns an operation's proposal, after waiting out retryable refusals as [#run] does.
   public Proposal propose(Operation operation)
       throws PlanningException, RemoteException, InterruptedException {
-    return cluster.propose(operation, options.waitTimeout(), this::printWaiting);
+    return waitBudget.propose(operation, this::printWaiting);
   }
 
   /// Requires that an operation would still do what the user has confirmed.
@@ -157,6 +160,8 @@ public final class OperationRunner implements AutoCloseable {
     }
     run.journalProblem().ifPresent(problem -> cli.err(cli.texts().format(problem)));
     display.conclude(outcome, run.journal(), conclusion(proposal, outcome));
+    // The run has changed the cluster, which needs time to settle again.
+    waitBudget = new WaitBudget(cluster, options.waitTimeout());
     Optional<Operation> followUp = run.followUp(proposal, outcome);
     return followUp.isPresent() ? run(followUp.get(), consent) : RunDisplay.exitStatus(outcome);
   }
@@ -199,8 +204,8 @@ public final class OperationRunner implements AutoCloseable {
     return ExitStatus.DONE;
   }
 
-  private void printWaiting(Finding why) {
-    print(Message.of("cli.cluster.waiting", why.what(), options.waitTimeout().toSeconds()));
+  private void printWaiting(Finding why, Duration longest) {
+    print(Message.of("cli.cluster.waiting", why.what(), longest.toSeconds()));
     print("  " + cli.texts().format(why.remedy()));
   }
 

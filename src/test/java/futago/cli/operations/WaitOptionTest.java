@@ -24,9 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// `repair` and `serve-old-data` are run right after a fault, while Pacemaker is still settling.
 class WaitOptionTest {
-  /// The commands read the status once to offer the nodes, and once more for the first proposal.
-  private static final int READS_BEFORE_WAITING = 2;
-
   private static final String LOSES_ITS_DC = ": <current_dc -> <former_dc";
   private static final Situation PARTITIONED =
       situation("pacemaker-2.1.5 offline-bob", "bob: mirrored");
@@ -100,6 +97,17 @@ class WaitOptionTest {
     assertThat(result.err()).contains("has not elected a designated controller");
   }
 
+  @Test
+  void aSecondElectionDoesNotRestartTheWait() throws IOException {
+    List<Situation> reads = List.of(ELECTING, ELECTING, ALONE, ALONE, ELECTING);
+
+    TestCli.Result result = run(reads, "serve-old-data", "--on", "bob", "--wait", "1s");
+
+    assertThat(result.status()).isEqualTo(ExitStatus.REFUSED);
+    assertThat(result.out()).containsOnlyOnce("Retrying").contains("changed since the split");
+    assertThat(result.err()).contains("has not elected a designated controller");
+  }
+
   private static Situation situation(String... lines) {
     return Situation.of(List.of(lines));
   }
@@ -107,24 +115,32 @@ class WaitOptionTest {
   /// Runs a command as a dry run, on a cluster that changes once the command has started to wait.
   private TestCli.Result run(Situation before, Situation after, String command, String... options)
       throws IOException {
+    // The commands read the status once to offer the nodes, and once more for the first proposal.
+    return run(List.of(before, before, after), command, options);
+  }
+
+  /// @param reads what each reading of the status finds; the last entry stays
+  private TestCli.Result run(List<Situation> reads, String command, String... options)
+      throws IOException {
     var cli = new TestCli(home);
     String spec = cli.example("--platform", "debian-corosync");
-    cli.connector = (host, _, _) -> changing(before.node(host.name()), after.node(host.name()));
+    cli.connector = (host, _, _) ->
+        changing(reads.stream().<RemoteNode>map(each -> each.node(host.name())).toList());
     return cli.run(
         Stream.concat(Stream.of(command, spec, "--dry-run"), Stream.of(options))
             .toArray(String[]::new));
   }
 
-  private static RemoteNode changing(RemoteNode before, RemoteNode after) {
+  private static RemoteNode changing(List<RemoteNode> states) {
     var statusReads = new AtomicInteger();
-    return new PassingNode(before) {
+    return new PassingNode(states.getFirst()) {
       @Override
       public CommandResult run(Run run, OutputListener output)
           throws RemoteException, InterruptedException {
         if (ScriptedNode.questions(run).contains("crm_mon.xml")) {
           statusReads.incrementAndGet();
         }
-        return (statusReads.get() > READS_BEFORE_WAITING ? after : before).run(run, output);
+        return states.get(Math.clamp(statusReads.get() - 1, 0, states.size() - 1)).run(run, output);
       }
     };
   }
