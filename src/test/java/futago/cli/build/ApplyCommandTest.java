@@ -40,7 +40,7 @@ class ApplyCommandTest {
     assertThat(result.out())
         .contains("alice and bob run Debian 12. Active node: alice")
         .contains("[ ok ] 4.10 ")
-        .contains("Done in ")
+        .containsSubsequence("Done in ", "How to connect as ", "jdbc:postgresql://192.168.137.201")
         .doesNotContain("canary");
     assertThat(cli.hosts.get("alice").commands())
         .anyMatch(command -> command.contains("initdb"))
