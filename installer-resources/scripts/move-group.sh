@@ -59,7 +59,8 @@ trap 'exit 130' HUP INT TERM
 # After a disconnect, SIGPIPE would end the shell without running the trap.
 trap '' PIPE
 move_id -v "$move" || exit
-{{move}}
+# A successful move only warns about its ban, which this script removes.
+said=$({{move}} 2>&1) || { echo "$said" >&2; {{onFailure}}; }
 
 deadline=$(($(uptime_seconds) + seconds))
 while read_status; ! runs_on "$node" "$@"; do

@@ -32,7 +32,7 @@ final class CrmShell10 implements ClusterShell {
     // Without `force`, the migration only ties with the INFINITY stickiness: it exits with 0 and
     // nothing moves. With `force`, the current node is also banned until the constraint is removed.
     // "Started" in crm_mon means that the start has finished; 1.0 shows no pending state.
-    return new GroupMove(ManualCommands.HEARTBEAT, " || exit").run(group, members, target, seconds);
+    return new GroupMove(ManualCommands.HEARTBEAT, "exit 1").run(group, members, target, seconds);
   }
 
   @Override

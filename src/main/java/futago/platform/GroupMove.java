@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// Builds the script for {@link ClusterShell#moveAndWait} from the platform's move commands.
 ///
 /// @param commands the platform's commands
-/// @param onFailure shell text appended to the move command
+/// @param onFailure the shell command to run if the move command fails
 record GroupMove(ManualCommands commands, String onFailure) {
   Run run(String group, List<String> members, String target, int seconds) {
     String script =
@@ -19,7 +19,9 @@ record GroupMove(ManualCommands commands, String onFailure) {
             "scripts/move-group.sh",
             Map.of(
                 "move",
-                commands.move("\"$group\"", "\"$node\"") + onFailure,
+                commands.move("\"$group\"", "\"$node\""),
+                "onFailure",
+                onFailure,
                 "undo",
                 commands.undoMove("\"$group\"")));
     // The way back has the same timeout as the move.

@@ -27,7 +27,7 @@ record PacemakerShell(ConfigurationTool tool) implements ClusterShell {
   public Run moveAndWait(String group, List<String> members, String target, int seconds) {
     // --force also bans the current node. The stickiness is INFINITY, so a preference would only
     // tie with it.
-    return new GroupMove(ManualCommands.COROSYNC, "").run(group, members, target, seconds);
+    return new GroupMove(ManualCommands.COROSYNC, "true").run(group, members, target, seconds);
   }
 
   @Override
