@@ -2,6 +2,7 @@ package futago.cli.operations;
 
 import futago.cli.ask.DifferencesOption;
 import futago.cli.context.Cli;
+import futago.cli.context.ExitStatus;
 import futago.cli.plan.ConsentOptions;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
@@ -18,6 +19,8 @@ import futago.operation.action.ActionRequest.Repair;
 import futago.operation.action.ActionRequest.ServeOldData;
 import futago.operation.action.ActionRequest.Standby;
 import futago.operation.action.ActionRequest.Switchover;
+import futago.operation.action.SwitchoverDowntime;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -147,9 +150,17 @@ public final class ActionSubcommands {
     Callable<Integer> call =
         () -> {
           try (var runner = new OperationRunner(cli, options)) {
-            var action =
-                new ActionOperation(request.apply(argument.flatMap(ActionSubcommands::value)));
-            return runner.showingCommands().run(action, consent.apply(options.consent()));
+            ActionRequest requested = request.apply(argument.flatMap(ActionSubcommands::value));
+            Instant start = runner.cluster().clock().instant();
+            int status =
+                runner
+                    .showingCommands()
+                    .run(new ActionOperation(requested), consent.apply(options.consent()));
+            boolean isMove = requested instanceof Switchover || requested instanceof Standby;
+            if (isMove && status == ExitStatus.DONE && !options.dryRun()) {
+              SwitchoverDowntime.read(runner.cluster(), start).ifPresent(runner::print);
+            }
+            return status;
           }
         };
     CommandSpec command = with(call, options);

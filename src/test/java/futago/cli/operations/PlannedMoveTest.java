@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What stops `switchover`, `standby` and the drills. The database runs on alice.
@@ -134,6 +135,28 @@ class PlannedMoveTest {
           bob.dies();
         };
     assertRefused(run(command), "bob");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2006, 2006, true", "2006, 9000, false", "9000, 2006, false"})
+  void theDowntimeIsShownIfTheNodesHaveRecordedThisOutage(int end, int now, boolean isShown)
+      throws IOException {
+    String start = "1000 check ok %s ok\n2000 check no-answer false ok\n";
+    String rest = (end > now ? "" : end + " check ok %s ok\n") + now + " now\n";
+    String log = start + rest;
+    alice.gives("/history", new CommandResult(0, log.formatted(true, false), ""));
+    bob.gives("/history", new CommandResult(0, log.formatted(false, true), ""));
+    alice.takes(
+        MOVE,
+        () ->
+            Stream.of(alice, bob)
+                .forEach(node -> node.shows(Captures.DEBIAN_12, "moved-constraints-left")));
+
+    TestCli.Result result = run("switchover --yes");
+
+    assertThat(result.out()).as(result.err()).contains("Switched over.");
+    assertThat(result.out().lines().filter(line -> line.startsWith("Downtime")))
+        .isEqualTo(isShown ? List.of("Downtime: clients could not write for 6 s.") : List.of());
   }
 
   @Test
