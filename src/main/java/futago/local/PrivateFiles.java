@@ -15,7 +15,7 @@ public final class PrivateFiles {
 
   /// Creates a directory and its parents if they do not exist.
   public static void createDirectories(Path folder) throws IOException {
-    Files.createDirectories(folder, permissions(folder, "rwx------"));
+    Directories.create(folder, permissions(folder, "rwx------"));
   }
 
   /// Creates an empty file.

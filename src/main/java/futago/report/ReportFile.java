@@ -1,5 +1,6 @@
 package futago.report;
 
+import futago.local.Directories;
 import futago.local.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ public final class ReportFile {
   /// @throws IOException if the file cannot be written
   public static void write(Path file, String text, boolean force) throws IOException {
     requireReplaceable(file, force);
-    Files.createDirectories(file.toAbsolutePath().getParent());
+    Directories.create(file.toAbsolutePath().getParent());
     PrivateFiles.replace(file, text, false);
   }
 

@@ -2,6 +2,7 @@ package futago.slide;
 
 import futago.engine.Plan;
 import futago.engine.Stage;
+import futago.local.Directories;
 import futago.local.PrivateFiles;
 import futago.spec.NodeSpec;
 import futago.text.Texts;
@@ -68,7 +69,7 @@ public final class ScriptExport {
     }
     files.put(readMe, ScriptReadme.text(plan, order, texts));
     refuseForeign(files.keySet().stream().toList());
-    Files.createDirectories(directory);
+    Directories.create(directory);
     for (Map.Entry<Path, String> file : files.entrySet()) {
       // Only the user may read the file, because it reveals details of the hosts.
       PrivateFiles.replace(

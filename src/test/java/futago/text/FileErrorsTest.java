@@ -3,12 +3,14 @@ package futago.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIOException;
 
+import futago.local.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,10 +37,10 @@ class FileErrorsTest {
   void aFileInPlaceOfADirectoryIsNamed() throws IOException {
     Path file = Files.createFile(directory.resolve("state"));
 
-    assertThat(english(catchIOException(() -> Files.createDirectories(file))))
-        .isEqualTo(file + " already exists");
-    assertThat(english(catchIOException(() -> Files.newDirectoryStream(file).close())))
-        .isEqualTo(file + " is not a directory");
+    for (Path wanted : List.of(file, file.resolve("pgha/drills"))) {
+      assertThat(english(catchIOException(() -> PrivateFiles.createDirectories(wanted))))
+          .isEqualTo(file + " is not a directory; rename it, or use another path");
+    }
   }
 
   @Test

@@ -1,8 +1,8 @@
 package futago.practice.lab;
 
+import futago.local.Directories;
 import futago.text.Message;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +56,7 @@ final class ImageBuilder {
   private Path unpack(ImageRecipe recipe) throws LabException {
     Path scripts = images.resolve(recipe.imageId() + ".recipe");
     try {
-      Files.createDirectories(scripts);
+      Directories.create(scripts);
       for (Map.Entry<String, String> file : recipe.files().entrySet()) {
         Resources.write(scripts.resolve(file.getKey()), file.getValue(), "rw-r--r--");
       }

@@ -1,5 +1,6 @@
 package futago.practice.lab;
 
+import futago.local.Directories;
 import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ final class LabDisks {
     LabImage image = new ImageBuilder(home.images(), progress).image(recipe());
     MachineType machine = selector.forNewLab(image, settings.machine());
     LocalCommand.remove(files.directory());
-    Files.createDirectories(files.directory().getParent());
+    Directories.create(files.directory().getParent());
     Files.createDirectory(
         files.directory(),
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

@@ -1,11 +1,11 @@
 package futago.practice.lab;
 
+import futago.local.Directories;
 import futago.text.Message;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 
 /// Prevents two Futago processes from changing a lab at the same time. The OS releases the lock
@@ -21,7 +21,7 @@ final class LabLock implements AutoCloseable {
   ///
   /// @throws LabException if the lock is already held
   static LabLock acquire(LabFiles files) throws LabException, IOException {
-    Files.createDirectories(files.lock().getParent());
+    Directories.create(files.lock().getParent());
     FileChannel channel =
         FileChannel.open(files.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (!tryAcquire(channel)) {

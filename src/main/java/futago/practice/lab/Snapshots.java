@@ -1,5 +1,6 @@
 package futago.practice.lab;
 
+import futago.local.Directories;
 import futago.text.Message;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ final class Snapshots {
     Path outdated = target.resolveSibling("." + tag + ".old");
     LocalCommand.remove(unfinished);
     LocalCommand.remove(outdated);
-    Files.createDirectories(unfinished);
+    Directories.create(unfinished);
     copy(lab, new LabFiles(unfinished), record.settings());
     record.write(new LabFiles(unfinished));
     if (Files.exists(target)) {

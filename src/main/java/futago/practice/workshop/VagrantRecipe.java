@@ -1,6 +1,7 @@
 package futago.practice.workshop;
 
 import futago.command.Template;
+import futago.local.Directories;
 import futago.local.PrivateFiles;
 import futago.spec.ClusterSpec;
 import futago.spec.DiskSpec;
@@ -48,7 +49,7 @@ public final class VagrantRecipe {
       }
     }
     ClusterSpec spec = spec(absolute);
-    Files.createDirectories(absolute);
+    Directories.create(absolute);
     PrivateFiles.writeNew(vagrantfile, vagrantfile(spec));
     PrivateFiles.writeNew(specFile, SpecWriter.write(spec));
     return Message.of("cli.init.vagrant-done", absolute.toString());
