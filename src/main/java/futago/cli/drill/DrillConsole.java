@@ -61,7 +61,7 @@ final class DrillConsole {
   int run(List<Drill> drills) throws Exception {
     if (settings.dryRun()) {
       for (Drill drill : new LinkedHashSet<>(drills)) {
-        text.plan(plan(drill), environment.power()).forEach(settings.json() ? cli::err : cli::out);
+        print(plan(drill));
       }
       return ExitStatus.DONE;
     }
@@ -77,6 +77,14 @@ final class DrillConsole {
       print(series, results);
     }
     return series.met() == drills.size() ? ExitStatus.DONE : ExitStatus.FAILED;
+  }
+
+  private void print(DrillPlan.Ready plan) {
+    if (settings.json()) {
+      cli.out(new DrillPlanJson(environment.spec(), cli.texts()).of(plan));
+    } else {
+      text.plan(plan, environment.power()).forEach(cli::out);
+    }
   }
 
   private void print(DrillSeries series, List<DrillResult> results) {
@@ -98,7 +106,7 @@ final class DrillConsole {
     DrillPlan.Ready plan = plan(drill);
     requireAccepted(plan.differences());
     if (!settings.json()) {
-      text.plan(plan, environment.power()).forEach(cli::out);
+      print(plan);
       cli.out("");
     }
     ask(drill);

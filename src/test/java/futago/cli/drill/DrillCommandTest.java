@@ -3,12 +3,18 @@ package futago.cli.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cli.TestCli;
+import futago.cluster.reading.CapturedNode;
+import futago.cluster.reading.Captures;
 import futago.operation.drill.Drill;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Tests `futago drill` end to end.
 @Timeout(120)
@@ -29,6 +35,23 @@ class DrillCommandTest {
                 + "    The database stays on the same node.\n"
                 + "    Connections stay open; writes pause for up to 60 s.\n"
                 + "    At most one outage. Delays of up to 5 s do not count.\n");
+  }
+
+  @Test
+  void aDryRunPrintsEachPlanAsOneLineOfJson() throws IOException {
+    var cli = new TestCli(home);
+    cli.connector = (node, _, _) -> new CapturedNode(node.name(), Captures.DEBIAN_12, "healthy");
+    cli.environment.put("FUTAGO_POSTGRES_PASSWORD", "secret");
+    String spec = cli.example("--platform", "debian-corosync");
+
+    TestCli.Result result = cli.run("drill", spec, "switchover,kill", "--dry-run", "--json");
+
+    assertThat(result.status()).as(result.err()).isZero();
+    assertThat(result.err()).isEmpty();
+    List<JsonNode> plans = result.out().lines().map(JsonMapper.shared()::readTree).toList();
+    assertThat(plans).map(plan -> plan.get("drill").asString()).containsExactly("SWITCHOVER", "KILL");
+    assertThat(plans.getFirst().at("/inject/0/node").asString()).isEqualTo("alice");
+    assertThat(plans.getFirst().at("/inject/1/actions").toString()).contains("crm_resource --move");
   }
 
   @Tag("slow")
