@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Polls one node's state. Not thread-safe.
 ///
@@ -138,7 +139,24 @@ final class NodePoll {
       List<Probe> probes, RemoteNode remote, Duration deadline)
       throws RemoteException, InterruptedException {
     ProbeScript script = ProbeScript.of(probes);
-    OutputListener progress = (_, _) -> lastOutput = OptionalLong.of(System.nanoTime());
-    return script.answers(remote.run(script.lean().within(deadline), progress).output());
+    var running = new AtomicInteger(-1);
+    OutputListener progress =
+        (_, line) -> {
+          lastOutput = OptionalLong.of(System.nanoTime());
+          // A boundary precedes the answer of each probe.
+          if (line.startsWith(script.boundary())) {
+            running.incrementAndGet();
+          }
+        };
+    try {
+      return script.answers(remote.run(script.lean().within(deadline), progress).output());
+    } catch (RemoteException e) {
+      if (running.get() < 0) {
+        throw e;
+      }
+      // The last line of output is a marker or part of another probe's answer, and explains nothing.
+      String probe = probes.get(Math.min(running.get(), probes.size() - 1)).name();
+      throw RemoteException.of(node, e.kind(), e, "cluster.query-unfinished", probe);
+    }
   }
 }

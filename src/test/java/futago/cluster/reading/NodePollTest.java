@@ -1,14 +1,20 @@
 package futago.cluster.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import futago.cluster.model.PacemakerService;
+import futago.remote.OutputListener;
+import futago.remote.RemoteException;
 import futago.remote.ScriptedNode;
+import futago.text.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodePollTest {
@@ -53,6 +59,25 @@ class NodePollTest {
 
   private static List<List<String>> asked(CapturedNode node) {
     return node.commands().stream().map(ScriptedNode::questions).toList();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEADLINE_PASSED", "CONNECTION_LOST"})
+  void anUnfinishedAnswerNamesItsQueryInsteadOfTheBoundary(RemoteException.Kind kind) {
+    var hanging = new ScriptedNode("alice");
+    hanging.whenAsked((run, output) -> {
+      String answer = debian.answer(run, Captures.DEBIAN_12, "healthy").output();
+      List<String> lines = answer.lines().takeWhile(line -> !line.endsWith(" locked")).toList();
+      lines.forEach(line -> output.line(OutputListener.Stream.OUT, line));
+      throw RemoteException.of("alice", kind, null, "remote.connection-lost", lines.getFirst());
+    });
+
+    var failure =
+        catchThrowableOfType(RemoteException.class, () -> poll(debian).ask(hanging, LONG));
+
+    assertThat(failure.kind()).isEqualTo(kind);
+    assertThat(Texts.in(Locale.ENGLISH).format(failure.userMessage()))
+        .isEqualTo("alice stopped responding during the status query \"locked\".");
   }
 
   @Test
