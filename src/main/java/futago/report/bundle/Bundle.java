@@ -3,6 +3,7 @@ package futago.report.bundle;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.engine.JournalReader;
+import futago.engine.RunEvent;
 import futago.local.FutagoVersion;
 import futago.report.ReportFile;
 import futago.spec.ClusterSpec;
@@ -64,11 +65,16 @@ public final class Bundle {
   }
 
   private void addRuns(Path state) throws IOException {
+    var runs = new RecentRuns();
     for (Path file :
         JournalReader.all(state, spec.name()).reversed().stream().limit(RUNS).toList()) {
       String title = "Journal " + file.getFileName();
       try {
-        add(title, new JournalSummary(anonymizer).of(JournalReader.read(file)));
+        List<RunEvent> run = JournalReader.read(file);
+        if (runs.isOfEarlierCluster(run)) {
+          return;
+        }
+        add(title, new JournalSummary(anonymizer).of(run));
       } catch (IOException damaged) {
         add(title, List.of("The journal cannot be read."));
       }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Plants values wherever the bundle reads. `BundleLabTest` does so in the logs of real nodes.
 class BundleTest {
@@ -113,6 +114,28 @@ class BundleTest {
     assertThat(new JournalSummary(new Anonymizer(SpecReader.parse(SPEC))).of(events).toString())
         .contains(id + " on bob")
         .doesNotContain("planted");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theRunsOfAnEarlierClusterAreLeftOut(boolean wasRemoved) throws IOException {
+    var cli = new TestCli(home);
+    String spec = cli.example();
+    cli.environment.put("FUTAGO_POSTGRES_PASSWORD", "planted password");
+    assertThat(cli.run("apply", spec).status()).isZero();
+    if (wasRemoved) {
+      assertThat(cli.run("remove", spec, "--yes").status()).isZero();
+      assertThat(bundle(cli, spec, "--offline")).contains("remove.", "postgresql.initdb");
+    }
+    cli.hosts.put("alice", TestCli.host("alice").on("apt-get", 100, "E: Failed to fetch"));
+    assertThat(cli.run("apply", spec).status()).isOne();
+    cli.hosts.put("alice", TestCli.host("alice"));
+    assertThat(cli.run("apply", spec).status()).isZero();
+
+    String bundle = bundle(cli, spec, "--offline");
+
+    assertThat(bundle.lines().filter(line -> line.startsWith("== Journal"))).hasSize(2);
+    assertThat(bundle).contains("E: Failed to fetch");
   }
 
   @Test
