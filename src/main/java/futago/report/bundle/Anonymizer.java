@@ -66,7 +66,12 @@ final class Anonymizer {
 
   /// Formats a message without its text arguments, which can quote PostgreSQL.
   String message(Message message) {
-    return "[" + message.key() + "] " + ENGLISH.format(withoutValues(message));
+    return publicMessage(withoutValues(message));
+  }
+
+  /// Formats a message whose source never sees row data.
+  String publicMessage(Message message) {
+    return "[" + message.key() + "] " + ENGLISH.format(message);
   }
 
   private Message withoutValues(Message message) {
@@ -78,6 +83,7 @@ final class Anonymizer {
       case Message inner -> withoutValues(inner);
       case Number number -> number;
       case String name when names.containsKey(name) -> name;
+      case String address when ADDRESS.matcher(address).matches() -> address;
       default -> OMITTED;
     };
   }

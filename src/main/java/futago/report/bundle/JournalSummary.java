@@ -56,21 +56,29 @@ record JournalSummary(Anonymizer anonymizer) {
   }
 
   private String describe(StepFailure failure) {
-    String summary =
-        note(failure.step(), failure.node(), failure.what())
-            + failure.status().map(status -> " (exit status " + status + ")").orElse("")
-            + "\n  "
-            + anonymizer.message(failure.remedy());
     // Without a command, the output is that of the probes of many steps.
-    if (failure.action().isEmpty()
-        || !HAS_PUBLIC_OUTPUT.matcher(failure.step().value()).matches()) {
-      return summary;
-    }
-    return summary + lastLines(failure.output()) + lastLines(failure.error());
+    boolean isPublic = failure.action().isPresent() && isPublic(failure.step());
+    String summary =
+        "%s on %s: %s%s\n  %s"
+            .formatted(
+                failure.step(),
+                failure.node(),
+                text(failure.what(), isPublic),
+                failure.status().map(status -> " (exit status " + status + ")").orElse(""),
+                text(failure.remedy(), isPublic));
+    return isPublic ? summary + lastLines(failure.output()) + lastLines(failure.error()) : summary;
   }
 
   private String note(StepId step, String node, Message message) {
-    return step + " on " + node + ": " + anonymizer.message(message);
+    return step + " on " + node + ": " + text(message, isPublic(step));
+  }
+
+  private String text(Message message, boolean isPublic) {
+    return isPublic ? anonymizer.publicMessage(message) : anonymizer.message(message);
+  }
+
+  private static boolean isPublic(StepId step) {
+    return HAS_PUBLIC_OUTPUT.matcher(step.value()).matches();
   }
 
   private static String lastLines(String output) {

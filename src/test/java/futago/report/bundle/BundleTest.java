@@ -94,11 +94,13 @@ class BundleTest {
     String row = "Key (email)=(planted) already exists";
     StepId step = StepId.of(id);
     Message quote = Message.of("change.sentences", row, Message.of("change.value", row));
+    // What a step finds missing comes from its own probes, unlike a failure without a command.
+    StepId checked = isProbe ? StepId.of("postgresql.settings") : step;
     List<RunEvent> events =
         List.of(
             new RunEvent.OutputLine(Instant.EPOCH, step, "bob", OutputListener.Stream.OUT, row),
             new RunEvent.Noticed(Instant.EPOCH, step, "bob", quote),
-            new RunEvent.Checked(Instant.EPOCH, step, "bob", new StepState.Missing(quote)),
+            new RunEvent.Checked(Instant.EPOCH, checked, "bob", new StepState.Missing(quote)),
             new RunEvent.Failed(
                 Instant.EPOCH,
                 new StepFailure(
@@ -114,6 +116,19 @@ class BundleTest {
     assertThat(new JournalSummary(new Anonymizer(SpecReader.parse(SPEC))).of(events).toString())
         .contains(id + " on bob")
         .doesNotContain("planted");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"drbd.start, /dev/sdb1, /dev/sdb1", "pacemaker.load, 10.1.1.1, ADDRESS1"})
+  void harmlessValuesStayInMessages(String id, String value, String shown) throws Exception {
+    var anonymizer = new Anonymizer(SpecReader.parse(SPEC));
+    var missing = StepState.missing("file.missing", value);
+
+    List<String> lines =
+        new JournalSummary(anonymizer)
+            .of(List.of(new RunEvent.Checked(Instant.EPOCH, StepId.of(id), "bob", missing)));
+
+    assertThat(anonymizer.line(lines.getFirst())).endsWith(shown + " does not exist");
   }
 
   @ParameterizedTest
