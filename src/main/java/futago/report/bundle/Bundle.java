@@ -1,10 +1,15 @@
 package futago.report.bundle;
 
+import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.NodeReport;
 import futago.cluster.reading.ClusterNodes;
-import futago.cluster.reading.ClusterReader;
 import futago.engine.JournalReader;
 import futago.engine.RunEvent;
 import futago.local.FutagoVersion;
+import futago.operation.ClusterContext;
+import futago.operation.PlanningException;
+import futago.operation.build.Site;
+import futago.remote.RemoteException;
 import futago.report.ReportFile;
 import futago.spec.ClusterSpec;
 import java.io.IOException;
@@ -43,9 +48,12 @@ public final class Bundle {
     bundle.add("cluster.json", SpecSummary.of(spec));
     bundle.addRuns(state);
     if (nodes.isPresent()) {
-      bundle.add(
-          "Status",
-          StatusSummary.of(new ClusterReader(spec, nodes.get(), clock).read(), bundle.anonymizer));
+      var cluster = new ClusterContext(spec, nodes.get(), clock, 1);
+      ClusterStatus status = cluster.status();
+      bundle.add("Status", StatusSummary.of(status, bundle.anonymizer));
+      if (status.nodes().stream().allMatch(NodeReport::answered)) {
+        bundle.add("Host inspection", bundle.inspect(cluster));
+      }
       new HostDiagnostics(nodes.get(), bundle.anonymizer)
           .collect(spec.hosts())
           .forEach(bundle::add);
@@ -78,6 +86,21 @@ public final class Bundle {
       } catch (IOException damaged) {
         add(title, List.of("The journal cannot be read."));
       }
+    }
+  }
+
+  /// Repeats what `apply` does before its first step, because a failure there leaves no journal.
+  private List<String> inspect(ClusterContext cluster) throws InterruptedException {
+    try {
+      return List.of("Platform: " + Site.of(cluster).platform().name());
+    } catch (PlanningException e) {
+      // The other kinds can quote cluster.json, or a probe that has queried the database.
+      boolean isPublic = e.kind() == PlanningException.Kind.UNSUPPORTED_HOST;
+      return e.problems().stream()
+          .map(isPublic ? anonymizer::publicMessage : anonymizer::message)
+          .toList();
+    } catch (RemoteException e) {
+      return List.of(anonymizer.message(e.userMessage()));
     }
   }
 

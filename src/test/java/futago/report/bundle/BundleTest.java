@@ -154,6 +154,18 @@ class BundleTest {
   }
 
   @Test
+  void aFailureBeforeTheFirstStepIsFoundAgain() throws IOException {
+    var cli = new TestCli(home);
+    String spec = cli.example();
+    cli.hosts.get("bob").answers("os-release", 0, "ID=gentoo\nPRETTY_NAME=\"Gentoo Linux\"");
+    assertThat(cli.run("apply", spec).err()).contains("Gentoo Linux");
+
+    assertThat(bundle(cli, spec))
+        .doesNotContain("== Journal")
+        .containsPattern("== Host inspection\n.*Gentoo Linux");
+  }
+
+  @Test
   void aHungPartCostsOnlyItself() throws IOException {
     var cli = new TestCli(home);
     cli.hosts
