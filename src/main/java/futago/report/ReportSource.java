@@ -2,6 +2,7 @@ package futago.report;
 
 import futago.cluster.health.History;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.GuardReport;
 import futago.cluster.model.NodeReport;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
@@ -12,6 +13,7 @@ import futago.platform.Platform;
 import futago.platform.Platforms;
 import futago.spec.ClusterSpec;
 import futago.spec.PlatformName;
+import futago.spec.WatchdogUse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -106,6 +108,19 @@ public record ReportSource(
   /// The current cluster status, if at least one node responded.
   public Optional<ClusterStatus> liveStatus() {
     return status.filter(ClusterStatus::anyNodeAnswered);
+  }
+
+  /// Whether the cluster has a watchdog. If the spec leaves that open, the nodes' answers decide.
+  WatchdogUse watchdog() {
+    List<GuardReport> guards =
+        status.stream()
+            .flatMap(each -> each.nodes().stream())
+            .flatMap(node -> node.guard().stream())
+            .toList();
+    if (WatchdogUse.of(spec) != WatchdogUse.UNKNOWN || guards.isEmpty()) {
+      return WatchdogUse.of(spec);
+    }
+    return guards.stream().allMatch(GuardReport::watchdog) ? WatchdogUse.ON : WatchdogUse.OFF;
   }
 
   /// The latest run in which the cluster was verified.

@@ -31,7 +31,7 @@ final class RiskSection {
     return Stream.concat(
             notices.stream()
                 .map(notice -> new Risk(Emphasis.WARNING, notice.what(), notice.remedy())),
-            Risks.of(source.spec(), source.platform().name()).stream())
+            Risks.of(source.spec(), source.platform().name(), source.watchdog()).stream())
         .sorted(Risk.MOST_SEVERE_FIRST);
   }
 }

@@ -6,6 +6,7 @@ import futago.spec.ClusterSpec;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
+import futago.spec.WatchdogUse;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,11 +19,11 @@ final class Risks {
 
   private Risks() {}
 
-  static List<Risk> of(ClusterSpec spec, PlatformName platform) {
+  static List<Risk> of(ClusterSpec spec, PlatformName platform, WatchdogUse watchdog) {
     var risks = new ArrayList<Risk>();
     String act = spec.act().name();
     String sby = spec.sby().name();
-    Advice advice = Advice.of(spec, platform);
+    Advice advice = Advice.of(spec, platform, watchdog);
     risks.add(
         new Risk(
             advice.isSafe() ? Emphasis.GOOD : Emphasis.DANGER, advice.survives(), advice.next()));

@@ -13,6 +13,7 @@ import futago.report.ReportBlock.Code;
 import futago.spec.ExampleSpec;
 import futago.spec.PlatformName;
 import futago.spec.SpecReader;
+import futago.spec.WatchdogUse;
 import futago.text.Message;
 import futago.text.Texts;
 import java.nio.file.Path;
@@ -129,7 +130,7 @@ class SectionsTest {
   @ParameterizedTest
   @EnumSource
   void theGravestComeFirst(PlatformName platform) {
-    var risks = Risks.of(ExampleSpec.of(Optional.of(platform)), platform);
+    var risks = Risks.of(ExampleSpec.of(Optional.of(platform)), platform, WatchdogUse.OFF);
     assertThat(risks)
         .extracting(Risk::tone)
         .contains(Emphasis.DANGER, Emphasis.WARNING)
