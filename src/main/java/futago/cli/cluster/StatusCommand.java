@@ -10,6 +10,7 @@ import futago.cli.context.ExitStatus;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.EndOfSupport;
 import futago.cluster.health.FailoverEstimate;
+import futago.cluster.health.SoftwareNotice;
 import futago.cluster.health.VersionNotice;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
@@ -219,9 +220,11 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private List<Finding> notices(ClusterSpec spec, ClusterStatus status) {
-    return Stream.concat(
+    return Stream.of(
             VersionNotice.of(status).stream(),
+            SoftwareNotice.ofPacemaker(status).stream(),
             EndOfSupport.of(spec, status, cli.context().clock().instant()).stream())
+        .flatMap(each -> each)
         .toList();
   }
 }

@@ -24,6 +24,7 @@ import java.util.Optional;
 /// @param resources what runs on the node according to its own Pacemaker
 /// @param crmMon what `crm_mon -1 -r` prints on the node, if its Pacemaker answers
 /// @param system its operating system, if it could be detected
+/// @param software its Pacemaker version
 /// @param futagoVersion the Futago that has configured it, if that is known
 public record NodeReport(
     String node,
@@ -41,6 +42,7 @@ public record NodeReport(
     @JsonIgnore List<ClusterResource.Primitive> resources,
     @JsonIgnore Optional<String> crmMon,
     @JsonIgnore Optional<OsRelease> system,
+    @JsonIgnore NodeSoftware software,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<FutagoVersion> futagoVersion) {
   public NodeReport {
     links = List.copyOf(links);
@@ -126,6 +128,7 @@ public record NodeReport(
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        NodeSoftware.UNKNOWN,
         Optional.empty());
   }
 }

@@ -99,6 +99,7 @@ final class StatusQueries {
             witness.stream(),
             record.stream(),
             backupAndAlertProbes.stream(),
+            Stream.of(SoftwareQuery.PROBE),
             Detection.probes().stream())
         .flatMap(each -> each)
         .toList();
@@ -136,7 +137,10 @@ final class StatusQueries {
   /// is busy with a transition.
   List<Probe> allDetailProbes(Capabilities known) {
     return known.xml()
-        ? Stream.of(detailProbes(known), List.of(ConfiguredResources.PROBE), backupAndAlertProbes)
+        ? Stream.of(
+                detailProbes(known),
+                List.of(ConfiguredResources.PROBE, SoftwareQuery.PROBE),
+                backupAndAlertProbes)
             .flatMap(List::stream)
             .toList()
         : detailProbes(known);
@@ -227,6 +231,7 @@ final class StatusQueries {
                 .toList(),
             view.map(PacemakerView::text),
             known.flatMap(Capabilities::system).or(() -> system(facts)),
+            SoftwareQuery.parse(facts.of(SoftwareQuery.PROBE).output()),
             VersionRecord.of(facts)),
         view,
         configured(facts).address(view.map(PacemakerView::service).orElse(Service.OURS).address()),

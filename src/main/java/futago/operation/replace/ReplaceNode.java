@@ -1,5 +1,7 @@
 package futago.operation.replace;
 
+import futago.cluster.health.SoftwareNotice;
+import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.command.Probe;
 import futago.command.Secret;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Replaces the machines that were edited in `cluster.json` or reinstalled: a node, the witness, or
 /// both.
@@ -138,10 +141,15 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
     Plan plan = new ReplacementPlan(cluster, input, backups, survivor).build();
     var warnings = new ArrayList<>(ExpiringAddresses.warnings(site));
     backups.lossWarning(cluster.spec()).ifPresent(warnings::add);
-    return ready(plan, input, survivor, warnings);
+    return ready(cluster, plan, input, survivor, warnings);
   }
 
-  private Proposal ready(Plan plan, PlanInput input, Survivor survivor, List<Message> warnings) {
+  private Proposal ready(
+      ClusterContext cluster,
+      Plan plan,
+      PlanInput input,
+      Survivor survivor,
+      List<Message> warnings) {
     Replacement replacement = input.hosts().replacement().orElseThrow();
     String old = replacement.old().name();
     String newcomer = replacement.newcomer().name();
@@ -178,11 +186,17 @@ public record ReplaceNode(Path home, Set<String> erase) implements Operation {
             new TypedConfirmation(
                 TypedConfirmation.Subject.NODE, old, Message.of("replacement.confirm", old)))
         .overwriting(erase)
-        .concluding(() ->
-            List.of(
-                Message.of("replacement.done", newcomer, old),
-                Message.of("replacement.done.update", newcomer)))
+        .concluding(() -> conclusion(cluster.status(), newcomer, old))
         .advising(List.of(Message.of("replacement.unfinished")));
+  }
+
+  /// A new machine gets the current packages, which can be newer than those of its peer.
+  private static List<Message> conclusion(ClusterStatus after, String newcomer, String old) {
+    return Stream.concat(
+            Stream.of(Message.of("replacement.done", newcomer, old)),
+            SoftwareNotice.ofPacemaker(after).stream()
+                .flatMap(notice -> Stream.of(notice.what(), notice.remedy())))
+        .toList();
   }
 
   private static Optional<Long> diskBytes(ClusterContext cluster, NodeSpec node)

@@ -1,6 +1,7 @@
 package futago.simulator.pacemaker.tool;
 
 import futago.simulator.machine.Machine;
+import futago.simulator.machine.Program;
 import futago.simulator.pacemaker.Pacemaker;
 import java.util.List;
 
@@ -18,13 +19,20 @@ public final class PacemakerPrograms {
     machine.install(
         "crmadmin",
         ClusterTool.program(pacemaker, "S:D", "status=S dc_lookup=D", tools::controller));
-    machine.install(
-        "crm_attribute",
+    Program attribute =
         ClusterTool.program(
             pacemaker,
             "N:n:v:DGqQt:l:",
             "node=N name=n update=v delete=D query=G quiet=q lifetime=l",
-            tools::attribute));
+            tools::attribute);
+    Program version =
+        call -> {
+          call.out().println("Pacemaker " + pacemaker.version.text().split("-")[0]);
+          return 0;
+        };
+    machine.install(
+        "crm_attribute",
+        call -> (call.arguments().contains("--version") ? version : attribute).run(call));
     machine.install(
         "crm_master", ClusterTool.program(pacemaker, "Ql:v:", "lifetime=l", tools::promotionScore));
     for (String other : List.of("crm_standby", "crm_verify")) {
