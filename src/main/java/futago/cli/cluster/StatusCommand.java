@@ -223,6 +223,7 @@ public final class StatusCommand implements Callable<Integer> {
     return Stream.of(
             VersionNotice.of(status).stream(),
             SoftwareNotice.ofPacemaker(status).stream(),
+            SoftwareNotice.ofLocales(spec, status).stream(),
             EndOfSupport.of(spec, status, cli.context().clock().instant()).stream())
         .flatMap(each -> each)
         .toList();

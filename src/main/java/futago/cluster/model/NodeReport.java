@@ -24,7 +24,7 @@ import java.util.Optional;
 /// @param resources what runs on the node according to its own Pacemaker
 /// @param crmMon what `crm_mon -1 -r` prints on the node, if its Pacemaker answers
 /// @param system its operating system, if it could be detected
-/// @param software its Pacemaker version
+/// @param software its Pacemaker version, and the locales that it needs
 /// @param futagoVersion the Futago that has configured it, if that is known
 public record NodeReport(
     String node,

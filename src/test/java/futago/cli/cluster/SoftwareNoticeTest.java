@@ -6,10 +6,13 @@ import futago.cli.TestCli;
 import futago.cluster.reading.CapturedNode;
 import futago.cluster.reading.Captures;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// What `status` says about software that might keep a node from joining later.
 class SoftwareNoticeTest {
@@ -44,5 +47,18 @@ class SoftwareNoticeTest {
 
     alice.says("software", VERSION.formatted("2.1.9-1.el9"));
     assertThat(status()).doesNotContain("has Pacemaker");
+  }
+
+  @Test
+  void aLocaleIsReportedOnceUntilTheSpecListsIt() throws IOException {
+    alice.says(
+        "software",
+        "locale|C.UTF-8|postgres\nlocale|ja_JP.utf8|shop\nlocale|ja_JP.UTF-8|lc_time\n");
+    assertThat(status()).containsOnlyOnce("needs the locale").contains("ja_JP.utf8 (shop)");
+
+    ObjectNode json = (ObjectNode) JsonMapper.shared().readTree(Path.of(spec));
+    json.withObject("/postgresql").putArray("locale").add("C.UTF-8").add("ja_JP.UTF-8");
+    Files.writeString(Path.of(spec), json.toString());
+    assertThat(status()).contains("alice").doesNotContain("needs the locale");
   }
 }
