@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Plants values wherever the bundle reads. `BundleLabTest` does so in the logs of real nodes.
 class BundleTest {
@@ -93,11 +94,13 @@ class BundleTest {
     String row = "Key (email)=(planted) already exists";
     StepId step = StepId.of(id);
     Message quote = Message.of("change.sentences", row, Message.of("change.value", row));
+    // What a step finds missing comes from its own probes, unlike a failure without a command.
+    StepId checked = isProbe ? StepId.of("postgresql.settings") : step;
     List<RunEvent> events =
         List.of(
             new RunEvent.OutputLine(Instant.EPOCH, step, "bob", OutputListener.Stream.OUT, row),
             new RunEvent.Noticed(Instant.EPOCH, step, "bob", quote),
-            new RunEvent.Checked(Instant.EPOCH, step, "bob", new StepState.Missing(quote)),
+            new RunEvent.Checked(Instant.EPOCH, checked, "bob", new StepState.Missing(quote)),
             new RunEvent.Failed(
                 Instant.EPOCH,
                 new StepFailure(
@@ -113,6 +116,53 @@ class BundleTest {
     assertThat(new JournalSummary(new Anonymizer(SpecReader.parse(SPEC))).of(events).toString())
         .contains(id + " on bob")
         .doesNotContain("planted");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"drbd.start, /dev/sdb1, /dev/sdb1", "pacemaker.load, 10.1.1.1, ADDRESS1"})
+  void harmlessValuesStayInMessages(String id, String value, String shown) throws Exception {
+    var anonymizer = new Anonymizer(SpecReader.parse(SPEC));
+    var missing = StepState.missing("file.missing", value);
+
+    List<String> lines =
+        new JournalSummary(anonymizer)
+            .of(List.of(new RunEvent.Checked(Instant.EPOCH, StepId.of(id), "bob", missing)));
+
+    assertThat(anonymizer.line(lines.getFirst())).endsWith(shown + " does not exist");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theRunsOfAnEarlierClusterAreLeftOut(boolean wasRemoved) throws IOException {
+    var cli = new TestCli(home);
+    String spec = cli.example();
+    cli.environment.put("FUTAGO_POSTGRES_PASSWORD", "planted password");
+    assertThat(cli.run("apply", spec).status()).isZero();
+    if (wasRemoved) {
+      assertThat(cli.run("remove", spec, "--yes").status()).isZero();
+      assertThat(bundle(cli, spec, "--offline")).contains("remove.", "postgresql.initdb");
+    }
+    cli.hosts.put("alice", TestCli.host("alice").on("apt-get", 100, "E: Failed to fetch"));
+    assertThat(cli.run("apply", spec).status()).isOne();
+    cli.hosts.put("alice", TestCli.host("alice"));
+    assertThat(cli.run("apply", spec).status()).isZero();
+
+    String bundle = bundle(cli, spec, "--offline");
+
+    assertThat(bundle.lines().filter(line -> line.startsWith("== Journal"))).hasSize(2);
+    assertThat(bundle).contains("E: Failed to fetch");
+  }
+
+  @Test
+  void aFailureBeforeTheFirstStepIsFoundAgain() throws IOException {
+    var cli = new TestCli(home);
+    String spec = cli.example();
+    cli.hosts.get("bob").answers("os-release", 0, "ID=gentoo\nPRETTY_NAME=\"Gentoo Linux\"");
+    assertThat(cli.run("apply", spec).err()).contains("Gentoo Linux");
+
+    assertThat(bundle(cli, spec))
+        .doesNotContain("== Journal")
+        .containsPattern("== Host inspection\n.*Gentoo Linux");
   }
 
   @Test
