@@ -85,6 +85,9 @@ check_node() {
   local node=$1
   if node_has "$node" unclean true && [ -n "${resource_elements[fence_$node]:-}" ]; then
     report "node:$node" "$URGENT" "cluster.finding.not-fenced" "$node"
+  elif node_has "$node" online false && [ "$connection" = Connected ]; then
+    # Its machine is up, because its DRBD answers.
+    report "node:$node" "$TODAY" "health.pacemaker-hangs" "$node"
   # Pacemaker also marks a node that is still joining as "standby".
   elif node_has "$node" online false || node_has "$node" pending true; then
     report "node:$node" "$TODAY" "cluster.finding.offline" "$node"

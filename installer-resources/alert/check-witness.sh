@@ -94,7 +94,7 @@ is_cut_off() {
   local record_standing record_holders record_agreement
   read_record_status
   case $record_standing in
-    behind) [[ $(timeout "$QUERY_SECONDS" corosync-qdevice-tool -s 2>/dev/null) =~ State:[[:space:]]+Connected ]] ;;
+    behind | older) [[ $(timeout "$QUERY_SECONDS" corosync-qdevice-tool -s 2>/dev/null) =~ State:[[:space:]]+Connected ]] ;;
     away | unreachable) [[ $own_check =~ \ (lost|silent)$ ]] ;;
     *) false ;;
   esac

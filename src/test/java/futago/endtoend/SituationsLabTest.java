@@ -24,8 +24,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SituationsLabTest {
   private static final String WITNESS = WitnessSpec.NAME;
   private static final int CAPTURE_SECONDS = 35;
-  private static final String DROP_REPLICATION =
-      PacketDrops.begin("ip_proto tcp dst_port 7788", "ip_proto tcp src_port 7788");
+
+  /// DRBD uses the tunnel between the nodes.
+  private static final String CUT_REPLICATION = "tc qdisc add dev futago root netem loss 100%";
 
   @RegisterExtension private static final RecommendedCluster CLUSTER = new RecommendedCluster();
 
@@ -62,7 +63,7 @@ class SituationsLabTest {
           CLUSTER.lab().powerOn(machine);
         }
       }
-      CLUSTER.application().assertRedundantAndComplete();
+      CLUSTER.application().assertHealthyAndComplete();
     }
   }
 
@@ -127,21 +128,21 @@ class SituationsLabTest {
       save("after-partition", 5);
     });
     trials.put("replication", () -> {
-      machines.run(standby, DROP_REPLICATION);
+      machines.run(standby, CUT_REPLICATION);
       save("replication-down", 35);
       CLUSTER.lab().powerOff(active);
       save("replication-down-then-active-off", 25);
-      machines.run(standby, PacketDrops.END);
+      machines.run(standby, "tc qdisc del dev futago root");
     });
     expiringFault("packet-loss", "lose_packets client 20", 15);
   }
 
   private void addProgramFaults() {
-    fault("postgres-killed", "kill_daemon postgres", 15, "");
+    fault("postgres-killed", "kill_daemon postgres", 20, "");
     expiringFault("connections-exhausted", "exhaust_connections", 30);
     fault("out-of-memory", "start_huge_query", 25, "await_recovery_in_place");
-    fault("corosync-killed", "kill_daemon corosync", 30, "");
-    fault("corosync-frozen", "freeze_daemon corosync", 25, "thaw_daemon");
+    fault("corosync-killed", "kill_daemon corosync", 60, "");
+    fault("corosync-frozen", "freeze_daemon corosync", 45, "thaw_daemon");
     fault("pacemakerd-frozen", "freeze_daemon pacemakerd", 15, "thaw_daemon");
     fault("pacemaker-based-killed", "kill_daemon pacemaker-based", 25, "");
     fault("pacemaker-controld-killed", "kill_daemon pacemaker-controld", 25, "");

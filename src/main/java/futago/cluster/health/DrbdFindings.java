@@ -30,7 +30,7 @@ final class DrbdFindings {
                 Finding.Kind.TRANSITIONAL,
                 "cluster.finding.drbd-down",
                 report.node(),
-                status.drbdResource()).about(Topic.COPY, report.node()));
+                status.drbdResource()).about(Topic.COPY, report.node()).withStep(NextStep.CLEAN_UP));
       }
     }
     return findings;

@@ -1,5 +1,6 @@
 package futago.cluster.health;
 
+import futago.cluster.model.ClientAccess;
 import futago.cluster.model.ClusterResource.Primitive;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
@@ -51,6 +52,7 @@ public final class Findings {
     findings.addAll(GuardFindings.ofLostClients(status));
     // If Pacemaker or futago-guard has detected the outage, their findings are more specific.
     ClientFindings.ofAccess(status)
+        .filter(_ -> !hasDatabaseFailed(status))
         .filter(_ ->
             status
                 .groupOn()
@@ -62,7 +64,11 @@ public final class Findings {
     left.ifPresent(each -> findings.add(each.finding(status)));
     SurvivorNotServing.startingAlone(status).ifPresent(findings::add);
     for (NodeReport report : status.nodes()) {
-      report.trouble().filter(_ -> !isOff(report, status)).ifPresent(findings::add);
+      report
+          .trouble()
+          .filter(_ -> !isOff(report, status))
+          .map(trouble -> report.isSlow() ? trouble.about(Topic.MONITORING, report.node()) : trouble)
+          .ifPresent(findings::add);
       switch (report.pacemaker()) {
         case NOT_RUNNING ->
             findings.add(
@@ -102,6 +108,13 @@ public final class Findings {
     ClientFindings.ofMissingChecks(status).ifPresent(findings::add);
     TakeoverFindings.ofMissingAnswer(status).ifPresent(findings::add);
     return List.copyOf(findings);
+  }
+
+  private static boolean hasDatabaseFailed(ClusterStatus status) {
+    return status.clientAccess() == ClientAccess.DOWN
+        && status.currentView().stream()
+            .flatMap(view -> view.failedActions().stream())
+            .anyMatch(failed -> failed.resource().equals(status.service().database()));
   }
 
   /// The finding that one of Futago's services is not running, which `apply` starts again.
@@ -147,9 +160,7 @@ public final class Findings {
           if (!status.partitioned()
               && !isExplained(status, node.name())
               && !unavailablePeer.equals(Optional.of(node.name()))) {
-            findings.add(
-                Finding.of(
-                    Finding.Kind.TRANSITIONAL, "cluster.finding.offline", node.name()).about(Topic.NODE, node.name()).withStep(NextStep.POWER_ON));
+            findings.add(offline(node.name(), status).about(Topic.NODE, node.name()));
           }
         }
         case PENDING ->
@@ -179,6 +190,13 @@ public final class Findings {
               constraint.resource(),
               commands.undoMove(constraint.resource())).about(Topic.CONSTRAINT).withStep(NextStep.CLEAN_UP));
     }
+  }
+
+  /// A node that has begun to answer is up, and only its cluster software is missing.
+  private static Finding offline(String node, ClusterStatus status) {
+    return status.report(node).filter(NodeReport::isSlow).isPresent()
+        ? Finding.of("health.pacemaker-hangs", node)
+        : Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.offline", node).withStep(NextStep.POWER_ON);
   }
 
   /// Whether the node itself reports that Pacemaker is not running, which explains why it is

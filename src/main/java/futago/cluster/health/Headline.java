@@ -125,9 +125,12 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
     if (!status.hasProtection()) {
       return allWell(well, "cluster.now.unprotected", NextStep.PROTECT);
     }
-    return status.backups().isEmpty()
-        ? allWell(well, "cluster.now.no-backups.cure", NextStep.SET_UP_BACKUPS)
-        : allWell(well, "cluster.now.well.cure", NextStep.NONE);
+    if (status.backups().isEmpty()) {
+      return allWell(well, "cluster.now.no-backups.cure", NextStep.SET_UP_BACKUPS);
+    }
+    return SoftwareNotice.ofPacemaker(status)
+        .map(notice -> new Finding(well, notice.remedy(), Finding.Kind.ALL_WELL))
+        .orElseGet(() -> allWell(well, "cluster.now.well.cure", NextStep.NONE));
   }
 
   private static Finding allWell(Message well, String remedy, NextStep step) {

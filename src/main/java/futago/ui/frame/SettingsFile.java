@@ -1,5 +1,6 @@
 package futago.ui.frame;
 
+import futago.local.Directories;
 import futago.local.Folders;
 import futago.local.PrivateFiles;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class SettingsFile {
   /// Saves the settings, ignoring I/O errors.
   void write(Settings settings) {
     try {
-      Files.createDirectories(file.getParent());
+      Directories.create(file.getParent());
       PrivateFiles.replace(file, MAPPER.writeValueAsString(settings), false);
     } catch (IOException readOnlyHome) {
       // Losing the settings is harmless, and an error dialog would only annoy the user.

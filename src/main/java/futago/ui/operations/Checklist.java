@@ -6,6 +6,7 @@ import futago.cluster.health.BackupMessages;
 import futago.cluster.health.EndOfSupport;
 import futago.cluster.health.OffsiteFindings;
 import futago.cluster.health.ProtectionFindings;
+import futago.cluster.health.SoftwareNotice;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.health.StorageMessages;
 import futago.cluster.health.VersionNotice;
@@ -190,6 +191,7 @@ record Checklist(
         .flatMap(alerts -> alerts.findings().stream())
         .filter(finding -> finding.isAbout(Topic.UPDATES) || finding.isAbout(Topic.REBOOT))
         .findFirst()
+        .or(() -> status.flatMap(SoftwareNotice::ofPacemaker))
         .map(finding -> new Check(Badge.PENDING, finding.what()))
         .orElse(new Check(Badge.UNCHECKED, Message.of("checklist.updates.unchecked")));
   }

@@ -2,6 +2,8 @@ package futago.cluster.reading;
 
 import futago.cluster.health.History;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.HealthReport;
+import futago.cluster.model.NodeReport;
 import futago.cluster.model.Service;
 import futago.command.Content;
 import futago.command.Facts;
@@ -84,7 +86,19 @@ public record CapturedSituation(Instant time, Map<String, Facts.Answer> answers)
         answers.put(
             NODES.get(i) + " " + CONNECTION, new Facts.Answer(0, results.get(i).get().name()));
       }
-      return new CapturedSituation(time, answers);
+      var situation = new CapturedSituation(time, answers);
+      situation.addClientChecks(spec, access);
+      return situation;
+    }
+  }
+
+  /// `status` makes its own check where `futago-health` has no result.
+  private void addClientChecks(ClusterSpec spec, Access access) throws Exception {
+    ClusterStatus status = status();
+    for (NodeReport report : status.nodes()) {
+      if (report.answered() && report.health().flatMap(HealthReport::check).isEmpty()) {
+        ask(report.node(), List.of(ClientCheckQuery.probe(spec, status, report.isPrimary())), access, answers);
+      }
     }
   }
 
