@@ -47,7 +47,7 @@ public final class Frame {
   private final Overlay overlay = new Overlay(body);
   private final StackPane layers = new StackPane(body, overlay, presentation.blankLayer());
   private final Scaled root = new Scaled(layers, this::scaleAt);
-  private final Zoom zoom = new Zoom(root);
+  private final Zoom zoom;
   private final Dialogs dialogs;
   private final OpenCluster.Context clusterContext;
   private final ConnectTask connectTask;
@@ -63,6 +63,8 @@ public final class Frame {
     this.context = context;
     this.file = SettingsFile.of(context);
     this.settings = remembered;
+    this.zoom =
+        new Zoom(root, settings.zoom().orElse(1.0), level -> remember(settings.withZoom(level)));
     this.language = new Language(settings.language().map(Locale::of).orElse(context.locale()));
     this.dialogs = new Dialogs(overlay, language);
     var login = new LoginDialogs(dialogs, language, fxExecutor);

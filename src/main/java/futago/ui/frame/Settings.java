@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /// @param recent the opened cluster files, most recent first
 /// @param speaker the speaker and the event, for the talk's title slide
 /// @param link the address for its closing slide
+/// @param zoom the magnification of the window's content; empty for none
 public record Settings(
     Optional<Place> place,
     boolean maximized,
@@ -25,7 +26,8 @@ public record Settings(
     Optional<String> language,
     List<String> recent,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> speaker,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> link) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> link,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Double> zoom) {
   private static final int KEPT = 100;
   private static final int LONGEST_CREDIT = 500;
 
@@ -59,6 +61,7 @@ public record Settings(
         Optional.empty(),
         List.of(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -71,7 +74,8 @@ public record Settings(
         language,
         recent.stream().filter(Settings::isPath).limit(KEPT).toList(),
         speaker,
-        link);
+        link,
+        zoom.filter(Zoom::isLevel));
   }
 
   /// The recent cluster files that still exist.
@@ -88,20 +92,25 @@ public record Settings(
   }
 
   Settings withBounds(Optional<Place> where, boolean filled) {
-    return new Settings(where.or(() -> place), filled, theme, language, recent, speaker, link);
+    return new Settings(where.or(() -> place), filled, theme, language, recent, speaker, link, zoom);
   }
 
   Settings withLanguage(String tag) {
-    return new Settings(place, maximized, theme, Optional.of(tag), recent, speaker, link);
+    return new Settings(place, maximized, theme, Optional.of(tag), recent, speaker, link, zoom);
   }
 
   Settings withTheme(String name) {
-    return new Settings(place, maximized, Optional.of(name), language, recent, speaker, link);
+    return new Settings(place, maximized, Optional.of(name), language, recent, speaker, link, zoom);
+  }
+
+  Settings withZoom(double level) {
+    return new Settings(
+        place, maximized, theme, language, recent, speaker, link, Optional.of(level));
   }
 
   Settings withCredits(String speakerLine, String address) {
     return new Settings(
-        place, maximized, theme, language, recent, credit(speakerLine), credit(address));
+        place, maximized, theme, language, recent, credit(speakerLine), credit(address), zoom);
   }
 
   private static Optional<String> credit(String typed) {
@@ -113,7 +122,7 @@ public record Settings(
     var files = new ArrayList<String>();
     files.add(file);
     recent.stream().filter(each -> !each.equals(file)).limit(KEPT - 1).forEach(files::add);
-    return new Settings(place, maximized, theme, language, files, speaker, link);
+    return new Settings(place, maximized, theme, language, files, speaker, link, zoom);
   }
 
   Settings without(Path file) {
@@ -124,6 +133,7 @@ public record Settings(
         language,
         recent.stream().filter(each -> !each.equals(file.toString())).toList(),
         speaker,
-        link);
+        link,
+        zoom);
   }
 }

@@ -1,5 +1,6 @@
 package futago.ui.frame;
 
+import java.util.function.DoubleConsumer;
 import javafx.scene.layout.Region;
 
 /// The user's magnification of the window's content.
@@ -8,11 +9,21 @@ final class Zoom {
   private static final double SMALLEST = 0.6;
 
   private final Region window;
-  private double wanted = 1;
+  private final DoubleConsumer save;
+  private double wanted;
 
   /// @param window the region that asks for [#scaleAt] when it is laid out
-  Zoom(Region window) {
+  /// @param level the initial magnification
+  /// @param save receives each level that the user chooses
+  Zoom(Region window, double level, DoubleConsumer save) {
     this.window = window;
+    this.wanted = level;
+    this.save = save;
+  }
+
+  /// Whether a stored value is usable. [#scaleAt] limits one that is too large.
+  static boolean isLevel(double level) {
+    return level >= SMALLEST;
   }
 
   /// Returns the scale for a window size. Zooming in stops where a page would no longer fit.
@@ -38,6 +49,7 @@ final class Zoom {
 
   private void set(double scale) {
     wanted = scale;
+    save.accept(scale);
     window.requestLayout();
   }
 }

@@ -134,6 +134,19 @@ class OfficeSetupTest extends WindowFixture {
   }
 
   @Test
+  void theZoomSurvivesARestart() throws Exception {
+    window.draw();
+    double normal = window.place(".top-bar").getHeight();
+    window.press(KeyCode.CONTROL, KeyCode.MINUS);
+    window.close();
+
+    window = TestWindow.open(context(), 1280, 800);
+    window.draw();
+
+    assertThat(window.place(".top-bar").getHeight()).isLessThan(normal);
+  }
+
+  @Test
   void aClickAnywhereOnACardOpensItsCluster() {
     watch();
     window.press(KeyCode.ALT, KeyCode.HOME);

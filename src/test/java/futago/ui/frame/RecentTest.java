@@ -100,6 +100,15 @@ class RecentTest {
   }
 
   @Test
+  void theZoomIsOptionalAndMustBeReadable() throws IOException {
+    assertThat(read("{\"maximized\": true, \"theme\": \"dark\"}"))
+        .returns(true, Settings::maximized)
+        .satisfies(old -> assertThat(old.zoom()).isEmpty());
+    assertThat(read("{\"maximized\": false, \"zoom\": 0}").zoom()).isEmpty();
+    assertThat(read("{\"maximized\": false, \"zoom\": 1.21}").zoom()).contains(1.21);
+  }
+
+  @Test
   void namesThatAreNoFilesAreForgotten() throws IOException {
     assertThat(read("{\"recent\": [\"\\u0000\", \"relative\", \"/a b\", \"\"]}").recent())
         .containsExactly("/a b");
