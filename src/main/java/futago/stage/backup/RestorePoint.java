@@ -26,6 +26,16 @@ public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> momen
     return new RestorePoint(label, Optional.of(time), 0);
   }
 
+  /// Parses a typed target time. If the result is empty, [TimestampParser#problem] says why.
+  ///
+  /// @param now supplies the date and the zone if the input has none
+  public static Optional<RestorePoint> parse(String typed, ZonedDateTime now) {
+    return TimestampParser.read(typed, now)
+        .map(time ->
+            new RestorePoint(
+                Optional.empty(), Optional.of(time), TimestampParser.occurrence(typed)));
+  }
+
   /// Returns the target that a corrupt copy was restored to.
   public static RestorePoint of(CorruptCopy copy) {
     return new RestorePoint(copy.label(), copy.target(), copy.occurrence());

@@ -13,6 +13,8 @@ import futago.ui.plan.OperationWorker;
 import futago.ui.theme.Value;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -51,6 +53,15 @@ public final class BackupModel {
   /// The backup status; empty before the first poll.
   public ReadOnlyObjectProperty<Optional<Backups>> backups() {
     return backups;
+  }
+
+  /// The time that completes a typed recovery target: the active node's, if there is one.
+  ZonedDateTime now() {
+    return backups
+        .get()
+        .flatMap(Backups::now)
+        .orElseGet(Instant::now)
+        .atZone(ZoneId.systemDefault());
   }
 
   ReadOnlyObjectProperty<List<Finding>> findings() {

@@ -9,7 +9,6 @@ import futago.text.TimestampParser;
 import futago.ui.databases.DatabasesModel;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +78,7 @@ final class RestoreView extends VBox {
               model.backups().get().filter(backups -> !backups.made().isEmpty());
           Widgets.setShown(this, some.isPresent());
           some.ifPresent(backups -> {
-            line.show(backups, typed().map(ZonedDateTime::toInstant));
+            line.show(backups, typed().flatMap(RestorePoint::moment).map(ZonedDateTime::toInstant));
             oldest.setText(BackupMessages.time(backups.made().getFirst().ended()));
           });
         },
@@ -106,29 +105,16 @@ final class RestoreView extends VBox {
     return model.spec().postgresql().access().database().orElse("postgres");
   }
 
-  private Optional<ZonedDateTime> typed() {
-    return model
-        .backups()
-        .get()
-        .flatMap(Backups::now)
-        .flatMap(
-            now -> TimestampParser.read(targetTime.getText(), now.atZone(ZoneId.systemDefault())));
+  private Optional<RestorePoint> typed() {
+    return RestorePoint.parse(targetTime.getText(), model.now());
   }
 
-  /// Returns the recovery target, or shows at the field why the input is invalid.
+  /// Returns the recovery target, or shows at the field why the input is not a time. The operation
+  /// decides whether a backup covers it, because the polled status can be older than the target.
   private Optional<RestorePoint> point() {
-    Optional<ZonedDateTime> time = typed();
-    Backups backups = model.backups().get().orElseThrow();
-    int occurrence = TimestampParser.occurrence(targetTime.getText());
-    Optional<RestorePoint> point =
-        time.filter(each -> backups.canTryRestoreTo(each.toInstant(), occurrence))
-            .map(_ -> new RestorePoint(Optional.empty(), time, occurrence));
+    Optional<RestorePoint> point = typed();
     if (point.isEmpty()) {
-      problem.setText(
-          language.format(
-              time.isEmpty()
-                  ? TimestampParser.problem(targetTime.getText())
-                  : BackupMessages.unreachable(backups, time.get().toInstant())));
+      problem.setText(language.format(TimestampParser.problem(targetTime.getText())));
       targetTime.requestFocus();
     }
     return point;

@@ -60,7 +60,7 @@ class BackupViewTest {
     show(ScriptedHosts.backedUp("").prints("backup tables", "result: restored\tpublic.orders\n"));
     type("#restore-moment", "2026-12-23 12:00Z");
     press("#restore-take");
-    assertThat(textOf("#restore-problem")).startsWith("No backup covers");
+    assertThat(panelText()).contains("No backup covers");
 
     type("#restore-moment", "2026-12-21 12:00Z");
     type("#restore-tables", "orders、 order lines");
@@ -70,6 +70,22 @@ class BackupViewTest {
     assertThat(backupCalls())
         .contains("copy 20261221-020012F", "tables _20261221_120000", "order lines");
     assertThat(textOf("#backup-results")).contains("Restored as public.orders.");
+  }
+
+  @Test
+  void aTimeAfterTheLastPollCanBeRestored() throws Exception {
+    show(ScriptedHosts.backedUp(""));
+    long polled = BackupExample.NOW.getEpochSecond();
+    hosts.alice.answers(
+        "backups",
+        0,
+        BackupExample.ofActiveNode("").replace("now " + polled, "now " + (polled + 5)));
+
+    type("#restore-moment", BackupExample.NOW.plusSeconds(3).toString());
+    press("#restore-take");
+    press("#backup-yes");
+
+    assertThat(backupCalls()).contains("2026-12-25 02:10:22+0000");
   }
 
   @Test
