@@ -1,6 +1,8 @@
 package futago.spec;
 
 import futago.text.Message;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -36,6 +38,20 @@ public record Advice(boolean isSafe, Message survives, Message next) {
     return spec.postgresql().clients().stream().anyMatch(each -> Networks.overlap(each, own))
         ? Optional.empty()
         : Optional.of(Message.of("spec.advice.clients", own, spec.postgresql().clientsInOneLine()));
+  }
+
+  /// Returns a warning for each secret in the options of a fence device, such as an IPMI key.
+  public static List<Message> aboutFenceSecrets(ClusterSpec spec) {
+    var warnings = new ArrayList<Message>();
+    for (NodeSpec node : spec.nodes()) {
+      for (String option : node.fencing().map(FencingSpec::exposedSecrets).orElse(List.of())) {
+        warnings.add(Message.of("cli.exposed", node.name(), option));
+      }
+      for (String option : node.fencing().map(FencingSpec::additionalSecrets).orElse(List.of())) {
+        warnings.add(Message.of("cli.exposed-additional", node.name(), option));
+      }
+    }
+    return warnings;
   }
 
   /// Whether [#next] names something that can be added.

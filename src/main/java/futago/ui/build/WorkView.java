@@ -1,6 +1,7 @@
 package futago.ui.build;
 
 import futago.engine.RunOutcome;
+import futago.spec.Advice;
 import futago.text.Message;
 import futago.ui.slide.SlideView;
 import futago.ui.theme.FileDialogs;
@@ -11,6 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.value.ObservableValue;
@@ -99,6 +101,7 @@ public final class WorkView extends BorderPane {
             new VBox(
                 10,
                 outdated,
+                specWarnings(language),
                 Widgets.showWhen(
                     Widgets.growHeight(
                         new IntroductionView(model, language, context.introduction())),
@@ -126,6 +129,28 @@ public final class WorkView extends BorderPane {
             notPresenting));
     setTop(new StageBar(model.slides(), run, language, model::select));
     setMinSize(0, 0);
+  }
+
+  /// Warns about `cluster.json` until the first step runs, as `apply` does before its steps.
+  private Label specWarnings(Language language) {
+    List<Message> warnings = Advice.aboutFenceSecrets(model.slides().plan().spec());
+    Label label =
+        Widgets.wrappingLabel(
+            language.bindText(
+                () -> warnings.stream().map(language::format).collect(Collectors.joining("\n"))),
+            "#spec-warnings",
+            "fencing",
+            "fencing-text");
+    Widgets.setShown(label, !warnings.isEmpty());
+    model
+        .run()
+        .phase()
+        .addListener((_, _, phase) -> {
+          if (phase == RunModel.Phase.RUNNING) {
+            Widgets.setShown(label, false);
+          }
+        });
+    return label;
   }
 
   /// The panes get all of the height that the slide does not need.

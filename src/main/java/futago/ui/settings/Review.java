@@ -116,6 +116,7 @@ record Review(ClusterSpec spec, ConnectModel model) {
         .ifPresent(
             seconds -> lines.add(new Line(true, Message.of("wizard.review.pause", seconds))));
     Advice.aboutClients(spec).ifPresent(warning -> lines.add(new Line(false, warning)));
+    Advice.aboutFenceSecrets(spec).forEach(warning -> lines.add(new Line(false, warning)));
     for (int host = 0; host < spec.hosts().size(); host++) {
       NodeSpec machine = spec.hosts().get(host);
       model.report(host).stream()
