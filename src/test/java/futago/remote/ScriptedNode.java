@@ -69,6 +69,9 @@ public final class ScriptedNode implements RemoteNode {
   private volatile Behaviour asked = (run, _) -> answer(run, this::answer);
   private volatile boolean closed;
 
+  /// What the lock script prints about another run's lock, until it is told to break that lock.
+  private volatile Optional<String> otherLock = Optional.empty();
+
   public ScriptedNode(String name) {
     this.name = name;
     on("", 0, "");
@@ -124,6 +127,12 @@ public final class ScriptedNode implements RemoteNode {
     return on(part, (_, _) -> new CommandResult(status, "", error));
   }
 
+  /// Gives the lock to a run on another machine, which has been idle for that long.
+  public void lockedByCarol(long idleSeconds) {
+    otherLock =
+        Optional.of(idleSeconds + "\n1-2-3\ncarol\nfar-away\n4711@1\napply\n2026-01-02T03:04:05Z\n");
+  }
+
   /// Returns all commands that ran, including probes.
   public List<Run> runs() {
     return List.copyOf(runs);
@@ -153,7 +162,10 @@ public final class ScriptedNode implements RemoteNode {
       throws RemoteException, InterruptedException {
     Optional<CommandResult> lock = FreeLock.answer(run);
     if (lock.isPresent()) {
-      return lock.get();
+      return otherLock
+          .filter(_ -> run.argv().getLast().isEmpty())
+          .map(held -> new CommandResult(0, held, ""))
+          .orElse(lock.get());
     }
     runs.add(run);
     if (isQuestion(run)) {

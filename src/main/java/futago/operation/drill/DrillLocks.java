@@ -32,7 +32,8 @@ record DrillLocks(NodeLocks locks) implements AutoCloseable {
           .replaced()
           .forEach(replaced -> listener.onEvent(new DrillEvent.Noticed(replaced.message())));
       if (!held.isEmpty()) {
-        throw new DrillRefusedException(new Finding(held.getFirst().held().message(), wait));
+        NodeLock.Held lock = held.getFirst().held();
+        throw new DrillRefusedException(new Finding(lock.message(), wait), lock.stale());
       }
       return new DrillLocks(locks);
     } catch (RemoteException e) {

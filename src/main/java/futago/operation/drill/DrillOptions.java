@@ -20,4 +20,9 @@ public record DrillOptions(
   public DrillOptions(boolean stay, Duration writeInterval, Duration timeout) {
     this(stay, writeInterval, timeout, false);
   }
+
+  /// Returns a copy that breaks a stale lock.
+  public DrillOptions breakingLock() {
+    return new DrillOptions(stay, writeInterval, timeout, true);
+  }
 }

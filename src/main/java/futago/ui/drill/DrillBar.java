@@ -21,6 +21,7 @@ final class DrillBar extends VBox {
   private final Button run;
   private final Button yes;
   private final Button no;
+  private final Button breakLock;
   private final Button stop;
   private final Button close;
   private Class<?> shown = State.class;
@@ -33,6 +34,7 @@ final class DrillBar extends VBox {
     run.setGraphic(Icon.PLAY.of(18));
     yes = button("ui.drill.yes", () -> model.confirm(token.getText()), "#drill-yes", "danger");
     no = button("ui.cancel", model::dismiss, "#drill-no");
+    breakLock = button("ui.drill.break-lock", model::breakLock, "#drill-break-lock", "danger");
     stop = button("ui.drill.stop", model::stop, "#drill-stop", "danger-outline");
     close = button("ui.drill.close", model::dismiss, "#drill-close", "primary");
     token.setMaxWidth(260);
@@ -47,8 +49,8 @@ final class DrillBar extends VBox {
     token.setOnAction(_ -> model.confirm(token.getText()));
     Widgets.styled(this, "#drill-bar").setMinHeight(USE_PREF_SIZE);
     model.state().addListener((_, _, _) -> update());
-    model.plan().addListener((_, _, _) -> run.setDisable(!model.isPossible()));
-    model.possible().addListener((_, _, _) -> run.setDisable(!model.isPossible()));
+    model.plan().addListener((_, _, _) -> enableStart());
+    model.possible().addListener((_, _, _) -> enableStart());
     language.locale().addListener((_, _, _) -> draw());
     update();
   }
@@ -72,6 +74,7 @@ final class DrillBar extends VBox {
         token.clear();
         (model.token().isEmpty() ? no : token).requestFocus();
       }
+      case State.Locked _ -> no.requestFocus();
       case State.Running _ -> stop.requestFocus();
       case State.Ended _ -> close.requestFocus();
       case State.Choosing _, State.Refused _, State.Failed _ -> {
@@ -80,13 +83,19 @@ final class DrillBar extends VBox {
     }
   }
 
-  private void draw() {
+  private void enableStart() {
     run.setDisable(!model.isPossible());
+    breakLock.setDisable(!model.isPossible());
+  }
+
+  private void draw() {
+    enableStart();
     yes.setDisable(!model.isConfirmation(token.getText()));
     switch (model.state().get()) {
       case State.Choosing _, State.Refused _, State.Failed _ ->
           show(List.of(), Widgets.spacer(), run);
       case State.Confirming confirming -> show(question(confirming), Widgets.spacer(), no, yes);
+      case State.Locked _ -> show(List.of(), Widgets.spacer(), no, breakLock);
       case State.Running running -> {
         stop.setDisable(running.stopping());
         show(

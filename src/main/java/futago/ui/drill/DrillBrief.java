@@ -26,6 +26,8 @@ record DrillBrief(DrillModel model, Language language) {
     all.setMinWidth(0);
     if (model.state().get() instanceof DrillModel.State.Refused refused) {
       all.getChildren().add(findings("ui.drill.refused", refused.why()));
+    } else if (model.state().get() instanceof DrillModel.State.Locked locked) {
+      all.getChildren().add(findings("ui.drill.refused", List.of(locked.why())));
     } else if (model.state().get() instanceof DrillModel.State.Failed failed) {
       all.getChildren().add(findings("ui.drill.failed", List.of(failed.why())));
     } else if (model.plan().get().orElse(null) instanceof DrillPlan.Refused refused) {

@@ -62,6 +62,11 @@ public final class DrillModel {
     /// The drill was rejected and changed nothing.
     record Refused(List<Finding> why) implements State {}
 
+    /// A stale lock has kept the drill from starting, and the user can break it.
+    ///
+    /// @param confirmed the plan that the user has confirmed
+    record Locked(Finding why, DrillPlan.Ready confirmed) implements State {}
+
     /// An internal error has ended the drill without a result.
     record Failed(Finding why) implements State {}
   }
@@ -212,16 +217,26 @@ public final class DrillModel {
   ///
   /// @param typed the confirmation token
   void confirm(String typed) {
-    if (!(state.get() instanceof State.Confirming(DrillPlan.Ready shown))
-        || !isPossible()
-        || !isConfirmation(typed)) {
-      return;
+    if (state.get() instanceof State.Confirming(DrillPlan.Ready shown)
+        && isPossible()
+        && isConfirmation(typed)) {
+      start(shown, options);
     }
-    Drill drill = chosen.get();
+  }
+
+  /// Breaks the stale lock that has blocked the confirmed drill, and starts the drill.
+  void breakLock() {
+    if (state.get() instanceof State.Locked(_, DrillPlan.Ready confirmed) && isPossible()) {
+      start(confirmed, options.breakingLock());
+    }
+  }
+
+  private void start(DrillPlan.Ready confirmed, DrillOptions how) {
     progress.clear();
-    Thread thread = Thread.ofPlatform().daemon().name("futago-drill").unstarted(() -> run(shown));
+    Thread thread =
+        Thread.ofPlatform().daemon().name("futago-drill").unstarted(() -> run(confirmed, how));
     worker = Optional.of(thread);
-    state.set(new State.Running(drill, false));
+    state.set(new State.Running(confirmed.drill(), false));
     thread.start();
   }
 
@@ -233,12 +248,15 @@ public final class DrillModel {
     });
   }
 
-  private void run(DrillPlan.Ready confirmed) {
+  private void run(DrillPlan.Ready confirmed, DrillOptions how) {
     try {
-      DrillResult result = runner.run(runner.replan(confirmed), options, progress::onEvent);
+      DrillResult result = runner.run(runner.replan(confirmed), how, progress::onEvent);
       end(new State.Ended(result, history.save(result)));
     } catch (DrillRefusedException e) {
-      end(new State.Refused(List.of(e.why())));
+      end(
+          e.isStaleLock()
+              ? new State.Locked(e.why(), confirmed)
+              : new State.Refused(List.of(e.why())));
     } catch (InterruptedException e) {
       end(new State.Choosing());
     } catch (RuntimeException | Error e) {

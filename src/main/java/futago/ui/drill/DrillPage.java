@@ -45,7 +45,7 @@ final class DrillPage extends VBox {
   private void update() {
     State now = model.state().get();
     switch (now) {
-      case State.Choosing _, State.Confirming _, State.Refused _, State.Failed _ ->
+      case State.Choosing _, State.Confirming _, State.Refused _, State.Locked _, State.Failed _ ->
           content.getChildren().setAll(brief.draw(), outcome.earlierResults());
       case State.Running _ -> content.getChildren().setAll(progress.draw());
       case State.Ended ended ->

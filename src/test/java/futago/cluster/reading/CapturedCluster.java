@@ -172,6 +172,11 @@ public final class CapturedCluster {
     return this;
   }
 
+  /// Gives alice's lock to a run on another machine, which has been idle for that long.
+  public void lockedByCarol(long idleSeconds) {
+    alice.lockedByCarol(idleSeconds);
+  }
+
   /// Reads the current status.
   public ClusterStatus status() {
     try {

@@ -142,6 +142,10 @@ public final class CapturedNode extends PassingNode {
     return this;
   }
 
+  void lockedByCarol(long idleSeconds) {
+    script.lockedByCarol(idleSeconds);
+  }
+
   /// Stubs all commands, including probes.
   public CapturedNode whenRun(Behaviour behaviour) {
     return whenAsked(behaviour).does("", behaviour);

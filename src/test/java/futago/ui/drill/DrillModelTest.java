@@ -164,6 +164,35 @@ class DrillModelTest {
   }
 
   @Test
+  void aStaleLockIsBrokenOnRequest() throws Exception {
+    cluster.lockedByCarol(600);
+    database.down(0, Long.MAX_VALUE);
+    ask("healthy", Drill.KILL);
+    model.confirm("");
+    window.until(model.state(), State.Locked.class);
+
+    model.breakLock();
+
+    // The client connects only when the drill holds both locks.
+    window.until(model.state(), State.Refused.class);
+    assertThat(((State.Refused) model.state().get()).why().getFirst().what().key())
+        .isEqualTo("drill.refused.no-database");
+  }
+
+  @Test
+  void theLockOfAnActiveRunCannotBeBroken() throws Exception {
+    cluster.lockedByCarol(5);
+    ask("healthy", Drill.KILL);
+    model.confirm("");
+    window.until(model.state(), State.Refused.class);
+
+    model.breakLock();
+
+    assertThat(((State.Refused) model.state().get()).why().getFirst().what().key())
+        .isEqualTo("remote.lock.held");
+  }
+
+  @Test
   void anInternalErrorEndsTheDrill() {
     ProbeTarget broken =
         () -> {

@@ -30,6 +30,8 @@ class DrillScreenshots {
 
   private final Map<String, Callable<Picturing.Shown>> views = new LinkedHashMap<>();
 
+  private final CapturedCluster cluster = new CapturedCluster("healthy");
+
   @TempDir private Path state;
 
   private void view(String name, String status, Consumer<DrillModel> choose) {
@@ -41,7 +43,7 @@ class DrillScreenshots {
               new DrillModel(
                   DrillEnvironment.real(
                       CapturedCluster.spec(),
-                      new CapturedCluster("healthy").connections(),
+                      cluster.connections(),
                       new FakeDatabase(),
                       Optional.empty()),
                   DrillOptions.DEFAULT,
@@ -80,6 +82,14 @@ class DrillScreenshots {
         model -> {
           model.update(new CapturedCluster("healthy").hasDifferences(9644).status());
           model.requestConfirmation();
+        });
+    view(
+        "locked",
+        "healthy",
+        model -> {
+          cluster.lockedByCarol(600);
+          model.requestConfirmation();
+          model.confirm("");
         });
     view("impossible", "offline-bob", model -> model.choose(Drill.POWER_OFF));
     Picturing.of(views);
