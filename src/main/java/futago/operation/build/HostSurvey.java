@@ -34,6 +34,7 @@ import futago.stage.Witness;
 import futago.stage.alert.Exporters;
 import futago.stage.backup.BackupProbes;
 import futago.stage.backup.RehearsalMark;
+import futago.stage.drbd.DiskContents;
 import futago.stage.postgresql.Access;
 import futago.text.Message;
 import java.util.HashMap;
@@ -47,7 +48,8 @@ import java.util.stream.Stream;
 ///
 /// @param spec the desired configuration
 /// @param facts the probe results by node name
-public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
+/// @param hasNewDisks whether the cluster is stopped and neither data disk belongs to it
+public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts, boolean hasNewDisks) {
   private static final Probe FENCED =
       Probe.yesOrNo(
           "fenced",
@@ -98,6 +100,11 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
     facts = Map.copyOf(facts);
   }
 
+  /// Creates a survey that has not inspected the data disks.
+  public HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
+    this(spec, facts, false);
+  }
+
   /// Thrown if a cluster cannot be built on the hosts.
   public static final class UnsupportedHostException extends PlanningException {
     private static final long serialVersionUID = 1L;
@@ -142,6 +149,24 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
     return new HostSurvey(spec, facts);
   }
 
+  /// Inspects the data disks of a stopped cluster, because the record of its build is on the system
+  /// disks and outlives the data. This takes a second round trip, because it needs the platform.
+  HostSurvey withDisks(Platform platform, Map<String, RemoteNode> connections)
+      throws RemoteException, InterruptedException {
+    if (!isBuiltButStopped()) {
+      return this;
+    }
+    Map<NodeSpec, Boolean> isNew =
+        NodeSurvey.inParallel(
+            spec.nodes(),
+            node -> {
+              Probe disk = DiskContents.probe(spec, platform.disks(), node);
+              Facts found = ProbeRunner.runOrFail(List.of(disk), connections.get(node.name()));
+              return found.isAnswered(disk) && !DiskContents.isOurs(found.text(disk));
+            });
+    return new HostSurvey(spec, facts, !isNew.containsValue(false));
+  }
+
   private static List<Probe> probes(ClusterSpec spec, NodeSpec node) {
     return Stream.of(
             Stream.of(ROOT, FENCED, WITNESSED, ENROLLED, DRBD, AUTOMATION, BackupProbes.SET_UP),
@@ -178,9 +203,13 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts) {
     return hasDataDirectory();
   }
 
-  /// Whether a cluster with this owner role has been built, and Pacemaker runs on neither node. Its
-  /// database cannot be inspected.
-  boolean isBuiltButStopped() {
+  /// Whether a stopped cluster still has its database, which cannot be inspected.
+  boolean hasStoppedDatabase() {
+    return isBuiltButStopped() && !hasNewDisks;
+  }
+
+  /// Whether a cluster with this owner role has been built, and Pacemaker runs on neither node.
+  private boolean isBuiltButStopped() {
     AppliedSpec applied = hostFacts().applied();
     return applied.complete()
         && applied.value("postgresql.owner").equals(spec.postgresql().access().owner())

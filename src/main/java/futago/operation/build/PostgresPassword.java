@@ -93,7 +93,7 @@ public final class PostgresPassword {
   /// nothing is to be erased, or if the run ends before the database is created.
   public static boolean isNeeded(Site site, RunOptions options) {
     HostSurvey survey = site.survey();
-    if ((survey.hasDatabase() || survey.isBuiltButStopped()) && options.erase().isEmpty()) {
+    if ((survey.hasDatabase() || survey.hasStoppedDatabase()) && options.erase().isEmpty()) {
       return false;
     }
     Plan plan = site.installation(UNKNOWN);

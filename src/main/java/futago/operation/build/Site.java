@@ -97,7 +97,7 @@ public record Site(
     survey.requireNoDowngrade();
     Platform platform = survey.platform();
     IncompatibleSpecException.requireCompatible(spec, platform.name());
-    return new Site(nodes, survey, platform, Map.of());
+    return new Site(nodes, survey.withDisks(platform, nodes), platform, Map.of());
   }
 
   /// Returns the plan that builds the cluster on these hosts.

@@ -4,15 +4,12 @@ import futago.command.Action;
 import futago.command.OnlyIf;
 import futago.command.Probe;
 import futago.command.Run;
-import futago.command.Shell;
 import futago.engine.StepState;
 import futago.platform.DiskProgram;
-import futago.platform.Disks;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
-import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
 import futago.text.Message;
@@ -79,7 +76,7 @@ record BackingDisk(PlanInput input) {
     return LogicalVolume.of(input.spec(), context.node())
         .filter(_ ->
             !(context.facts().isAnswered(inspection)
-                && context.text(inspection).startsWith("ours")))
+                && DiskContents.isOurs(context.text(inspection))))
         .flatMap(volume -> volume.unlessExists(context));
   }
 
@@ -88,7 +85,7 @@ record BackingDisk(PlanInput input) {
   private Optional<StepState> evaluate(CheckContext context) {
     String found = context.text(inspection(context.node()));
     String device = input.spec().diskOf(context.node()).backing();
-    if (found.startsWith("ours")) {
+    if (DiskContents.isOurs(found)) {
       return Optional.empty();
     }
     String otherDisks = found.substring(found.indexOf(' ') + 1);
@@ -133,36 +130,8 @@ record BackingDisk(PlanInput input) {
         || found.startsWith("there is no such device");
   }
 
-  /// Inspects the disk without changing it. Prints one of:
-  /// - `ours …`: DRBD already uses the disk for this resource, or a disk of any name has the
-  ///   recorded identity. Without that record, DRBD metadata and a marker file that names the disk
-  ///   suffice.
-  /// - `ambiguous DISKS`: several disks have the recorded identity
-  /// - `maybe-elsewhere DISKS`: the disk is blank, but one of these might be the data disk
-  /// - `blank`: the disk has no signature and is not in use
-  /// - `no-image`: the image or its loop device does not exist yet
-  /// - anything else: a description of what was found.
-  ///
-  /// The disk is reported as blank only if every check has given an answer.
   private Probe inspection(NodeSpec node) {
-    Disks disks = input.platform().disks();
-    String device = input.spec().diskOf(node).backing();
-    String image = input.spec().diskOf(node) instanceof DiskSpec.Image disk ? disk.image() : "";
-    return Probe.text(
-        "disk:" + device.replaceAll("[^A-Za-z0-9_./:+-]", "_"),
-        "(?s).+",
-        CommonProbes.shell(
-            "disk",
-            Map.of(
-                "device", Shell.quote(device),
-                "search", DiskProgram.search(device),
-                "minor", input.spec().drbd().minor(),
-                "resource", Shell.quote(input.spec().drbd().resource()),
-                "image", image.isEmpty() ? "''" : Shell.quote(image),
-                "notes", NodePaths.STATE,
-                "behind", disks.backingFile(DiskSpec.LOOP),
-                "users", disks.users(),
-                "signatures", disks.signatures())));
+    return DiskContents.probe(input.spec(), input.platform().disks(), node);
   }
 
   /// Prints the size of the disk in bytes, then its globally unique identifiers, one per line.
