@@ -22,7 +22,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/// One node's pane: its role, its progress, and the selected step's output or the full log.
+/// One host's pane: its role, its progress, and the selected step's output or the full log.
 final class NodePaneView extends VBox {
   private static final double WIDTH_FOR_ADDRESS = 350;
 
@@ -40,7 +40,8 @@ final class NodePaneView extends VBox {
     this.work = work;
     this.language = language;
     formatter = new PaneFormatter(language, work.slides()::titleOf);
-    shell = context.shells().map(shells -> new NodeShell(model, shells));
+    boolean isNode = work.slides().plan().spec().nodes().contains(model.node());
+    shell = context.shells().filter(_ -> isNode).map(shells -> new NodeShell(model, shells));
     String node = model.node().name();
     ObservableValue<Boolean> notPresenting = context.presenting().map(shown -> !shown);
     LogView log = Widgets.styled(new LogView(model, formatter), "#log-" + node);
@@ -110,11 +111,17 @@ final class NodePaneView extends VBox {
     address.setMinWidth(0);
     language.observe(
         () -> {
-          boolean isActive = work.slides().activeNode().get().equals(model.node().name());
-          Widgets.setChildren(badge, Widgets.badge(isActive ? Badge.Role.ACT : Badge.Role.SBY));
+          Badge.Role role =
+              Badge.of(work.slides().plan(), model.node())
+                  .withActive(work.slides().activeNode().get())
+                  .role();
+          Widgets.setChildren(badge, Widgets.badge(role));
           address.setText(
-              language.format(
-                  isActive ? "ui.pane.active" : "ui.pane.standby", model.node().address()));
+              switch (role) {
+                case ACT -> language.format("ui.pane.active", model.node().address());
+                case SBY -> language.format("ui.pane.standby", model.node().address());
+                case WITNESS, OTHER -> model.node().address();
+              });
         },
         work.slides().activeNode());
     Label activity = Widgets.label("", "pane-activity");

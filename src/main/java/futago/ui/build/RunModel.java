@@ -8,7 +8,6 @@ import futago.engine.StepFailure;
 import futago.engine.StepId;
 import futago.engine.StepOutcome;
 import futago.engine.StepState;
-import futago.spec.NodeSpec;
 import futago.ui.build.NodePaneModel.Activity.Kind;
 import futago.ui.theme.Value;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -69,9 +69,8 @@ public final class RunModel {
     }
     roles = new Roles(plan.act().name());
     // The node that is active at first is on the left.
-    for (NodeSpec node : List.of(plan.act(), plan.sby())) {
-      panes.put(node.name(), new NodePaneModel(node));
-    }
+    Stream.concat(Stream.of(plan.act(), plan.sby()), plan.hosts().stream())
+        .forEach(host -> panes.computeIfAbsent(host.name(), _ -> new NodePaneModel(host)));
     writer = new PaneWriter(Map.copyOf(panes));
   }
 
@@ -84,7 +83,7 @@ public final class RunModel {
     return List.copyOf(latest.keySet());
   }
 
-  /// The panes of both nodes, ACT first.
+  /// The panes of ACT, of SBY, and of the witness if the plan involves it.
   public List<NodePaneModel> panes() {
     return List.copyOf(panes.values());
   }

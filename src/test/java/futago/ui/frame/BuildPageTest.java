@@ -3,6 +3,8 @@ package futago.ui.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.engine.Plan;
+import futago.engine.Step;
+import futago.engine.Target;
 import futago.operation.build.Plans;
 import futago.spec.PlatformName;
 import futago.spec.SpecReader;
@@ -61,5 +63,27 @@ class BuildPageTest extends WindowFixture {
 
     window.fire("#run-stage");
     assertThat(window.has("#spec-warnings")).isFalse();
+  }
+
+  @Test
+  void aStepOnTheWitnessShowsItsOutput() throws Exception {
+    begin("", ", \"witness\": {\"address\": \"192.168.137.9\", \"ssh\": {\"user\": \"root\"}}");
+    Step step =
+        window.work().slides().plan().steps().stream()
+            .filter(each -> each.target() == Target.WITNESS)
+            .findFirst()
+            .orElseThrow();
+    window.on(() -> window.work().runThrough(step.id()));
+    window.await(() -> window.work().isDoneThrough(step.id()) && window.isReady());
+    window.draw();
+
+    assertThat(window.visibleWords("#pane-witness")).contains("WITNESS", "done on witness");
+    assertThat(window.has("#pane-alice")).isFalse();
+    picture("build-witness");
+
+    window.select("drbd.mount");
+    assertThat(window.has("#pane-witness")).isFalse();
+    assertThat(window.has("#pane-alice") && window.has("#pane-bob")).isTrue();
+    picture("build-nodes");
   }
 }
