@@ -36,6 +36,11 @@ public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> momen
                 Optional.empty(), Optional.of(time), TimestampParser.occurrence(typed)));
   }
 
+  /// Like [#parse], but a blank input means the end of the WAL archive.
+  public static Optional<RestorePoint> parseOrLast(String typed, ZonedDateTime now) {
+    return typed.isBlank() ? Optional.of(LAST) : parse(typed, now);
+  }
+
   /// Returns the target that a corrupt copy was restored to.
   public static RestorePoint of(CorruptCopy copy) {
     return new RestorePoint(copy.label(), copy.target(), copy.occurrence());

@@ -21,10 +21,13 @@ import futago.spec.SshSpec;
 import futago.stage.backup.RestorePoint;
 import futago.text.FileErrors;
 import futago.text.Message;
+import futago.text.TimestampParser;
 import futago.ui.ask.TextForm;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +44,11 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
   /// @param secrets what the restore need not ask for again
   /// @param notes what the user must know before the restore
   private record Derived(
-      ClusterSpec spec, Map<String, Secret> secrets, Purpose purpose, List<Message> notes) {}
+      ClusterSpec spec,
+      RestorePoint target,
+      Map<String, Secret> secrets,
+      Purpose purpose,
+      List<Message> notes) {}
 
   /// Contacts the machines. Blocks.
   private interface Derivation {
@@ -50,7 +57,7 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
 
   /// Validates the entries of the form.
   private interface Entries {
-    Derivation read() throws PlanningException;
+    Derivation read(RestorePoint target) throws PlanningException;
   }
 
   /// The fields that name the two nodes.
@@ -84,10 +91,10 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
     Supplier<String> location = form.required("sheet.location", "#new-location");
     Supplier<String> third = form.required("recover.new.form.third", "#new-third");
     var nodes = new NodeFields(form);
-    ask(form, "recover.new.link", () -> recovery(location.get(), third.get(), nodes));
+    ask(form, "recover.new.link", target -> recovery(location.get(), third.get(), nodes, target));
   }
 
-  private Derivation recovery(String location, String third, NodeFields nodes)
+  private Derivation recovery(String location, String third, NodeFields nodes, RestorePoint target)
       throws PlanningException {
     OffsiteLocation place =
         OffsiteLocation.parse(location)
@@ -103,21 +110,22 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
         new RecoveryFromBackups(this::accessTo, connectTask.connector().secrets().resolver());
     return () -> {
       RecoveryFromBackups.Result found = recovery.from(place, login, machines);
-      return new Derived(found.spec(), found.secrets(), Purpose.REPLACE_ORIGINAL, found.notes());
+      return new Derived(
+          found.spec(), target, found.secrets(), Purpose.REPLACE_ORIGINAL, found.notes());
     };
   }
 
   void rehearse(ClusterSpec production) {
     var form = new TextForm(frame.dialogs(), "recover.rehearsal.form.text");
     var nodes = new NodeFields(form);
-    ask(form, "recover.rehearsal.title", () -> rehearsal(production, nodes.read()));
+    ask(form, "recover.rehearsal.title", target -> rehearsal(production, nodes.read(), target));
   }
 
-  private Derivation rehearsal(ClusterSpec production, NewMachines spares) {
+  private Derivation rehearsal(ClusterSpec production, NewMachines spares, RestorePoint target) {
     return () -> {
       Rehearsal rehearsal = Rehearsal.of(production, spares, this::accessTo);
       List<Message> notes = List.of(Message.of("recover.rehearsal.erase"));
-      return new Derived(rehearsal.spec(), rehearsal.obtainLogin(), Purpose.REHEARSAL, notes);
+      return new Derived(rehearsal.spec(), target, rehearsal.obtainLogin(), Purpose.REHEARSAL, notes);
     };
   }
 
@@ -125,19 +133,31 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
     return () -> connectTask.connector().logins().connect(host);
   }
 
-  /// The form returns with the problems, until the machines are described or the user cancels.
+  /// Adds the recovery target to the form, and shows the form.
   private void ask(TextForm form, String title, Entries entries) {
+    show(form, title, entries, form.optional("recover.new.form.moment", "#new-moment"));
+  }
+
+  private RestorePoint target(String typed) throws PlanningException {
+    ZonedDateTime now = frame.context().clock().instant().atZone(ZoneId.systemDefault());
+    return RestorePoint.parseOrLast(typed, now)
+        .orElseThrow(() -> PlanningException.invalidInput(TimestampParser.problem(typed)));
+  }
+
+  /// The form returns with the problems, until the machines are described or the user cancels.
+  private void show(
+      TextForm form, String title, Entries entries, Supplier<Optional<String>> targetTime) {
     form.open(
         title,
         () -> {
           try {
-            Derivation derivation = entries.read();
+            Derivation derivation = entries.read(target(targetTime.get().orElse("")));
             form.close();
             start(
                 derivation,
                 title,
                 problems -> {
-                  ask(form, title, entries);
+                  show(form, title, entries, targetTime);
                   form.showProblems(problems);
                 });
           } catch (PlanningException e) {
@@ -225,7 +245,7 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
         .backups()
         .restore(
             new RestoreEverything(
-                RestorePoint.LAST,
+                derived.target(),
                 derived.purpose(),
                 frame.context().home(),
                 derived.secrets(),

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
@@ -53,12 +54,15 @@ public final class BackupView extends VBox {
     var restore = new RestoreView(model, databases, language);
     language.observe(() -> buttons.setDisable(model.isBusy()), model.operation().state());
     restore.disableProperty().bind(buttons.disableProperty());
+    var recovery = new DisasterRecoveryView(model, language);
+    recovery.disableProperty().bind(buttons.disableProperty());
     ToggleButton all = Widgets.sectionToggle(language.bind("ui.backup.all"), "#backup-all");
     Widgets.setChildren(
         Widgets.styled(this, "#backups"),
         messageLabel(backups -> List.of(BackupMessages.last(Optional.of(backups))), "#backup-last"),
         findings,
         buttons,
+        showWhen(recovery, this::isNewCluster),
         messageLabel(BackupMessages::recoverySummary, "remedy"),
         restore,
         OperationPanel.of("backup", model.operation(), language),
@@ -76,8 +80,6 @@ public final class BackupView extends VBox {
 
   private FlowPane buttons() {
     Predicate<Backups> writes = backups -> backups.activeNode().isPresent() && !backups.readOnly();
-    Predicate<Backups> isNewCluster =
-        backups -> backups.readOnly() || backups.lacking().size() == model.spec().nodes().size();
     return new FlowPane(
         8,
         6,
@@ -88,11 +90,6 @@ public final class BackupView extends VBox {
             "#backup-adopt",
             Backups::readOnly,
             () -> model.restore(new ReplaceOriginal(false))),
-        button(
-            "ui.backup.recover",
-            "#backup-recover",
-            isNewCluster,
-            () -> model.restoreEverything(RestorePoint.LAST)),
         button(
             "backups.corrupt-copy.use",
             "#backup-use-corrupt",
@@ -110,6 +107,10 @@ public final class BackupView extends VBox {
             () -> model.restore(new EraseReplaced())));
   }
 
+  private boolean isNewCluster(Backups backups) {
+    return backups.readOnly() || backups.lacking().size() == model.spec().nodes().size();
+  }
+
   private void useCorruptCopy() {
     model
         .backups()
@@ -121,9 +122,11 @@ public final class BackupView extends VBox {
 
   /// Creates a button that is shown only in some states of the backups.
   private Button button(String text, String id, Predicate<Backups> shown, Runnable action) {
-    return Widgets.showWhen(
-        Widgets.button(language.bind(text), action, id, "small"),
-        model.backups().map(known -> known.filter(shown).isPresent()));
+    return showWhen(Widgets.button(language.bind(text), action, id, "small"), shown);
+  }
+
+  private <T extends Node> T showWhen(T part, Predicate<Backups> shown) {
+    return Widgets.showWhen(part, model.backups().map(known -> known.filter(shown).isPresent()));
   }
 
   private Label messageLabel(Function<Backups, List<Message>> messages, String... names) {

@@ -78,6 +78,12 @@ class HomeOffersTest {
 
       window.write("#new-second", "root@10.0.0.2");
       window.write("#new-address", "10.0.0.9");
+      window.write("#new-moment", "yesterday");
+      window.fire("#dialog-yes");
+      assertThat(window.text("#login-problems")).contains("not a valid time");
+      new PictureSeries(window, "recovery-sheet").accept("form");
+
+      window.write("#new-moment", "2026-12-21 12:00Z");
       window.fire("#dialog-yes");
       awaitDialog(window, "Encryption key");
       window.press(KeyCode.ESCAPE);

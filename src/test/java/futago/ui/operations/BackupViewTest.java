@@ -177,6 +177,20 @@ class BackupViewTest {
   }
 
   @Test
+  void aDisasterRecoveryRestoresToTheChosenTime() throws Exception {
+    show(ScriptedHosts.restored());
+    type("#recover-moment", "yesterday");
+    press("#backup-recover");
+    assertThat(textOf("#recover-problem")).contains("not a valid time");
+
+    type("#recover-moment", "2026-12-21 12:00Z");
+    press("#backup-recover");
+    confirm("pgha");
+
+    assertThat(backupCalls()).containsSubsequence("prepare last", "2026-12-21 12:00:00+0000");
+  }
+
+  @Test
   void aFullRepositoryIsNotTakenForTheNodesDisk() throws Exception {
     show(ScriptedHosts.backedUp(""));
     hosts.alice.on("backup backup", 1, "futago-backup: [28] No space left on device");
