@@ -21,7 +21,8 @@ public final class Roles {
     active = new Value<>(planned);
   }
 
-  ReadOnlyObjectProperty<String> active() {
+  /// The node on which the database was last seen.
+  public ReadOnlyObjectProperty<String> active() {
     return active;
   }
 

@@ -81,12 +81,24 @@ final class BuildDemo {
     } else if (!work.isDoneThrough(slide.last())) {
       finish(request, () -> request.failed.accept(failure()));
     } else if (slide.inspection().isPresent()) {
-      request.isInspecting = true;
-      String node = work.slides().plan().act().name();
-      Thread.startVirtualThread(() -> inspect(request, node));
+      inspect(request, slide.inspection().get(), work.slides().plan().act().name(), request.failed);
     } else {
-      finish(request, () -> request.done.accept(stepOutput(request)));
+      showStep(request);
     }
+  }
+
+  /// A step that was done before the click has printed nothing, so its result is inspected instead.
+  /// That result can be gone, for example while the database is down, which is not a failure.
+  private void showStep(Request request) {
+    Output printed = stepOutput(request);
+    Plan plan = work.slides().plan();
+    String active = work.run().roles().active().get();
+    plan.steps().get(work.slides().indexOf(request.slide.shown())).inspections(plan.act()).stream()
+        .findFirst()
+        .filter(_ -> !printed.applied())
+        .ifPresentOrElse(
+            result -> inspect(request, result, active, _ -> request.done.accept(printed)),
+            () -> finish(request, () -> request.done.accept(printed)));
   }
 
   private void finish(Request request, Runnable report) {
@@ -112,34 +124,38 @@ final class BuildDemo {
         applied);
   }
 
-  private void inspect(Request request, String node) {
-    Inspection inspection = request.slide.inspection().orElseThrow();
-    Runnable report;
+  private void inspect(
+      Request request, Inspection inspection, String node, Consumer<List<Message>> failed) {
+    request.isInspecting = true;
+    Thread.startVirtualThread(() -> {
+      try {
+        Runnable report = report(request, inspection, node, failed);
+        fxExecutor.execute(() -> finish(request, report));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
+  }
+
+  /// Runs an inspection, and returns what to do on the JavaFX thread.
+  private Runnable report(
+      Request request, Inspection inspection, String node, Consumer<List<Message>> failed)
+      throws InterruptedException {
     try {
       CommandResult answer = nodes.get(node).run(inspection.command());
       List<String> lines =
           (answer.output() + answer.error()).lines().filter(line -> !line.isBlank()).toList();
-      report =
-          answer.succeeded()
-              ? () ->
-                  request.done.accept(
-                      new Output(node, Optional.of(inspection.display()), lines, request.hasRun))
-              : () ->
-                  request.failed.accept(
-                      List.of(
-                          Message.of(
-                              "talk.inspection-failed",
-                              inspection.display(),
-                              node,
-                              String.join(" ", lines))));
+      if (answer.succeeded()) {
+        return () ->
+            request.done.accept(
+                new Output(node, Optional.of(inspection.display()), lines, request.hasRun));
+      }
+      Message why =
+          Message.of("talk.inspection-failed", inspection.display(), node, String.join(" ", lines));
+      return () -> failed.accept(List.of(why));
     } catch (RemoteException e) {
-      report = () -> request.failed.accept(List.of(e.userMessage(), e.remedy()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return;
+      return () -> failed.accept(List.of(e.userMessage(), e.remedy()));
     }
-    Runnable result = report;
-    fxExecutor.execute(() -> finish(request, result));
   }
 
   private List<Message> failure() {

@@ -52,8 +52,8 @@ record Excerpt(List<String> lines, OptionalInt marked, int omitted) {
           new Rule(
               "postgresql\\.initdb",
               "/initdb ",
-              "checksums|^creating (subdir|config)|^syncing|^Success",
-              "^Success");
+              "checksums|^creating (subdir|config)|^syncing|^Success|PG_VERSION",
+              "^Success|PG_VERSION");
       case PACEMAKER ->
           new Rule(
               "pacemaker\\.(slides-)?configuration",

@@ -220,6 +220,27 @@ class TalkTest extends WindowFixture {
 
   @Test
   @Tag("slow")
+  void theInitdbSlideListsADatabaseThatWasCreatedBeforeTheTalk() {
+    cluster.prints(
+        "alice",
+        "ls -C",
+        """
+        PG_VERSION    pg_hba.conf    pg_replslot   pg_subtrans  postgresql.auto.conf
+        base          pg_ident.conf  pg_serial     pg_tblspc    postgresql.conf
+        """);
+    runs.doneBefore("verify.switch-back");
+    begin();
+    window.press(KeyCode.SHIFT, KeyCode.F5);
+    while (!(window.has("#talk-output") && window.says("#talk-commands", "initdb"))) {
+      click();
+    }
+
+    assertThat(window.text("#talk-output .marked")).startsWith("PG_VERSION");
+    inspect(new PictureSeries(window, "talk-initdb"));
+  }
+
+  @Test
+  @Tag("slow")
   void onRealHostsOnlyEnterRunsSteps() {
     begin();
     window.press(KeyCode.SHIFT, KeyCode.F5);
