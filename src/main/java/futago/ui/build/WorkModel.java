@@ -264,6 +264,8 @@ public final class WorkModel {
 
   /// A finished step stays selected. After a stop, the main button continues with the next one.
   private void ended(RunOutcome outcome) {
+    // The outcome's card must get its final height now, not when the run has closed its journal.
+    isTouring.set(false);
     boolean wasDryRun = run.phase().get() == RunModel.Phase.LOOKING;
     if (follows && outcome instanceof RunOutcome.Cancelled) {
       run.next().ifPresent(slides::show);

@@ -11,6 +11,11 @@ import futago.spec.SpecReader;
 import futago.stage.TalkFixture;
 import futago.ui.Picturing;
 import futago.ui.ScriptedRuns;
+import futago.ui.build.Runs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import javafx.geometry.Bounds;
 import org.junit.jupiter.api.Test;
 
 /// Tests the warnings, panes and cards of the Build page with scripted runs.
@@ -85,5 +90,38 @@ class BuildPageTest extends WindowFixture {
     assertThat(window.has("#pane-witness")).isFalse();
     assertThat(window.has("#pane-alice") && window.has("#pane-bob")).isTrue();
     picture("build-nodes");
+  }
+
+  /// A run reports its outcome first, and ends when its locks and its journal are closed.
+  @Test
+  void theConflictCardsButtonStaysWhereItAppears() {
+    var closed = new CompletableFuture<Void>();
+    runs.doneBefore("drbd.disk").conflictOfTheDisk();
+    Runs slowToEnd =
+        (options, isDryRun, listener, ended) ->
+            runs.begin(
+                options,
+                isDryRun,
+                listener,
+                isDryRun ? ended : error -> closed.thenRun(() -> ended.accept(error)));
+    window.begin(plan, cluster, slowToEnd);
+    List<List<Bounds>> frames = new ArrayList<>();
+    Runnable note =
+        () -> {
+          if (window.has("#conflict-go")) {
+            frames.add(List.of(window.place("#conflict-go"), window.place(".slide-scroll")));
+          }
+        };
+    window.on(() -> window.stage().getScene().addPostLayoutPulseListener(note));
+
+    window.runAll();
+    window.await(() -> !frames.isEmpty());
+    window.settle();
+    closed.complete(null);
+    window.await(window::isReady);
+    window.settle();
+
+    assertThat(window.ask(() -> frames.stream().distinct().toList())).hasSize(1);
+    assertThat(window.isInside("#conflict-go", ".slide-scroll")).isTrue();
   }
 }
