@@ -26,6 +26,21 @@ public record RestorePoint(Optional<String> label, Optional<ZonedDateTime> momen
     return new RestorePoint(label, Optional.of(time), 0);
   }
 
+  /// Parses a typed target time. If the result is empty, [TimestampParser#problem] says why.
+  ///
+  /// @param now supplies the date and the zone if the input has none
+  public static Optional<RestorePoint> parse(String typed, ZonedDateTime now) {
+    return TimestampParser.read(typed, now)
+        .map(time ->
+            new RestorePoint(
+                Optional.empty(), Optional.of(time), TimestampParser.occurrence(typed)));
+  }
+
+  /// Like [#parse], but a blank input means the end of the WAL archive.
+  public static Optional<RestorePoint> parseOrLast(String typed, ZonedDateTime now) {
+    return typed.isBlank() ? Optional.of(LAST) : parse(typed, now);
+  }
+
   /// Returns the target that a corrupt copy was restored to.
   public static RestorePoint of(CorruptCopy copy) {
     return new RestorePoint(copy.label(), copy.target(), copy.occurrence());
