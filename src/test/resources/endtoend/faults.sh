@@ -59,7 +59,7 @@ lose_carrier() {
 }
 
 map_data_disk() {
-  dmsetup load data --table "0 $(blockdev --getsz /dev/vdb) $1"
+  dmsetup load data --table "0 $(blockdev --getsz /dev/mapper/data) $1"
   dmsetup resume --nolockfs data
 }
 

@@ -231,8 +231,7 @@ class AlertLabTest {
     await(
         "the alert arrives",
         LONG,
-        () ->
-            !post.webhookMessages().isEmpty() && !post.mails().isEmpty());
+        () -> !post.webhookMessages().isEmpty() && !post.mails().isEmpty());
     repair.run();
     inspector.awaitHealthy(LONG);
     await("the resolution arrives", LONG, () -> post.mails().getLast().startsWith("Resolved"));
@@ -247,9 +246,7 @@ class AlertLabTest {
   }
 
   private static List<String> messagesAboutMoves() throws Exception {
-    return post.webhookMessages().stream()
-        .filter(text -> text.contains("took over at"))
-        .toList();
+    return post.webhookMessages().stream().filter(text -> text.contains("took over at")).toList();
   }
 
   /// Waits until neither node has an open problem or a pending event.

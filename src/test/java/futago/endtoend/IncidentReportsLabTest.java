@@ -40,7 +40,8 @@ class IncidentReportsLabTest {
 
   @BeforeAll
   static void openTheWindow() throws Exception {
-    window = new OfficeWindow(CLUSTER.lab(), LabCluster.KEPT.resolve("incidents-" + UUID.randomUUID()));
+    window =
+        new OfficeWindow(CLUSTER.lab(), LabCluster.KEPT.resolve("incidents-" + UUID.randomUUID()));
     window.open(CLUSTER.lab().files().directory().resolve("recommended.json"));
   }
 
@@ -70,14 +71,20 @@ class IncidentReportsLabTest {
 
     List<JsonNode> alerts = newAlerts();
     LabCluster.log(alerts + "\n" + screen + "\n" + window.events());
-    assertThat(alerts).map(alert -> alert.path("urgency").asString()).containsExactly("today", "none");
+    assertThat(alerts)
+        .map(alert -> alert.path("urgency").asString())
+        .containsExactly("today", "none");
     Matcher story =
-        Pattern.compile(active + " failed at \\S+ \\S+ took over after (\\d+ s)\\. No committed data was lost")
+        Pattern.compile(
+                active
+                    + " failed at \\S+ \\S+ took over after (\\d+ s)\\. No committed data was lost")
             .matcher(alerts.getFirst().path("title").asString());
     assertThat(story.find()).isTrue();
-    assertThat(alerts.getLast().path("title").asString()).contains("Resolved: ", active + " would take over");
+    assertThat(alerts.getLast().path("title").asString())
+        .contains("Resolved: ", active + " would take over");
     assertThat(screen).contains("Down for " + story.group(1), "Last outage: " + story.group(1));
-    assertThat(CLUSTER.succeeds("history")).contains(active + " failed. Down for " + story.group(1));
+    assertThat(CLUSTER.succeeds("history"))
+        .contains(active + " failed. Down for " + story.group(1));
   }
 
   @Test
@@ -107,7 +114,10 @@ class IncidentReportsLabTest {
   }
 
   private List<JsonNode> newAlerts() throws Exception {
-    return CLUSTER.alerts().stream().skip(earlierAlerts).map(JsonMapper.shared()::readTree).toList();
+    return CLUSTER.alerts().stream()
+        .skip(earlierAlerts)
+        .map(JsonMapper.shared()::readTree)
+        .toList();
   }
 
   /// Waits until the window is green, and neither node has anything left to say.

@@ -59,8 +59,7 @@ class PlannedStopLabTest {
     assertThat(machines.run(standby, "cibadmin --query")).doesNotContain("futago-stop");
     assertAlertsRun();
     assertThat(CLUSTER.alerts().stream().skip(alertsBefore))
-        .noneMatch(
-            alert -> alert.matches(".*(is down|is offline|is not running).*"));
+        .noneMatch(alert -> alert.matches(".*(is down|is offline|is not running).*"));
   }
 
   @Test

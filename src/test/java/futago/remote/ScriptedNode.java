@@ -130,7 +130,8 @@ public final class ScriptedNode implements RemoteNode {
   /// Gives the lock to a run on another machine, which has been idle for that long.
   public void lockedByCarol(long idleSeconds) {
     otherLock =
-        Optional.of(idleSeconds + "\n1-2-3\ncarol\nfar-away\n4711@1\napply\n2026-01-02T03:04:05Z\n");
+        Optional.of(
+            idleSeconds + "\n1-2-3\ncarol\nfar-away\n4711@1\napply\n2026-01-02T03:04:05Z\n");
   }
 
   /// Returns all commands that ran, including probes.

@@ -157,7 +157,7 @@ class TextsTest {
     Message remedy = Message.of("cluster.finding.standby.cure", "bob");
     assertThat(Texts.in(Locale.ENGLISH).format(remedy)).contains("futago online cluster.json bob");
     assertThat(Texts.forWindow(Locale.ENGLISH).format(remedy))
-        .isEqualTo("Click \"Bring bob online\" above so that the node can run resources again.");
+        .isEqualTo("Click \"Bring bob online\" so that the node can run resources again.");
     Message other = Message.of("diagnosis.clock", "bob", "x");
     assertThat(Texts.forWindow(Locale.JAPANESE).format(other))
         .isEqualTo(Texts.in(Locale.JAPANESE).format(other));

@@ -7,10 +7,8 @@ import futago.operation.build.OlderRelease;
 import futago.operation.build.Site;
 import futago.platform.Platform;
 import futago.remote.RemoteException;
+import futago.spec.Advice;
 import futago.spec.ClusterSpec;
-import futago.spec.FencingSpec;
-import futago.spec.NodeSpec;
-import java.util.List;
 
 /// What the commands that build a cluster print about Futago, the spec and the hosts.
 final class HostNotices {
@@ -22,14 +20,8 @@ final class HostNotices {
     if (FutagoVersion.isOld(cli.context().clock().instant())) {
       cli.report("cli.old");
     }
-    for (NodeSpec node : spec.nodes()) {
-      node.fencing().map(FencingSpec::exposedSecrets).orElse(List.of()).stream()
-          .forEach(option -> cli.report("cli.exposed", node.name(), option));
-      node.fencing()
-          .map(FencingSpec::additionalSecrets)
-          .orElse(List.of())
-          .forEach(option -> cli.report("cli.exposed-additional", node.name(), option));
-    }
+    Advice.aboutFenceSecrets(spec)
+        .forEach(warning -> cli.report(warning.key(), warning.arguments().toArray()));
   }
 
   /// Prints the detected platform, a note if the PostgreSQL version is not the distribution's

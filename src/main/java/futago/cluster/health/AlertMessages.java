@@ -38,7 +38,9 @@ public final class AlertMessages {
   }
 
   private static Stream<Finding> lacking(Alerts alerts) {
-    return Stream.of(Finding.of("alerts.not-set-up", String.join(", ", alerts.lacking())).withStep(NextStep.APPLY))
+    return Stream.of(
+            Finding.of("alerts.not-set-up", String.join(", ", alerts.lacking()))
+                .withStep(NextStep.APPLY))
         .filter(_ -> !alerts.lacking().isEmpty());
   }
 

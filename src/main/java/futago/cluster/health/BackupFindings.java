@@ -38,7 +38,9 @@ public final class BackupFindings {
                 : Finding.of("backups.interrupted.undone", restore.target()))
         .ifPresent(findings::add);
     if (!backups.lacking().isEmpty()) {
-      findings.add(Finding.of("backups.not-set-up", String.join(", ", backups.lacking())).withStep(NextStep.APPLY));
+      findings.add(
+          Finding.of("backups.not-set-up", String.join(", ", backups.lacking()))
+              .withStep(NextStep.APPLY));
     }
     if (backups.readOnly()) {
       findings.add(Finding.of("backups.read-only"));
@@ -59,12 +61,14 @@ public final class BackupFindings {
         .ifPresent(gap ->
             findings.add(
                 Finding.of(
-                    "backups.open-gap",
-                    BackupMessages.time(gap.from()),
-                    BackupMessages.cause(gap)).about(Topic.REPOSITORY)));
+                        "backups.open-gap",
+                        BackupMessages.time(gap.from()),
+                        BackupMessages.cause(gap))
+                    .about(Topic.REPOSITORY)));
     backups
         .failureOf("drill")
-        .ifPresent(failure -> findings.add(of("backups.fails.drill", failure, "").about(Topic.DRILL)));
+        .ifPresent(
+            failure -> findings.add(of("backups.fails.drill", failure, "").about(Topic.DRILL)));
     backups
         .clocks()
         .forEach((node, time) -> {
@@ -96,7 +100,8 @@ public final class BackupFindings {
   public static Optional<Finding> ofWitness(Backups.Vault vault) {
     return vault
         .stoppedSince()
-        .map(since -> Finding.of("backups.vault.stopped", BackupMessages.time(since)).about(Topic.VAULT))
+        .map(since ->
+            Finding.of("backups.vault.stopped", BackupMessages.time(since)).about(Topic.VAULT))
         .or(() ->
             vault
                 .shortage()
@@ -126,7 +131,9 @@ public final class BackupFindings {
   private static Optional<Finding> overdue(Backups backups, Instant now) {
     if (backups.made().isEmpty()
         || backups.made().getLast().ended().plus(BackupProgram.MAX_BACKUP_AGE).isBefore(now)) {
-      return Optional.of(Finding.of("backups.overdue", BackupProgram.MAX_BACKUP_AGE.toHours()).about(Topic.REPOSITORY));
+      return Optional.of(
+          Finding.of("backups.overdue", BackupProgram.MAX_BACKUP_AGE.toHours())
+              .about(Topic.REPOSITORY));
     }
     // Both nodes must have answered, because either might hold the last restore drill's record.
     return backups.clocks().size() == 2

@@ -48,7 +48,8 @@ public final class BackupMessages {
                 "backups.last", age, LocalDate.ofInstant(time, ZoneId.systemDefault()).toString()))
         // Either node might keep the record of the last drill.
         .orElseGet(() ->
-            Message.of(backups.clocks().size() < 2 ? "backups.last-only" : "backups.last-unproven", age));
+            Message.of(
+                backups.clocks().size() < 2 ? "backups.last-only" : "backups.last-unproven", age));
   }
 
   /// Describes the possible recovery targets, what cannot be restored, and what restores have left

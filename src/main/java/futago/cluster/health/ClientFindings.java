@@ -52,7 +52,8 @@ public final class ClientFindings {
       case BUSY_LOCK -> Finding.of("health.down.lock", address);
       case BUSY_LOAD -> Finding.of("health.down.load", address);
       case BUSY_RECOVERY -> Finding.of(Finding.Kind.TRANSITIONAL, "health.down.recovery", address);
-      default -> Finding.of(Finding.Kind.TRANSITIONAL, "health.down", address).withStep(NextStep.CLEAN_UP);
+      default ->
+          Finding.of(Finding.Kind.TRANSITIONAL, "health.down", address).withStep(NextStep.CLEAN_UP);
     };
   }
 
@@ -109,7 +110,8 @@ public final class ClientFindings {
   /// Says why PostgreSQL was recently ended by force, and what was lost.
   public static Stream<Finding> ofForcedStops(ClusterStatus status) {
     return warnings(status)
-        .filter(each -> each.type() == WarningType.FORCED_STOP || each.type() == WarningType.EMPTIED)
+        .filter(
+            each -> each.type() == WarningType.FORCED_STOP || each.type() == WarningType.EMPTIED)
         .map(HealthReport.Warning::finding);
   }
 
@@ -129,11 +131,12 @@ public final class ClientFindings {
           .health()
           .flatMap(HealthReport::check)
           .filter(check -> check.result() == ClientCheck.Result.DENIED)
-          .ifPresent(
-              check -> findings.add(
+          .ifPresent(check ->
+              findings.add(
                   check.detail().equals("timeout expired")
                       ? Finding.of("health.login-waits", report.node())
-                      : Finding.of("health.denied", report.node(), check.detail()).withStep(NextStep.APPLY)));
+                      : Finding.of("health.denied", report.node(), check.detail())
+                          .withStep(NextStep.APPLY)));
     }
     return findings;
   }

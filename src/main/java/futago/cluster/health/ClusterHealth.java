@@ -69,7 +69,8 @@ public record ClusterHealth(
         overall(status, nodes, findings.isEmpty(), past.runningAction().isPresent());
     boolean critical = isCritical(status, overall);
     return new ClusterHealth(
-        Headline.of(status, past, critical ? Tone.BAD : overall.tone(), Causes.of(findings, status)),
+        Headline.of(
+            status, past, critical ? Tone.BAD : overall.tone(), Causes.of(findings, status)),
         overall,
         critical,
         where(status),

@@ -27,10 +27,12 @@ final class DrbdFindings {
       } else if (isExpected(report, status) && !alone.equals(Optional.of(report.node()))) {
         findings.add(
             Finding.of(
-                Finding.Kind.TRANSITIONAL,
-                "cluster.finding.drbd-down",
-                report.node(),
-                status.drbdResource()).about(Topic.COPY, report.node()).withStep(NextStep.CLEAN_UP));
+                    Finding.Kind.TRANSITIONAL,
+                    "cluster.finding.drbd-down",
+                    report.node(),
+                    status.drbdResource())
+                .about(Topic.COPY, report.node())
+                .withStep(NextStep.CLEAN_UP));
       }
     }
     return findings;
@@ -58,31 +60,38 @@ final class DrbdFindings {
             || SurvivorNotServing.of(status).isPresent()
             || SurvivorNotServing.startingAlone(status).isPresent();
     if (device.connection() == DrbdConnection.STAND_ALONE && !status.splitBrain()) {
-      findings.add(Finding.of("cluster.finding.drbd-stand-alone", node, status.drbdResource()).about(Topic.COPY, node).withStep(NextStep.RECONNECT));
+      findings.add(
+          Finding.of("cluster.finding.drbd-stand-alone", node, status.drbdResource())
+              .about(Topic.COPY, node)
+              .withStep(NextStep.RECONNECT));
     } else if (!device.connection().established()
         && !status.splitBrain()
         && !explained
         && !isWithoutPeer(status)) {
       findings.add(
           Finding.of(
-              Finding.Kind.TRANSITIONAL,
-              "cluster.finding.drbd-not-connected",
-              node,
-              device.connection().toString()).about(Topic.CONNECTION));
+                  Finding.Kind.TRANSITIONAL,
+                  "cluster.finding.drbd-not-connected",
+                  node,
+                  device.connection().toString())
+              .about(Topic.CONNECTION));
     }
     // A sync target is expected not to be UpToDate.
     if (device.connection() == DrbdConnection.SYNC_TARGET) {
-      findings.add(Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.drbd-syncing", node).about(Topic.COPY, node));
+      findings.add(
+          Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.drbd-syncing", node)
+              .about(Topic.COPY, node));
     } else if (device.disk() != DrbdDisk.UP_TO_DATE
         && !(explained && isSound(device.disk()))
         && !(status.splitBrain() && hasCompleteCopy(device.disk()))
         && StorageFindings.failedDisk(node, status).isEmpty()) {
       findings.add(
           Finding.of(
-              Finding.Kind.TRANSITIONAL,
-              "cluster.finding.drbd-disk",
-              node,
-              device.disk().toString()).about(Topic.COPY, node));
+                  Finding.Kind.TRANSITIONAL,
+                  "cluster.finding.drbd-disk",
+                  node,
+                  device.disk().toString())
+              .about(Topic.COPY, node));
     }
   }
 

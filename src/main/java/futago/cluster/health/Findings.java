@@ -33,7 +33,10 @@ public final class Findings {
     var findings = new ArrayList<Finding>();
     ManualCommands commands = ManualCommands.of(status.platform());
     if (status.splitBrain() && !status.hasRollbackConflict()) {
-      findings.add(Finding.of("cluster.finding.split-brain", status.drbdResource()).about(Topic.SPLIT_BRAIN).withStep(NextStep.COMPARE));
+      findings.add(
+          Finding.of("cluster.finding.split-brain", status.drbdResource())
+              .about(Topic.SPLIT_BRAIN)
+              .withStep(NextStep.COMPARE));
     }
     findings.addAll(RollbackFindings.ofObstacles(status));
     if (status.partitioned()) {
@@ -44,7 +47,11 @@ public final class Findings {
               .isolatedNode()
               .map(node ->
                   Finding.of(
-                      "cluster.finding.isolated", node, TransientState.peerOf(node, status), check).about(Topic.NODE, node))
+                          "cluster.finding.isolated",
+                          node,
+                          TransientState.peerOf(node, status),
+                          check)
+                      .about(Topic.NODE, node))
               .orElseGet(() -> Finding.of("cluster.finding.partitioned", check).about(Topic.NODE)));
     }
     PlannedStop.of(status).ifPresent(findings::add);
@@ -67,20 +74,24 @@ public final class Findings {
       report
           .trouble()
           .filter(_ -> !isOff(report, status))
-          .map(trouble -> report.isSlow() ? trouble.about(Topic.MONITORING, report.node()) : trouble)
+          .map(
+              trouble -> report.isSlow() ? trouble.about(Topic.MONITORING, report.node()) : trouble)
           .ifPresent(findings::add);
       switch (report.pacemaker()) {
         case NOT_RUNNING ->
             findings.add(
                 Finding.of(
-                    Finding.Kind.TRANSITIONAL,
-                    "cluster.finding.not-running",
-                    report.node(),
-                    commands.start()).about(Topic.NODE, report.node()));
+                        Finding.Kind.TRANSITIONAL,
+                        "cluster.finding.not-running",
+                        report.node(),
+                        commands.start())
+                    .about(Topic.NODE, report.node()));
         case NOT_INSTALLED ->
             findings.add(
                 Finding.of(
-                    Finding.Kind.NOT_INSTALLED, "cluster.finding.not-installed", report.node()).about(Topic.NODE, report.node()).withStep(NextStep.APPLY));
+                        Finding.Kind.NOT_INSTALLED, "cluster.finding.not-installed", report.node())
+                    .about(Topic.NODE, report.node())
+                    .withStep(NextStep.APPLY));
         case RUNNING, UNKNOWN -> {}
       }
     }
@@ -134,7 +145,8 @@ public final class Findings {
       ClusterStatus status, PacemakerView view, ManualCommands commands, List<Finding> findings) {
     if (view.dc().isEmpty()) {
       // Without a DC, the reported node and resource states are stale.
-      findings.add(Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.no-dc").about(Topic.QUORUM));
+      findings.add(
+          Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.no-dc").about(Topic.QUORUM));
       return;
     }
     // That finding already explains why the survivor runs nothing, and what to do about its peer.
@@ -143,17 +155,22 @@ public final class Findings {
     if (!view.quorum()
         && unavailablePeer.isEmpty()
         && !WitnessFindings.explainsQuorum(status, view)) {
-      findings.add(Finding.of("cluster.finding.no-quorum").about(Topic.QUORUM).withStep(NextStep.POWER_ON));
+      findings.add(
+          Finding.of("cluster.finding.no-quorum").about(Topic.QUORUM).withStep(NextStep.POWER_ON));
     }
     WitnessFindings.of(status, view).ifPresent(findings::add);
     if (view.maintenanceMode()) {
-      findings.add(Finding.of("cluster.finding.maintenance-mode").about(Topic.MANAGEMENT).withStep(NextStep.END_MAINTENANCE));
+      findings.add(
+          Finding.of("cluster.finding.maintenance-mode")
+              .about(Topic.MANAGEMENT)
+              .withStep(NextStep.END_MAINTENANCE));
     }
     for (NodeState node : view.nodes()) {
       switch (node.condition()) {
         case UNCLEAN -> {
           if (view.primitives(ResourceNames.fenceDevice(node.name())).findAny().isEmpty()) {
-            findings.add(Finding.of("cluster.finding.unclean", node.name()).about(Topic.NODE, node.name()));
+            findings.add(
+                Finding.of("cluster.finding.unclean", node.name()).about(Topic.NODE, node.name()));
           }
         }
         case OFFLINE -> {
@@ -165,30 +182,42 @@ public final class Findings {
         }
         case PENDING ->
             findings.add(
-                Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.pending", node.name()).about(Topic.NODE, node.name()));
+                Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.pending", node.name())
+                    .about(Topic.NODE, node.name()));
         case SHUTTING_DOWN ->
-            findings.add(Finding.of("cluster.finding.shutting-down", node.name()).about(Topic.NODE, node.name()));
-        case MAINTENANCE -> findings.add(Finding.of("cluster.finding.maintenance", node.name()).about(Topic.NODE, node.name()));
+            findings.add(
+                Finding.of("cluster.finding.shutting-down", node.name())
+                    .about(Topic.NODE, node.name()));
+        case MAINTENANCE ->
+            findings.add(
+                Finding.of("cluster.finding.maintenance", node.name())
+                    .about(Topic.NODE, node.name()));
         case STANDBY ->
             findings.add(
-                Finding.of(Finding.Kind.STANDBY_MODE, "cluster.finding.standby", node.name()).about(Topic.NODE, node.name()).withStep(NextStep.BRING_ONLINE));
+                Finding.of(Finding.Kind.STANDBY_MODE, "cluster.finding.standby", node.name())
+                    .about(Topic.NODE, node.name())
+                    .withStep(NextStep.BRING_ONLINE));
         case ONLINE, UNKNOWN -> {}
       }
     }
     findings.addAll(FenceDeviceFindings.of(status, view));
     view.failedActions().stream()
         .filter(failed -> !FenceDeviceFindings.isFenceDevice(status, failed.resource()))
-        .forEach(failed -> findings.add(FailureText.finding(failed).about(Topic.RESOURCES).withStep(NextStep.CLEAN_UP)));
+        .forEach(failed ->
+            findings.add(
+                FailureText.finding(failed).about(Topic.RESOURCES).withStep(NextStep.CLEAN_UP)));
     findings.addAll(PromotionFindings.of(status, view));
     ofResources(status, view, unavailablePeer.isPresent(), findings);
     findings.addAll(ForeignFindings.of(status, view.service()));
     for (MoveConstraint constraint : view.leftBehind()) {
       findings.add(
           Finding.of(
-              "cluster.finding.left-behind",
-              constraint.id(),
-              constraint.resource(),
-              commands.undoMove(constraint.resource())).about(Topic.CONSTRAINT).withStep(NextStep.CLEAN_UP));
+                  "cluster.finding.left-behind",
+                  constraint.id(),
+                  constraint.resource(),
+                  commands.undoMove(constraint.resource()))
+              .about(Topic.CONSTRAINT)
+              .withStep(NextStep.CLEAN_UP));
     }
   }
 
@@ -196,7 +225,8 @@ public final class Findings {
   private static Finding offline(String node, ClusterStatus status) {
     return status.report(node).filter(NodeReport::isSlow).isPresent()
         ? Finding.of("health.pacemaker-hangs", node)
-        : Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.offline", node).withStep(NextStep.POWER_ON);
+        : Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.offline", node)
+            .withStep(NextStep.POWER_ON);
   }
 
   /// Whether the node itself reports that Pacemaker is not running, which explains why it is
@@ -216,7 +246,8 @@ public final class Findings {
         view.primitives().filter(Primitive::blocked).map(Primitive::id).collect(Collectors.toSet());
     blocked.stream()
         .sorted()
-        .forEach(id -> findings.add(Finding.of("cluster.finding.blocked", id).withStep(NextStep.CLEAN_UP)));
+        .forEach(id ->
+            findings.add(Finding.of("cluster.finding.blocked", id).withStep(NextStep.CLEAN_UP)));
     if (!view.maintenanceMode()) {
       view.primitives()
           .filter(each -> !each.managed() && !blocked.contains(each.id()))
@@ -234,8 +265,8 @@ public final class Findings {
     }
     if (view.isUnderWay()) {
       findings.add(
-          Finding.of(
-              Finding.Kind.TRANSITIONAL, "cluster.finding.group-under-way", service.group()).about(Topic.RESOURCES));
+          Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.group-under-way", service.group())
+              .about(Topic.RESOURCES));
       return;
     }
     if (explained || TransientState.restarted(status).isPresent()) {
@@ -247,10 +278,12 @@ public final class Findings {
     boolean silent = view.failedActions().isEmpty() && blocked.isEmpty();
     findings.add(
         Finding.of(
-            Finding.Kind.TRANSITIONAL,
-            promoted && silent
-                ? "cluster.finding.group-stopped-silently"
-                : "cluster.finding.group-stopped",
-            service.group()).about(Topic.RESOURCES).withStep(NextStep.CLEAN_UP));
+                Finding.Kind.TRANSITIONAL,
+                promoted && silent
+                    ? "cluster.finding.group-stopped-silently"
+                    : "cluster.finding.group-stopped",
+                service.group())
+            .about(Topic.RESOURCES)
+            .withStep(NextStep.CLEAN_UP));
   }
 }

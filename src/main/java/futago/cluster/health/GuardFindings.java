@@ -28,7 +28,9 @@ final class GuardFindings {
   static List<Finding> ofLostClients(ClusterStatus status) {
     return status.nodes().stream()
         .filter(report -> hasLostClients(report.node(), status))
-        .map(report -> lostClients(report.node(), report.guard().orElseThrow()).about(Topic.CLIENT_NETWORK, report.node()))
+        .map(report ->
+            lostClients(report.node(), report.guard().orElseThrow())
+                .about(Topic.CLIENT_NETWORK, report.node()))
         .toList();
   }
 
@@ -47,7 +49,8 @@ final class GuardFindings {
     Stream<Finding> stopped =
         status.nodes().stream()
             .filter(report -> report.guard().filter(guard -> !guard.running()).isPresent())
-            .map(report -> Findings.ofStoppedService("cluster.finding.guard-stopped", report.node()));
+            .map(report ->
+                Findings.ofStoppedService("cluster.finding.guard-stopped", report.node()));
     return Stream.concat(
             stopped, silentTargets(status).map(Stream::of).orElseGet(() -> filteredPings(status)))
         .toList();

@@ -63,7 +63,8 @@ public record Headline(Finding summary, Tone tone, List<Finding> rest) {
     }
     String on = status.groupOn().orElseThrow();
     return new Headline(
-        Finding.of("cluster.now.no-backups", on, TransientState.peerOf(on, status)).withStep(NextStep.SET_UP_BACKUPS),
+        Finding.of("cluster.now.no-backups", on, TransientState.peerOf(on, status))
+            .withStep(NextStep.SET_UP_BACKUPS),
         Tone.WARN,
         rest);
   }

@@ -42,9 +42,10 @@ record LinkHealth(String addresses, boolean works) {
       return Optional.empty();
     }
     return Optional.of(
-        networks.getFirst().works()
-            ? Finding.of("cluster.finding.second-network-down", networks.getLast().addresses())
-            : Finding.of("cluster.finding.first-network-down", networks.getFirst().addresses())).map(finding -> finding.about(Topic.LINKS));
+            networks.getFirst().works()
+                ? Finding.of("cluster.finding.second-network-down", networks.getLast().addresses())
+                : Finding.of("cluster.finding.first-network-down", networks.getFirst().addresses()))
+        .map(finding -> finding.about(Topic.LINKS));
   }
 
   Message describe() {

@@ -30,11 +30,13 @@ public final class PromotionFindings {
   public static Finding of(String node, ClusterStatus status) {
     Service service = status.service();
     return Finding.of(
-        Finding.Kind.TRANSITIONAL,
-        "cluster.finding.no-promotion",
-        node,
-        service.drbd(),
-        ManualCommands.of(status.platform()).cleanUp(service.drbdClone())).about(Topic.TAKEOVER).withStep(NextStep.CLEAN_UP);
+            Finding.Kind.TRANSITIONAL,
+            "cluster.finding.no-promotion",
+            node,
+            service.drbd(),
+            ManualCommands.of(status.platform()).cleanUp(service.drbdClone()))
+        .about(Topic.TAKEOVER)
+        .withStep(NextStep.CLEAN_UP);
   }
 
   /// Whether DRBD is running unpromoted on the node. An instance in transition has no score yet.

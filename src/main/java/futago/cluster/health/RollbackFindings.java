@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 final class RollbackFindings {
   /// The warnings that explain why DRBD is not replicating, most severe first.
   private static final List<WarningType> OBSTACLES =
-      List.of(WarningType.ROLLBACK_CONFLICT, WarningType.ROLLBACK_SILENT, WarningType.ROLLBACK_OLDER);
+      List.of(
+          WarningType.ROLLBACK_CONFLICT, WarningType.ROLLBACK_SILENT, WarningType.ROLLBACK_OLDER);
 
   private RollbackFindings() {}
 
@@ -26,7 +27,8 @@ final class RollbackFindings {
   /// What keeps DRBD from replicating. Each finding appears once, even if both nodes report it.
   static List<Finding> ofObstacles(ClusterStatus status) {
     return OBSTACLES.stream()
-        .flatMap(type -> ClientFindings.warnings(status).filter(each -> each.type() == type).limit(1))
+        .flatMap(
+            type -> ClientFindings.warnings(status).filter(each -> each.type() == type).limit(1))
         .map(warning ->
             warning.type() == WarningType.ROLLBACK_CONFLICT
                 ? warning.finding().about(Topic.SPLIT_BRAIN).withStep(NextStep.COMPARE)
@@ -36,7 +38,8 @@ final class RollbackFindings {
 
   /// Whether DRBD is waiting for a comparison that one node does not answer.
   static boolean isComparisonUnanswered(ClusterStatus status) {
-    return ClientFindings.warnings(status).anyMatch(each -> each.type() == WarningType.ROLLBACK_SILENT);
+    return ClientFindings.warnings(status)
+        .anyMatch(each -> each.type() == WarningType.ROLLBACK_SILENT);
   }
 
   /// Explains the full resynchronization, until both disks are UpToDate.
@@ -50,7 +53,9 @@ final class RollbackFindings {
     }
     return recent(status)
         .filter(rollback -> !rollback.resynchronized())
-        .map(rollback -> Finding.of("health.rollback.resynchronizing", rollback.node()).about(Topic.COPY, rollback.node()))
+        .map(rollback ->
+            Finding.of("health.rollback.resynchronizing", rollback.node())
+                .about(Topic.COPY, rollback.node()))
         .toList();
   }
 

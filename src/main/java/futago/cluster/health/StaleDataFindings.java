@@ -55,7 +55,6 @@ public final class StaleDataFindings {
             .isEmpty();
   }
 
-
   /// Whether stale data explains the DRBD disk and connection states. A node that is
   /// resynchronizing has its own finding.
   public static boolean explains(ClusterStatus status) {
@@ -69,17 +68,20 @@ public final class StaleDataFindings {
   public static Finding ofNode(ClusterStatus status) {
     StaleData old = status.oldData().orElseThrow();
     return Finding.of(
-        Finding.Kind.TRANSITIONAL,
-        "cluster.finding.old-data",
-        old.node(),
-        old.newestOn().orElse(""),
-        since(status)).about(Topic.CONNECTION);
+            Finding.Kind.TRANSITIONAL,
+            "cluster.finding.old-data",
+            old.node(),
+            old.newestOn().orElse(""),
+            since(status))
+        .about(Topic.CONNECTION);
   }
 
   /// The finding that a leftover constraint blocks failover although the nodes are in sync.
   public static Finding ofLeftOver(DrbdFenceConstraint fence) {
     return Finding.of(
-        Finding.Kind.TRANSITIONAL, "cluster.finding.fence-left", fence.newestOn(), fence.id()).about(Topic.CONSTRAINT).withStep(NextStep.CLEAN_UP);
+            Finding.Kind.TRANSITIONAL, "cluster.finding.fence-left", fence.newestOn(), fence.id())
+        .about(Topic.CONSTRAINT)
+        .withStep(NextStep.CLEAN_UP);
   }
 
   /// The fencing constraint that DRBD should have removed, because the nodes are in sync.

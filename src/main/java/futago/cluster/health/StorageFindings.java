@@ -38,7 +38,10 @@ public final class StorageFindings {
     status
         .dataDisk()
         .filter(DataDisk::isFull)
-        .map(disk -> Finding.of("storage.full", StorageMessages.size(disk.availableBytes())).about(Topic.FULL_DISK).withStep(NextStep.MAKE_ROOM))
+        .map(disk ->
+            Finding.of("storage.full", StorageMessages.size(disk.availableBytes()))
+                .about(Topic.FULL_DISK)
+                .withStep(NextStep.MAKE_ROOM))
         .ifPresent(findings::add);
     status.nodes().stream()
         .map(NodeReport::node)
@@ -61,8 +64,8 @@ public final class StorageFindings {
         .filter(_ -> status.isManagedWithCorosync())
         .filter(DrbdDevice::hasLostDisk)
         .map(device ->
-            Finding.of(
-                "storage.disk-failed", node, device.disk().toString(), status.drbdResource()).about(Topic.COPY, node));
+            Finding.of("storage.disk-failed", node, device.disk().toString(), status.drbdResource())
+                .about(Topic.COPY, node));
   }
 
   /// Present while a reconnection of DRBD would overwrite differing blocks unchecked.

@@ -148,9 +148,14 @@ public record SurvivorNotServing(String node, String unavailablePeer, Data data)
   /// Why the database is down, and what to do.
   Finding finding(ClusterStatus status) {
     return Finding.of(
-        key(status), node, unavailablePeer, StaleDataFindings.since(status), status.drbdResource())
+            key(status),
+            node,
+            unavailablePeer,
+            StaleDataFindings.since(status),
+            status.drbdResource())
         .about(Topic.SURVIVOR)
-        .withStep(TransientState.isMember(unavailablePeer, status) ? NextStep.NONE : NextStep.POWER_ON);
+        .withStep(
+            TransientState.isMember(unavailablePeer, status) ? NextStep.NONE : NextStep.POWER_ON);
   }
 
   private String key(ClusterStatus status) {

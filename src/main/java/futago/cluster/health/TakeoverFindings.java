@@ -50,16 +50,23 @@ public final class TakeoverFindings {
   private static List<Finding> of(Takeover takeover) {
     var findings = new ArrayList<Finding>();
     if (takeover.isBlocked() && takeover.constraints().isEmpty()) {
-      findings.add(Finding.of("health.no-takeover", takeover.standby(), takeover.active()).about(Topic.TAKEOVER).withStep(NextStep.CLEAN_UP));
+      findings.add(
+          Finding.of("health.no-takeover", takeover.standby(), takeover.active())
+              .about(Topic.TAKEOVER)
+              .withStep(NextStep.CLEAN_UP));
     } else if (takeover.isBlocked()) {
       takeover
           .constraints()
-          .forEach(id -> findings.add(Finding.of("health.banned", takeover.standby(), id).about(Topic.TAKEOVER)));
+          .forEach(id ->
+              findings.add(
+                  Finding.of("health.banned", takeover.standby(), id).about(Topic.TAKEOVER)));
     }
     takeover
         .unmonitored()
-        .forEach(
-            each -> findings.add(Finding.of("health.unmonitored", each.resource(), each.node()).withStep(NextStep.CLEAN_UP)));
+        .forEach(each ->
+            findings.add(
+                Finding.of("health.unmonitored", each.resource(), each.node())
+                    .withStep(NextStep.CLEAN_UP)));
     return findings;
   }
 
@@ -89,7 +96,8 @@ public final class TakeoverFindings {
         .filter(
             takeover -> takeover.scheduler() == Takeover.Answer.UNKNOWN && !takeover.isBlocked())
         .map(takeover ->
-            Finding.of("health.takeover-unknown", takeover.standby(), takeover.active()).about(Topic.TAKEOVER));
+            Finding.of("health.takeover-unknown", takeover.standby(), takeover.active())
+                .about(Topic.TAKEOVER));
   }
 
   /// While the database's own device is not replicating, the same cause affects the others.

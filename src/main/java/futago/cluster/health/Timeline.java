@@ -62,7 +62,8 @@ final class Timeline {
     for (Period period : periods.reversed()) {
       State doubted = next == State.DOWN ? State.DOWN : State.UP;
       next = period.state() == State.DOUBTFUL ? doubted : period.state();
-      settled.add(new Period(period.start(), period.end(), next, period.active(), period.symptom()));
+      settled.add(
+          new Period(period.start(), period.end(), next, period.active(), period.symptom()));
     }
     return settled.reversed();
   }

@@ -75,7 +75,9 @@ record TransientState(ClusterStatus status, PollMemory past) {
                     : Stream.concat(Stream.of(usual.what()), usual.details().stream()))
             .toList();
     return new Headline(
-        summary.withDetails(details), tone, findings.stream().filter(each -> !isUsual(each)).toList());
+        summary.withDetails(details),
+        tone,
+        findings.stream().filter(each -> !isUsual(each)).toList());
   }
 
   /// A node that is rejoining becomes a member before its DRBD starts. One that waits with an
@@ -156,7 +158,8 @@ record TransientState(ClusterStatus status, PollMemory past) {
           findings);
     }
     if (findings.stream().allMatch(finding -> finding.what().key().equals("remote.switched-off"))) {
-      return new Headline(Finding.of("cluster.now.both-off").withStep(NextStep.POWER_ON), Tone.BAD, List.of());
+      return new Headline(
+          Finding.of("cluster.now.both-off").withStep(NextStep.POWER_ON), Tone.BAD, List.of());
     }
     Optional<Instant> lastContact =
         past.nodes().values().stream().map(PollMemory.Contact::last).max(Instant::compareTo);
@@ -251,7 +254,10 @@ record TransientState(ClusterStatus status, PollMemory past) {
             .or(() -> status.oldData().flatMap(old -> old.since()));
     // Until DRBD runs on a node that has just booted, nobody knows whether its data is current.
     if (SurvivorNotServing.of(status).isPresent()
-        || status.report(survivor).filter(own -> own.hasCompleteAnswer() && own.drbd().isEmpty()).isPresent()
+        || status
+            .report(survivor)
+            .filter(own -> own.hasCompleteAnswer() && own.drbd().isEmpty())
+            .isPresent()
         || (since.isPresent() && !isRecent(since, LONGEST))) {
       return false;
     }
@@ -272,10 +278,11 @@ record TransientState(ClusterStatus status, PollMemory past) {
 
   private Finding alone(String offline, String survivor) {
     return new Finding(
-        takeover(offline, survivor)
-            .orElseGet(() -> Message.of("cluster.now.alone", survivor, missing(offline))),
-        Message.of("cluster.now.alone.cure", offline),
-        Finding.Kind.WITHOUT_STANDBY).withStep(NextStep.POWER_ON);
+            takeover(offline, survivor)
+                .orElseGet(() -> Message.of("cluster.now.alone", survivor, missing(offline))),
+            Message.of("cluster.now.alone.cure", offline),
+            Finding.Kind.WITHOUT_STANDBY)
+        .withStep(NextStep.POWER_ON);
   }
 
   private Finding afterFencing(Fencing fencing) {
@@ -300,7 +307,8 @@ record TransientState(ClusterStatus status, PollMemory past) {
                 .flatMap(gone -> each.since().filter(gone.last()::isBefore))
                 .isPresent())
         .map(each ->
-            Message.of("cluster.now.took-over", survivor, time(each.since().orElseThrow()), offline));
+            Message.of(
+                "cluster.now.took-over", survivor, time(each.since().orElseThrow()), offline));
   }
 
   /// The headline while the standby node is rejoining or resynchronizing.
@@ -347,8 +355,7 @@ record TransientState(ClusterStatus status, PollMemory past) {
         .currentView()
         .filter(_ -> status.service().hasDatabase())
         .filter(view -> isWanted(view) && (view.isUnderWay() || isRecent(seen, STEP)))
-        .map(_ ->
-            Finding.of(Finding.Kind.OUTAGE, "cluster.now.moving"));
+        .map(_ -> Finding.of(Finding.Kind.OUTAGE, "cluster.now.moving"));
   }
 
   /// The start of a sentence that says that a node is offline, and for how long.

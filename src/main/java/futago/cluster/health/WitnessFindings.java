@@ -38,7 +38,8 @@ public final class WitnessFindings {
     List<String> missedBy =
         witness.missedBy().stream()
             .filter(node ->
-                witness.givenTo().isEmpty() || view.node(node).filter(NodeState::online).isPresent())
+                witness.givenTo().isEmpty()
+                    || view.node(node).filter(NodeState::online).isPresent())
             .toList();
     return new WitnessVote(witness.address(), witness.givenTo(), missedBy);
   }
@@ -48,7 +49,8 @@ public final class WitnessFindings {
     String address = witness.address();
     if (servesWithoutQuorum(status, view)) {
       return Optional.of(
-          Finding.of("cluster.finding.witness-alone", address, status.groupOn().orElseThrow()).withStep(NextStep.POWER_ON));
+          Finding.of("cluster.finding.witness-alone", address, status.groupOn().orElseThrow())
+              .withStep(NextStep.POWER_ON));
     }
     List<NodeReport> cutOff =
         status.nodes().stream()
@@ -58,14 +60,17 @@ public final class WitnessFindings {
       return cutOff.stream().findFirst().map(report -> ofSilentRecord(address, report));
     }
     if (startsWithout(status, view)) {
-      return Optional.of(Finding.of("cluster.finding.witness-awaited", address).withStep(NextStep.POWER_ON));
+      return Optional.of(
+          Finding.of("cluster.finding.witness-awaited", address).withStep(NextStep.POWER_ON));
     }
     String nodes = String.join(", ", witness.missedBy());
     if (!view.quorum()) {
-      return Optional.of(Finding.of("cluster.finding.witness-needed", address, nodes).withStep(NextStep.POWER_ON));
+      return Optional.of(
+          Finding.of("cluster.finding.witness-needed", address, nodes).withStep(NextStep.POWER_ON));
     }
     if (cutOff.isEmpty()) {
-      return Optional.of(Finding.of("cluster.finding.witness-missed", address, nodes).withStep(NextStep.APPLY));
+      return Optional.of(
+          Finding.of("cluster.finding.witness-missed", address, nodes).withStep(NextStep.APPLY));
     }
     boolean hasLeave =
         status
@@ -75,17 +80,19 @@ public final class WitnessFindings {
             .isPresent();
     return Optional.of(
         Finding.of(
-            hasLeave ? "cluster.finding.witness-down-leave" : "cluster.finding.witness-down",
-            address).withStep(NextStep.POWER_ON));
+                hasLeave ? "cluster.finding.witness-down-leave" : "cluster.finding.witness-down",
+                address)
+            .withStep(NextStep.POWER_ON));
   }
 
   private static Finding ofSilentRecord(String address, NodeReport report) {
     String error = report.record().orElseThrow().error();
     return Finding.of(
-        "cluster.finding.record-silent",
-        address,
-        report.node(),
-        error.isEmpty() ? Message.of("cluster.text.record-timeout") : error).withStep(NextStep.APPLY);
+            "cluster.finding.record-silent",
+            address,
+            report.node(),
+            error.isEmpty() ? Message.of("cluster.text.record-timeout") : error)
+        .withStep(NextStep.APPLY);
   }
 
   /// Whether a finding about the witness explains the lack of quorum.

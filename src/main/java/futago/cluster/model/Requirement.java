@@ -34,7 +34,6 @@ public record Requirement(String kind, String name, String value) {
         : Optional.empty();
   }
 
-
   /// Says that the node does not meet this requirement; empty for an unknown kind.
   public Optional<Finding> unmetOn(String node) {
     return Optional.ofNullable(TEXTS.get(kind)).map(key -> Finding.of(key, node, name, value));

@@ -19,7 +19,6 @@ final class BackgroundCheck<T> {
   private static final Duration AFTER_SUCCESS = Duration.ofSeconds(10);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
 
-
   private final InstantSource clock;
   private final Predicate<T> isSuccess;
   private final Duration lifetime;

@@ -280,7 +280,8 @@ public final class ClusterWatch implements AutoCloseable {
     /// Returns the last answer in place of a missing one, if the node is only busy.
     Dated lastKnown(Dated current, Instant now, boolean peerHasNews) {
       NodeReport report = current.answer().report();
-      boolean isBusy = report.isSlow() || (late && lastTook.compareTo(gracePeriod.dividedBy(2)) > 0);
+      boolean isBusy =
+          report.isSlow() || (late && lastTook.compareTo(gracePeriod.dividedBy(2)) > 0);
       last =
           report.answered()
               ? Optional.of(current)

@@ -55,7 +55,8 @@ final class EvidenceCollector implements AutoCloseable {
           node.name(),
           new BackgroundCheck<>(
               clock,
-              check -> check.map(each -> each.result() == ClientCheck.Result.OK).orElse(true), CLIENT_LIFETIME));
+              check -> check.map(each -> each.result() == ClientCheck.Result.OK).orElse(true),
+              CLIENT_LIFETIME));
     }
   }
 
@@ -186,7 +187,8 @@ final class EvidenceCollector implements AutoCloseable {
   }
 
   /// Empty if the node does not answer, which the next poll reports.
-  private Optional<Facts> ask(String node, List<Probe> probes, Duration deadline) throws InterruptedException {
+  private Optional<Facts> ask(String node, List<Probe> probes, Duration deadline)
+      throws InterruptedException {
     ProbeScript script = ProbeScript.of(probes);
     try {
       return script

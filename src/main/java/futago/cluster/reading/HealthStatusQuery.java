@@ -49,16 +49,17 @@ final class HealthStatusQuery {
     if (secondsSince("uptime", fields) <= STALE_SECONDS) {
       return Optional.of(
           new HealthReport(
-                  true,
-                  ClientCheck.parse(
-                      node, fields.getOrDefault("state", ""), fields.getOrDefault("detail", "")),
-                  secondsSince("checked", fields),
-                  ServerState.parse(fields.getOrDefault("server", "")),
-                  status.lines().flatMap(line -> warning(line).stream()).toList(),
-                  HealthEvents.rollback(node, status),
-                  HealthEvents.thaw(node, status)));
+              true,
+              ClientCheck.parse(
+                  node, fields.getOrDefault("state", ""), fields.getOrDefault("detail", "")),
+              secondsSince("checked", fields),
+              ServerState.parse(fields.getOrDefault("server", "")),
+              status.lines().flatMap(line -> warning(line).stream()).toList(),
+              HealthEvents.rollback(node, status),
+              HealthEvents.thaw(node, status)));
     }
-    // A service that runs without a current result might only be slow. If it hangs, systemd restarts it.
+    // A service that runs without a current result might only be slow. If it hangs, systemd
+    // restarts it.
     return switch (unit.strip()) {
       case "" -> Optional.of(HealthReport.STOPPED).filter(_ -> fields.containsKey("uptime"));
       case "active" -> Optional.of(HealthReport.STARTING);

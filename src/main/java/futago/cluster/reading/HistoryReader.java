@@ -137,8 +137,7 @@ public record HistoryReader(ClusterSpec spec, ClusterNodes nodes, InstantSource 
   private static Optional<HistoryRecord> clue(String node, MatchResult line) {
     String[] words = line.group(3).split(" ", 2);
     return Stream.of(OutageCause.values())
-        .filter(
-            cause -> words.length == 2 && cause.code().equals(words[0]))
+        .filter(cause -> words.length == 2 && cause.code().equals(words[0]))
         .findFirst()
         .map(cause -> new HistoryRecord.Clue(time(line), node, cause, words[1]));
   }

@@ -154,7 +154,8 @@ final class NodePoll {
       if (running.get() < 0) {
         throw e;
       }
-      // The last line of output is a marker or part of another probe's answer, and explains nothing.
+      // The last line of output is a marker or part of another probe's answer, and explains
+      // nothing.
       String probe = probes.get(Math.min(running.get(), probes.size() - 1)).name();
       throw RemoteException.of(node, e.kind(), e, "cluster.query-unfinished", probe);
     }

@@ -17,7 +17,8 @@ final class RecentRuns {
 
   /// Whether this run, and therefore every older one, belongs to an earlier cluster.
   boolean isOfEarlierCluster(List<RunEvent> run) {
-    boolean isEarlier = (!isNewest && hasRemovedCluster(run)) || (isBeforeInitdb && hadDatabase(run));
+    boolean isEarlier =
+        (!isNewest && hasRemovedCluster(run)) || (isBeforeInitdb && hadDatabase(run));
     isNewest = false;
     isBeforeInitdb |= lackedDatabase(run);
     return isEarlier;

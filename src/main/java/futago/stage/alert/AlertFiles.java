@@ -34,10 +34,16 @@ public record AlertFiles(ClusterSpec spec) {
   static final List<String> ALL =
       Stream.concat(
               parts(
-                  "settings", "tables", "words", "common", "load", "check-pacemaker",
+                  "settings",
+                  "tables",
+                  "words",
+                  "common",
+                  "load",
+                  "check-pacemaker",
                   "check-replication",
                   "check-witness",
-                  "check-survivor", "check-database",
+                  "check-survivor",
+                  "check-database",
                   "check-disks",
                   "check-backups",
                   "support",
@@ -45,7 +51,9 @@ public record AlertFiles(ClusterSpec spec) {
                   "check-others",
                   "ledger",
                   "problems",
-                  "causes", "story", "news",
+                  "causes",
+                  "story",
+                  "news",
                   "events",
                   "message",
                   "peer",
@@ -69,7 +77,8 @@ public record AlertFiles(ClusterSpec spec) {
       parts("settings", "words", "common", "formats", "replies", "transport", "outbox", "channels");
 
   private static final Pattern KEY =
-      Pattern.compile("[\"' ]((?:alerts|backups|cluster|health|history|slide|storage)\\.[a-z.-]+)(?=[\"' ])");
+      Pattern.compile(
+          "[\"' ]((?:alerts|backups|cluster|health|history|slide|storage)\\.[a-z.-]+)(?=[\"' ])");
 
   private static List<String> parts(String... names) {
     return Stream.of(names).map(name -> PARTS + "/" + name + ".sh").toList();

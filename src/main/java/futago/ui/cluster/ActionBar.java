@@ -19,8 +19,9 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 
-/// The cluster actions: the switchover, a menu of the others and the headline's next step. An unavailable action is dimmed but stays focusable, so that a screen reader can
-/// announce the reason.
+/// The cluster actions: the switchover, a menu of the others and the headline's next step. An
+/// unavailable action is dimmed but stays focusable, so that a screen reader can announce the
+/// reason.
 final class ActionBar extends HBox {
 
   private static final double WIDTH = 184;
@@ -77,7 +78,12 @@ final class ActionBar extends HBox {
     Widgets.setShown(remedy, main.isPresent());
     remedy.setId(null);
     main.ifPresent(each ->
-        fill(remedy, each.id(), each.label(), each.offer().map(this::obstacle).orElse(""), each.press()));
+        fill(
+            remedy,
+            each.id(),
+            each.label(),
+            each.offer().map(this::obstacle).orElse(""),
+            each.press()));
   }
 
   private List<MenuItem> others() {

@@ -39,7 +39,8 @@ public final class ActionModel {
     this.offerFactory = new ActionOffers(model, worker.cluster());
     this.operation = new OperationModel(worker);
     this.comparison = new SplitBrainComparison(worker.cluster(), fxExecutor);
-    this.nextStep = model.headline().map(now -> now.map(it -> it.summary().step()).orElse(NextStep.NONE));
+    this.nextStep =
+        model.headline().map(now -> now.map(it -> it.summary().step()).orElse(NextStep.NONE));
     this.loaded = model.phase().map(phase -> phase != ClusterModel.Phase.LOADING);
     worker
         .notices()

@@ -208,7 +208,8 @@ public final class ClusterModel {
     Observation now = Observation.of(read, past);
     assessed = Optional.of(now.health().headline());
     if (!silent) {
-      lastInterval = latest.get().isEmpty() ? Duration.ZERO : Duration.between(lastSeen, clock.instant());
+      lastInterval =
+          latest.get().isEmpty() ? Duration.ZERO : Duration.between(lastSeen, clock.instant());
       lastSeen = clock.instant();
       add(changes.next(read, lastSeen));
       latest

@@ -63,7 +63,11 @@ public final class ClusterView extends Columns {
       Clock clock) {
     super(336);
     this.model = model;
-    bar = new ActionBar(actions, new MainButton.Elsewhere(callbacks.openRow(), callbacks.practiceControls()), language);
+    bar =
+        new ActionBar(
+            actions,
+            new MainButton.Elsewhere(callbacks.openRow(), callbacks.practiceControls()),
+            language);
     this.live = live;
     diagram = new DiagramView(language, live.clock(), reducedMotion);
     live.addWriteListener(diagram::showWrite);
@@ -74,7 +78,8 @@ public final class ClusterView extends Columns {
             model,
             panel,
             probeView,
-            new EventsView(model, language, clock.getZone(), () -> callbacks.openRow().accept("protection")),
+            new EventsView(
+                model, language, clock.getZone(), () -> callbacks.openRow().accept("protection")),
             language);
     Button reportButton =
         Widgets.iconOnly(

@@ -63,7 +63,9 @@ public final class DiagramModel {
         .shown()
         .addListener((_, before, now) -> {
           update();
-          if (now.outages() > 0 && !now.down() && (before.down() || now.outages() > before.outages())) {
+          if (now.outages() > 0
+              && !now.down()
+              && (before.down() || now.outages() > before.outages())) {
             cluster.noteMeasuredOutage(clock.instant(), Duration.ofMillis(now.lastOutageMillis()));
           }
           if (now.acknowledged() > before.acknowledged()) {

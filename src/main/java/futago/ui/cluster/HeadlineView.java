@@ -28,7 +28,10 @@ final class HeadlineView extends HBox {
     this.language = language;
     details.setOnAction(_ ->
         logs.show(
-            Stream.concat(Stream.of(summary()), model.headline().get().stream().flatMap(now -> now.rest().stream())).toList(),
+            Stream.concat(
+                    Stream.of(summary()),
+                    model.headline().get().stream().flatMap(now -> now.rest().stream()))
+                .toList(),
             model
                 .status()
                 .filter(_ -> model.tone().get() != Tone.GOOD && !model.building().get())));

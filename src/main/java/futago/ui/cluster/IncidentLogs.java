@@ -52,7 +52,8 @@ public record IncidentLogs(
       all.getChildren().add(Widgets.wrappingLabel(language.format(finding.what()), "finding-what"));
       all.getChildren().add(Widgets.wrappingLabel(language.format(finding.remedy())));
       for (Message detail : finding.details()) {
-        all.getChildren().add(Widgets.wrappingLabel(language.format("alerts.detail", detail), "faint"));
+        all.getChildren()
+            .add(Widgets.wrappingLabel(language.format("alerts.detail", detail), "faint"));
       }
     }
     troubled.ifPresent(status -> all.getChildren().add(logOf(status)));

@@ -26,7 +26,9 @@ record MainButton(String id, Message label, Optional<ActionOffer> offer, Runnabl
       case PROTECT -> opening("protection", "ui.cluster.action.protect", elsewhere);
       case SET_UP_BACKUPS -> opening("backups", "ui.cluster.action.backups", elsewhere);
       case COMPARE ->
-          actions.offerFor(step).map(offer -> running(offer, Message.of("ui.cluster.action.compare"), actions));
+          actions
+              .offerFor(step)
+              .map(offer -> running(offer, Message.of("ui.cluster.action.compare"), actions));
       case MAKE_ROOM, BRING_ONLINE, END_MAINTENANCE, RECONNECT, CLEAN_UP ->
           actions.offerFor(step).map(offer -> running(offer, offer.label(), actions));
     };
@@ -38,7 +40,8 @@ record MainButton(String id, Message label, Optional<ActionOffer> offer, Runnabl
 
   private static Optional<MainButton> opening(String row, String label, Elsewhere elsewhere) {
     return Optional.of(
-        new MainButton(row, Message.of(label), Optional.empty(), () -> elsewhere.openRow().accept(row)));
+        new MainButton(
+            row, Message.of(label), Optional.empty(), () -> elsewhere.openRow().accept(row)));
   }
 
   private static Optional<MainButton> powerOn(PracticeControls controls) {
@@ -47,6 +50,9 @@ record MainButton(String id, Message label, Optional<ActionOffer> offer, Runnabl
         .filter(_ -> !controls.locked().getValue())
         .map(machine ->
             new MainButton(
-                "power-on", controls.powerLabel(machine), Optional.empty(), () -> controls.power(machine, true)));
+                "power-on",
+                controls.powerLabel(machine),
+                Optional.empty(),
+                () -> controls.power(machine, true)));
   }
 }

@@ -70,8 +70,9 @@ public final class PracticeControls implements AutoCloseable {
     this.fxExecutor = fxExecutor;
     this.clock = clock;
     Stream.of(off, isWitnessOff, cut)
-        .forEach(
-            fault -> fault.subscribe(_ -> cluster.setFaults(new Faults(off.get(), isWitnessOff.get(), cut.get()))));
+        .forEach(fault ->
+            fault.subscribe(
+                _ -> cluster.setFaults(new Faults(off.get(), isWitnessOff.get(), cut.get()))));
   }
 
   List<String> nodes() {
@@ -98,7 +99,8 @@ public final class PracticeControls implements AutoCloseable {
   /// The nodes that are powered off, the one that was powered off last first, and then the witness.
   public List<String> machinesOff() {
     return Stream.concat(
-            off.get().stream().sorted(Comparator.comparingInt(node -> -powerCuts.lastIndexOf(node))),
+            off.get().stream()
+                .sorted(Comparator.comparingInt(node -> -powerCuts.lastIndexOf(node))),
             Stream.of(WitnessSpec.NAME).filter(_ -> isWitnessOff.get()))
         .toList();
   }

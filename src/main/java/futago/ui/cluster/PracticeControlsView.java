@@ -105,7 +105,8 @@ final class PracticeControlsView extends HBox {
             "#power-witness",
             "small");
     ObservableValue<String> action =
-        language.bindText(() -> language.format(model.powerLabel(WitnessSpec.NAME)), model.isWitnessOff());
+        language.bindText(
+            () -> language.format(model.powerLabel(WitnessSpec.NAME)), model.isWitnessOff());
     button.setTooltip(new Tooltip());
     button.getTooltip().textProperty().bind(action);
     button.accessibleTextProperty().bind(action);

@@ -115,7 +115,10 @@ final class StatusDiff {
   /// A node that Pacemaker lists as online is only late.
   private void answers(NodeReport report) {
     boolean isMember =
-        now.currentView().flatMap(view -> view.node(report.node())).filter(NodeState::online).isPresent();
+        now.currentView()
+            .flatMap(view -> view.node(report.node()))
+            .filter(NodeState::online)
+            .isPresent();
     if (!report.answered() && (report.isSlow() || isMember)) {
       return;
     }
@@ -178,7 +181,10 @@ final class StatusDiff {
     if (givenTo.isEmpty() && !missedBy.isEmpty()) {
       witness(lost, witness.isPresent(), Tone.WARN);
     } else if (givenTo.size() == 1 && now.partitioned()) {
-      witness(Message.of("ui.cluster.event.witness-chose", givenTo.getFirst()), witness.isPresent(), Tone.GOOD);
+      witness(
+          Message.of("ui.cluster.event.witness-chose", givenTo.getFirst()),
+          witness.isPresent(),
+          Tone.GOOD);
     } else if (!givenTo.isEmpty() && missedBy.isEmpty()) {
       witness(back, witness.equals(Optional.of(lost)), Tone.GOOD);
     }

@@ -97,6 +97,8 @@ record Verdict(
   private Optional<Headline> say(String key, Tone tone, NextStep step) {
     return Optional.of(
         new Headline(
-            Finding.of(key, active().name(), spec.peerOf(active()).name()).withStep(step), tone, polled().rest()));
+            Finding.of(key, active().name(), spec.peerOf(active()).name()).withStep(step),
+            tone,
+            polled().rest()));
   }
 }

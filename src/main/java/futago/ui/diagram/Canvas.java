@@ -40,8 +40,12 @@ abstract class Canvas extends Pane {
   /// Adds a label that is drawn smaller if its text does not fit.
   final Label shrinkingLabel(double x, double y, double width, double height, String... names) {
     Label label = Widgets.styled(Widgets.label("", "diagram-text"), names);
-    place(new Scaled(label, (room, _) -> Math.min(1, room / (label.prefWidth(-1) + 1))), x, y, width, height);
+    place(shrinking(label), x, y, width, height);
     return label;
+  }
+
+  static Region shrinking(Label label) {
+    return new Scaled(label, (room, _) -> Math.min(1, room / (label.prefWidth(-1) + 1)));
   }
 
   final <T extends Region> T place(T part, double x, double y, double width, double height) {

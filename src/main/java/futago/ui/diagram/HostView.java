@@ -9,6 +9,7 @@ import java.util.Optional;
 import javafx.animation.TranslateTransition;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
 import javafx.util.Duration;
 
 /// Draws a node: its state, the virtual IP, PostgreSQL, and the disk with its rows.
@@ -32,9 +33,11 @@ final class HostView extends Canvas {
   HostView(Language language) {
     super(language);
     Widgets.styled(this, "diagram-host");
-    name = shrinkingLabel(16, 4, 172, 42, "host-name");
+    name = Widgets.label("", "diagram-text", "host-name");
     name.setTooltip(details);
-    state = shrinkingLabel(194, 4, 120, 42, "host-state");
+    state = Widgets.noShrink(Widgets.label("", "diagram-text", "host-state"));
+    state.setMaxHeight(Double.MAX_VALUE);
+    place(new HBox(8, Widgets.growWidth(shrinking(name)), state), 16, 4, HOST_WIDTH - 32, 42);
     address = label(14, 46, 164, 52, "resource", "virtual-ip");
     database = shrinkingLabel(184, 46, 132, 52, "resource", "database");
     symbol = icon(HOST_WIDTH / 2, 66, 60, "host-symbol");

@@ -55,8 +55,7 @@ public record Links(
           drbd.percent()
               .map(done -> Message.of("diagram.link.syncing-percent", done.intValue()))
               .orElseGet(() -> Message.of("diagram.link.syncing"));
-      case WAITING, CUT ->
-          Message.of(interruption(status));
+      case WAITING, CUT -> Message.of(interruption(status));
       case UNKNOWN -> Message.of("diagram.link.unknown");
     };
   }

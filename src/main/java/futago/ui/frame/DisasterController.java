@@ -125,7 +125,8 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
     return () -> {
       Rehearsal rehearsal = Rehearsal.of(production, spares, this::accessTo);
       List<Message> notes = List.of(Message.of("recover.rehearsal.erase"));
-      return new Derived(rehearsal.spec(), target, rehearsal.obtainLogin(), Purpose.REHEARSAL, notes);
+      return new Derived(
+          rehearsal.spec(), target, rehearsal.obtainLogin(), Purpose.REHEARSAL, notes);
     };
   }
 

@@ -92,7 +92,8 @@ public record Settings(
   }
 
   Settings withBounds(Optional<Place> where, boolean filled) {
-    return new Settings(where.or(() -> place), filled, theme, language, recent, speaker, link, zoom);
+    return new Settings(
+        where.or(() -> place), filled, theme, language, recent, speaker, link, zoom);
   }
 
   Settings withLanguage(String tag) {

@@ -143,9 +143,17 @@ final class WorkshopController {
       List<Button> buttons = new ArrayList<>();
       workshop.flatMap(this::witnessButton).ifPresent(buttons::add);
       buttons.add(
-          Widgets.button(language.bind("workshop.invitation.row"), () -> cluster.view().select(sql), "#start-guest-book", "small"));
+          Widgets.button(
+              language.bind("workshop.invitation.row"),
+              () -> cluster.view().select(sql),
+              "#start-guest-book",
+              "small"));
       buttons.add(
-          Widgets.button(language.bind("workshop.invitation.exercises"), () -> cluster.view().select(tab), "#start-exercises", "small"));
+          Widgets.button(
+              language.bind("workshop.invitation.exercises"),
+              () -> cluster.view().select(tab),
+              "#start-exercises",
+              "small"));
       Widgets.styled(buttons.getFirst(), "primary");
       var box = new VBox(6, Widgets.wrappingLabel(language.bind("workshop.invitation")));
       box.getChildren().addAll(buttons);
@@ -159,7 +167,11 @@ final class WorkshopController {
         .filter(_ -> practice.spec().witness().isEmpty())
         .map(witness -> {
           Button button =
-              Widgets.button(language.bind("workshop.invitation.witness"), () -> practice.add(witness), "#start-witness", "small");
+              Widgets.button(
+                  language.bind("workshop.invitation.witness"),
+                  () -> practice.add(witness),
+                  "#start-witness",
+                  "small");
           button.disableProperty().bind(practice.canProtect().map(possible -> !possible));
           return button;
         });

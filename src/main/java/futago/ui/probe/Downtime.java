@@ -12,7 +12,8 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /// The current or the last outage: measured by the test client if it was writing, otherwise as the
-/// nodes have recorded it, and estimated from polling only if they record nothing. Use on the JavaFX thread only.
+/// nodes have recorded it, and estimated from polling only if they record nothing. Use on the
+/// JavaFX thread only.
 public final class Downtime {
   /// A write that hangs is reported only when it times out, so silence counts as an outage too.
   private static final Duration LONGEST_SILENCE = Duration.ofMillis(1500);
@@ -63,7 +64,12 @@ public final class Downtime {
 
   /// @param clock the nodes' clock
   /// @param speed the nodes' seconds per real second
-  public Downtime(ProbeModel probe, PolledOutages polled, ObservableValue<History> history, InstantSource clock, double speed) {
+  public Downtime(
+      ProbeModel probe,
+      PolledOutages polled,
+      ObservableValue<History> history,
+      InstantSource clock,
+      double speed) {
     this.history = history;
     this.probe = probe;
     this.polled = polled;
@@ -121,7 +127,11 @@ public final class Downtime {
       reading.set(measured);
     } else if (polls.down()) {
       Instant since =
-          history.getValue().lastOutage().filter(Incident::ongoing).map(Incident::start)
+          history
+              .getValue()
+              .lastOutage()
+              .filter(Incident::ongoing)
+              .map(Incident::start)
               .or(reading.get()::since)
               .orElse(now.minusMillis(polls.lastOutageMillis()));
       reading.set(new Reading(0, Optional.of(since), Source.POLLS));
@@ -136,9 +146,15 @@ public final class Downtime {
     if (!history.getValue().isRecorded()) {
       return Optional.of(new Reading(polls.lastOutageMillis(), Optional.empty(), Source.POLLS));
     }
-    return history.getValue().lastOutage()
+    return history
+        .getValue()
+        .lastOutage()
         .filter(outage -> !outage.ongoing())
-        .filter(outage -> polled.lastOutageStart().filter(start -> outage.end().plus(LONGEST_POLL).isAfter(start)).isPresent())
+        .filter(outage ->
+            polled
+                .lastOutageStart()
+                .filter(start -> outage.end().plus(LONGEST_POLL).isAfter(start))
+                .isPresent())
         .map(outage -> new Reading(1000 * outage.seconds(), Optional.empty(), Source.NODES));
   }
 

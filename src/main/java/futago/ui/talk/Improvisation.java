@@ -14,7 +14,6 @@ final class Improvisation {
   private final Workshop workshop;
   private final ClusterSpec spec;
   private final PracticeControls controls;
-  private boolean isWitnessOff;
 
   Improvisation(Workshop workshop) {
     this.workshop = workshop;
@@ -43,9 +42,9 @@ final class Improvisation {
     if (spec.witness().isEmpty()) {
       return Message.of("talk.improvise.no-witness");
     }
-    isWitnessOff = !isWitnessOff;
-    controls.power(WitnessSpec.NAME, !isWitnessOff);
-    return Message.of(isWitnessOff ? "talk.improvise.witness-off" : "talk.improvise.witness-on");
+    boolean on = controls.machinesOff().contains(WitnessSpec.NAME);
+    controls.power(WitnessSpec.NAME, on);
+    return Message.of(on ? "talk.improvise.witness-on" : "talk.improvise.witness-off");
   }
 
   Message toggleNetwork() {
@@ -70,7 +69,7 @@ final class Improvisation {
 
   /// The script restores the nodes and the network, but expects the witness to be on.
   void end() {
-    if (isWitnessOff) {
+    if (controls.machinesOff().contains(WitnessSpec.NAME)) {
       toggleWitness();
     }
   }

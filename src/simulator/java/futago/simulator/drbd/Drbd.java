@@ -42,7 +42,8 @@ public final class Drbd {
     synchronized (timeline) {
       return all().stream()
           .filter(replica -> replica.role == DiskRole.PRIMARY && !replica.connection.established())
-          .anyMatch(replica -> replica.waitsForFencing() || timeline.now().isBefore(replica.peerTimesOut));
+          .anyMatch(replica ->
+              replica.waitsForFencing() || timeline.now().isBefore(replica.peerTimesOut));
     }
   }
 

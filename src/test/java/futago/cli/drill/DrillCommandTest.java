@@ -49,7 +49,9 @@ class DrillCommandTest {
     assertThat(result.status()).as(result.err()).isZero();
     assertThat(result.err()).isEmpty();
     List<JsonNode> plans = result.out().lines().map(JsonMapper.shared()::readTree).toList();
-    assertThat(plans).map(plan -> plan.get("drill").asString()).containsExactly("SWITCHOVER", "KILL");
+    assertThat(plans)
+        .map(plan -> plan.get("drill").asString())
+        .containsExactly("SWITCHOVER", "KILL");
     assertThat(plans.getFirst().at("/inject/0/node").asString()).isEqualTo("alice");
     assertThat(plans.getFirst().at("/inject/1/actions").toString()).contains("crm_resource --move");
   }

@@ -124,8 +124,9 @@ class WaitOptionTest {
       throws IOException {
     var cli = new TestCli(home);
     String spec = cli.example("--platform", "debian-corosync");
-    cli.connector = (host, _, _) ->
-        changing(reads.stream().<RemoteNode>map(each -> each.node(host.name())).toList());
+    cli.connector =
+        (host, _, _) ->
+            changing(reads.stream().<RemoteNode>map(each -> each.node(host.name())).toList());
     return cli.run(
         Stream.concat(Stream.of(command, spec, "--dry-run"), Stream.of(options))
             .toArray(String[]::new));

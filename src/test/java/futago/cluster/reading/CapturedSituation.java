@@ -97,7 +97,11 @@ public record CapturedSituation(Instant time, Map<String, Facts.Answer> answers)
     ClusterStatus status = status();
     for (NodeReport report : status.nodes()) {
       if (report.answered() && report.health().flatMap(HealthReport::check).isEmpty()) {
-        ask(report.node(), List.of(ClientCheckQuery.probe(spec, status, report.isPrimary())), access, answers);
+        ask(
+            report.node(),
+            List.of(ClientCheckQuery.probe(spec, status, report.isPrimary())),
+            access,
+            answers);
       }
     }
   }

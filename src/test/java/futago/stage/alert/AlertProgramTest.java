@@ -56,7 +56,7 @@ class AlertProgramTest {
             Act today: Power on bob, or repair its network. It then rejoins by itself.
 
             The database is running on alice.
-            Open the cluster in Futago for its current state and the buttons named here, or run "futago status".
+            Open the cluster in Futago for its current state, and for the buttons named here.
 
             Sent by alice in cluster pgha at 2027-01-15 08:01:20 UTC.\
             """);

@@ -96,7 +96,13 @@ class ChecksTest {
     backups("now 1\nwaiting 0\narchived 1798164588 4D\n" + trouble + "\nend");
 
     List<String> line =
-        List.of(alice.run("check_backups | grep ^backup:repository").lines().findFirst().orElseThrow().split("\t"));
+        List.of(
+            alice
+                .run("check_backups | grep ^backup:repository")
+                .lines()
+                .findFirst()
+                .orElseThrow()
+                .split("\t"));
 
     Finding judged = BackupFindings.of(BackupExample.state(trouble), BackupExample.NOW).getFirst();
     String time = "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d(:\\d\\d)?( [A-Z+][A-Z0-9:+-]*[A-Z0-9])?";

@@ -98,6 +98,8 @@ class EventAlertTest {
     cluster.bob.write(NOTICES, "");
     assertThat(cluster.after(10, 30)).isEmpty();
     cluster.shows("healthy");
-    assertThat(only(cluster.after(10, 20))).startsWith("Resolved: ").contains("This is over: The data disk of bob");
+    assertThat(only(cluster.after(10, 20)))
+        .startsWith("Resolved: ")
+        .contains("This is over: The data disk of bob");
   }
 }

@@ -45,7 +45,8 @@ class NotificationTest {
     cluster.power(cluster.bob, true);
     cluster.shows("healthy");
     cluster.checks(UP, STANDBY);
-    assertThat(only(cluster.during(100))).startsWith("Resolved: the database is running on alice, and bob would take over again.");
+    assertThat(only(cluster.during(100)))
+        .startsWith("Resolved: the database is running on alice, and bob would take over again.");
   }
 
   @Test
@@ -73,8 +74,9 @@ class NotificationTest {
 
     cluster.flag("partitioned", false);
     cluster.shows("healthy", "both: cs:Connected -> cs:StandAlone");
-        cluster.checks(UP, STANDBY);
-    cluster.bob.write("kernel-log", "block drbd0: Split-Brain detected but unresolved, dropping connection!");
+    cluster.checks(UP, STANDBY);
+    cluster.bob.write(
+        "kernel-log", "block drbd0: Split-Brain detected but unresolved, dropping connection!");
 
     assertThat(cluster.during(90))
         .anyMatch(sent -> sent.isUrgent() && sent.text().startsWith("DRBD split brain"));
@@ -134,7 +136,9 @@ class NotificationTest {
         .startsWith("bob is not ready to serve the database: the locale ja_JP.UTF-8 (app)");
 
     cluster.bob.write(warnings, "");
-    assertThat(only(cluster.during(40))).startsWith("Resolved: ").contains("This is over: bob is not ready");
+    assertThat(only(cluster.during(40)))
+        .startsWith("Resolved: ")
+        .contains("This is over: bob is not ready");
   }
 
   @Test
@@ -142,7 +146,8 @@ class NotificationTest {
     cluster.advance(40);
     cluster.alice.recovers(cluster.now() - 35, cluster.now());
     assertThat(only(cluster.during(150)))
-        .startsWith("Writes hung on alice. The database was back at 08:00, after 35 s without service.");
+        .startsWith(
+            "Writes hung on alice. The database was back at 08:00, after 35 s without service.");
   }
 
   @Test
@@ -175,7 +180,9 @@ class NotificationTest {
     cluster.bob.checks(UP, cluster.now());
     List<AlertCluster.Sent> sent = cluster.after(10, 20, 20, 20, 20);
     assertThat(only(sent))
-        .startsWith("alice failed at 08:00. bob took over after 30 s. alice is offline, so there is no standby.")
+        .startsWith(
+            "alice failed at 08:00. bob took over after 30 s. alice is offline, so there is no"
+                + " standby.")
         .contains("Act today", "is running on bob", "Sent by bob");
     assertThat(sent.getFirst().isUrgent()).isFalse();
 
@@ -231,7 +238,8 @@ class NotificationTest {
     assertThat(cluster.after(5)).isEmpty();
     cluster.shows("healthy", "both: mirrored");
     cluster.checks(STANDBY, UP);
-    assertThat(only(cluster.during(110))).startsWith("Planned switchover from alice. bob took over at 08:00, after 5 s");
+    assertThat(only(cluster.during(110)))
+        .startsWith("Planned switchover from alice. bob took over at 08:00, after 5 s");
   }
 
   @Test

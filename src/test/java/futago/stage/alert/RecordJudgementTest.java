@@ -117,7 +117,8 @@ class RecordJudgementTest {
     assertThat(againstSwitchover(read("healthy", HOLDER, "behind alice none", true)))
         .contains(
             new Proposal.Refused(
-                Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.record-pending", "bob").about(Topic.STANDING, "bob"),
+                Finding.of(Finding.Kind.TRANSITIONAL, "cluster.finding.record-pending", "bob")
+                    .about(Topic.STANDING, "bob"),
                 true));
     assertThat(
             againstSwitchover(

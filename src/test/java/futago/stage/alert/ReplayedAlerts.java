@@ -22,8 +22,8 @@ public final class ReplayedAlerts {
   /// Returns the messages of the next three minutes, if nothing changes anymore.
   ///
   /// @param age how long before the capture the fault began
-  public static List<AlertCluster.Sent> of(CapturedSituation situation, Duration age, Path directory)
-      throws Exception {
+  public static List<AlertCluster.Sent> of(
+      CapturedSituation situation, Duration age, Path directory) throws Exception {
     long start = situation.time().minus(age).getEpochSecond();
     var cluster = new AlertCluster(directory, CapturedSituation.spec(), start);
     CapturedSituation healthy = CapturedSituation.read(CapturedSituation.HEALTHY);
@@ -66,7 +66,9 @@ public final class ReplayedAlerts {
     long since = now - uptime + Long.parseLong(find("since (\\d+)", health).orElse("0"));
     node.write(
         "client-check",
-        find("state ([^\t]+)", health).map(state -> state + "," + (since - AlertNode.BOOT)).orElse(""));
+        find("state ([^\t]+)", health)
+            .map(state -> state + "," + (since - AlertNode.BOOT))
+            .orElse(""));
     node.define(
         "server_observation=%s observed_detail=%s"
             .formatted(
@@ -74,18 +76,28 @@ public final class ReplayedAlerts {
                 Shell.quote(find("detail ([^\t]*)", health).orElse(""))));
     node.write(
         "run/futago-health/captured.warnings",
-        health.lines().filter(line -> line.startsWith("warning\t")).map(line -> line + "\n").collect(Collectors.joining()));
+        health
+            .lines()
+            .filter(line -> line.startsWith("warning\t"))
+            .map(line -> line + "\n")
+            .collect(Collectors.joining()));
   }
 
   /// The status is dated far ahead, so that it stays current.
   private static void showRecord(String record, AlertNode node) throws Exception {
     node.write("etc/systemd/system/futago-record.service", "");
-    node.write("run/futago-record/status", "9999999999 " + find("status \\d+ (.*)", record).orElse("") + "\n");
+    node.write(
+        "run/futago-record/status",
+        "9999999999 " + find("status \\d+ (.*)", record).orElse("") + "\n");
     node.write("run/futago-record/away", "0\n");
     node.write("run/futago-record/witness-error", find("witness-error (.*)", record).orElse(""));
   }
 
   private static Optional<String> find(String pattern, String text) {
-    return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1)).findFirst();
+    return Pattern.compile(pattern)
+        .matcher(text)
+        .results()
+        .map(match -> match.group(1))
+        .findFirst();
   }
 }

@@ -90,7 +90,9 @@ class UpkeepJudgementTest {
                 .formatted(check));
     assertThat(said.lines().map(UpkeepJudgementTest::withoutFigures))
         .containsExactlyElementsOf(
-            findings.stream().map(finding -> withoutFigures(TEXTS.format(finding.what()))).toList());
+            findings.stream()
+                .map(finding -> withoutFigures(TEXTS.format(finding.what())))
+                .toList());
   }
 
   private static String withoutFigures(String text) {

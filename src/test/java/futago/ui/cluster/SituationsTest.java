@@ -55,7 +55,10 @@ class SituationsTest {
             .matcher(Files.readString(TABLE))
             .results()
             .<Callable<String>>map(heading ->
-                () -> heading.group() + "\n\n" + entry(heading.group(1), Long.parseLong(heading.group(2))))
+                () ->
+                    heading.group()
+                        + "\n\n"
+                        + entry(heading.group(1), Long.parseLong(heading.group(2))))
             .toList();
     var table = new StringJoiner("\n");
     try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
@@ -71,7 +74,8 @@ class SituationsTest {
   private String entry(String name, long age) throws Exception {
     CapturedSituation situation = CapturedSituation.read(name);
     ClusterStatus status = situation.status();
-    var model = new ClusterModel(CapturedSituation.spec(), InstantSource.fixed(situation.time()), 1);
+    var model =
+        new ClusterModel(CapturedSituation.spec(), InstantSource.fixed(situation.time()), 1);
     model.expectBackups();
     model.update(status);
     Headline banner = model.headline().get().orElseThrow();
@@ -97,9 +101,15 @@ class SituationsTest {
     for (AlertCluster.Sent alert : ReplayedAlerts.of(situation, Duration.ofSeconds(age), own)) {
       assertSameDurations(alert.text(), incidents);
       lines.add("- Alert (%s):".formatted(alert.isUrgent() ? "urgent" : "not urgent"));
-      alert.text().lines().filter(line -> !line.isBlank() && !line.startsWith("Sent by")).forEach(line -> lines.add("  > " + line));
+      alert
+          .text()
+          .lines()
+          .filter(line -> !line.isBlank() && !line.startsWith("Sent by"))
+          .forEach(line -> lines.add("  > " + line));
     }
-    return String.join("\n", lines).replaceAll("(\\d{4}-\\d\\d-\\d\\d )?\\d\\d:\\d\\d(:\\d\\d)?( UTC)?", "TIME") + "\n";
+    return String.join("\n", lines)
+            .replaceAll("(\\d{4}-\\d\\d-\\d\\d )?\\d\\d:\\d\\d(:\\d\\d)?( UTC)?", "TIME")
+        + "\n";
   }
 
   private static void assertSameDurations(String alert, List<Incident> incidents) {
@@ -109,17 +119,24 @@ class SituationsTest {
         .forEach(told ->
             assertThat(incidents)
                 .as(alert)
-                .anyMatch(incident -> Math.max(1, incident.seconds()) == Long.parseLong(told.group(1))));
+                .anyMatch(
+                    incident -> Math.max(1, incident.seconds()) == Long.parseLong(told.group(1))));
   }
 
   /// The main button on real hosts, which have no power switches.
   private static String button(CapturedSituation situation, ClusterModel model) throws Exception {
     var window = new HeldWindow();
     try (ClusterNodes nodes = situation.nodes()) {
-      var cluster = new ClusterContext(CapturedSituation.spec(), nodes, InstantSource.fixed(situation.time()), 1);
-      var actions = new ActionModel(model, new OperationWorker(cluster, Optional.empty(), window), window);
+      var cluster =
+          new ClusterContext(
+              CapturedSituation.spec(), nodes, InstantSource.fixed(situation.time()), 1);
+      var actions =
+          new ActionModel(model, new OperationWorker(cluster, Optional.empty(), window), window);
       Optional<MainButton> button =
-          MainButton.of(actions.nextStep().getValue(), actions, new MainButton.Elsewhere(_ -> {}, Optional.empty()));
+          MainButton.of(
+              actions.nextStep().getValue(),
+              actions,
+              new MainButton.Elsewhere(_ -> {}, Optional.empty()));
       assertThat(button.flatMap(MainButton::offer).map(ActionOffer::request).stream())
           .noneMatch(ActionRequest.ServeOldData.class::isInstance);
       return button.map(each -> WINDOW.format(each.label())).orElse("none");

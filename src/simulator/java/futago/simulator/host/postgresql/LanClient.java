@@ -58,7 +58,9 @@ public record LanClient(Login login, Session session) {
       throws PostgresException, InterruptedException {
     Machine machine = session.server().cluster.machine();
     Instant deadline = machine.clock().instant().plus(COMMIT_TIMEOUT);
-    while (statement.startsWith("INSERT") && machine.isOn() && machine.files().trouble().isSuspended()) {
+    while (statement.startsWith("INSERT")
+        && machine.isOn()
+        && machine.files().trouble().isSuspended()) {
       if (machine.clock().instant().isAfter(deadline)) {
         throw PostgresException.noConnection("Read timed out");
       }
