@@ -75,12 +75,15 @@ list_incidents() {
     read -r time node type check <<<"${changes[index]}"
     next=${changes[index + 1]:-$((now + 1))} next=${next%% *}
     current[$node]=${check:-${type#unobserved}}
+    # Only the peer knows what has happened while this node was off.
+    [[ $type != off || -n $peer_log ]] || from=
     ((next > time)) || continue
     judge_period $((next - time))
     if [ "$verdict" = unknown ]; then
       doubt=
     elif [[ ! $verdict =~ ^(writable|answering)$ ]]; then
-      start=${start:-${doubt:-$time}} seconds=$((seconds + next - ${doubt:-$time})) doubt='' symptoms+=" $verdict"
+      [[ -n $start && $verdict =~ ^(rejecting|read-only|stalled)$ ]] || symptoms+=" $verdict"
+      start=${start:-${doubt:-$time}} seconds=$((seconds + next - ${doubt:-$time})) doubt=
     elif $is_disputed; then
       doubt=${doubt:-$time}
     else

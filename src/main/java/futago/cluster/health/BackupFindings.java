@@ -88,7 +88,7 @@ public final class BackupFindings {
             Finding.of(
                 "backups.tight",
                 StorageMessages.size(backups.space().copyBytes()),
-                StorageMessages.size(room)))
+                StorageMessages.size(room)).about(Topic.RESTORE_ROOM))
         .ifPresent(findings::add);
     ofWitness(backups.vault()).ifPresent(findings::add);
     OffsiteFindings.of(backups).ifPresent(findings::add);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The outages and failovers that the nodes have recorded, and the availability that results.
@@ -24,6 +25,9 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
   private static final Duration CLUE_LEAD = Duration.ofSeconds(3);
 
   private static final Duration CLUE_DELAY = Duration.ofSeconds(20);
+
+  private static final Set<OutageCause> FAULTS_OF_MACHINES =
+      Set.of(OutageCause.BOTH_OFF, OutageCause.NETWORK_LOST);
 
   public History {
     incidents = List.copyOf(incidents);
@@ -107,8 +111,13 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
             .filter(clue -> clue.subject().equals("-") || clue.subject().equals(from))
             .map(HistoryRecord.Clue::cause)
             .filter(cause -> cause != OutageCause.FENCED && !cause.isDiskEvent());
+    // A server that is starting rejects connections, which is not why it was down.
+    Stream<OutageCause> symptoms =
+        Stream.concat(
+            down.stream().limit(1).map(Timeline.Period::symptom),
+            down.stream().map(Timeline.Period::symptom).filter(FAULTS_OF_MACHINES::contains));
     OutageCause cause =
-        Stream.concat(clues, down.stream().map(Timeline.Period::symptom))
+        Stream.concat(clues, symptoms)
             .min(Comparator.naturalOrder())
             .orElse(OutageCause.UNKNOWN);
     long seconds =

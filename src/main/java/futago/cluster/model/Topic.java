@@ -34,6 +34,8 @@ public enum Topic {
   /// A node, or one of Futago's services on it, does not report.
   MONITORING("monitoring:*-%s"),
   DISK_SPACE("disk:data"),
+  /// The room for the copy that a restore makes.
+  RESTORE_ROOM("backup:room"),
   REPOSITORY("backup:repository"),
   DRILL("backup:drill"),
   VAULT("backup:vault"),
@@ -62,7 +64,7 @@ public enum Topic {
       case SURVIVOR ->
           Set.of(ACCESS, NODE, WITNESS, COPY, CONNECTION, QUORUM, CONSTRAINT, STANDING, RESOURCES);
       case SPLIT_BRAIN -> Set.of(NODE, COPY, CONNECTION, CONSTRAINT, STANDING, TAKEOVER);
-      case FULL_DISK -> Set.of(ACCESS, RESOURCES, TAKEOVER, DISK_SPACE, REPOSITORY);
+      case FULL_DISK -> Set.of(ACCESS, RESOURCES, TAKEOVER, DISK_SPACE, RESTORE_ROOM, REPOSITORY);
       case NODE ->
           Set.of(
               CLIENT_NETWORK, LINKS, COPY, CONNECTION, CONSTRAINT, STANDING, TAKEOVER, MONITORING);
