@@ -13,7 +13,7 @@ is_present() {
 }
 
 bears_on_redundancy() {
-  [[ $1 =~ ^(node|cluster|replication|witness|network|fencing): && $1 != cluster:fallback ]] && ! is_event "$1"
+  [[ $1 =~ ^((node|cluster|replication|witness|network|fencing):|monitoring:pacemaker-) && $1 != cluster:fallback ]] && ! is_event "$1"
 }
 
 # Argument: the findings of the check "cluster". Sets has_redundancy, for which the scheduler must have said yes.
@@ -60,17 +60,20 @@ merge_outage_with_cause() {
 
 reduce_to_causes() {
   local -A cause_by_effect=()
-  local name root
+  local name root cause effect
+  # While clients are served, this node has no reason to take over.
+  [ "$access" = unknown ] || is_present database:access || ! is_present cluster:survivor || unset "findings[cluster:survivor]"
   find_causes
   merge_outage_with_cause
-  # It says something only about an outage.
-  unset "findings[cluster:survivor]"
   for name in "${!cause_by_effect[@]}"; do
     is_present "$name" || continue
     root=$name
     while [ -n "${cause_by_effect[$root]:-}" ]; do root=${cause_by_effect[$root]}; done
+    select_finding "$root"
+    cause=$(say "$found_key" "${found_values[@]}")
     select_finding "$name"
-    details[$root]+=$'\n'$(say "alerts.detail" "$(say "$found_key" "${found_values[@]}")")
+    effect=$(say "$found_key" "${found_values[@]}")
+    [ "$effect" = "$cause" ] || details[$root]+=$'\n'$(say "alerts.detail" "$effect")
     unset "findings[$name]"
   done
 }

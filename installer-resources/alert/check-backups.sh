@@ -54,8 +54,8 @@ check_archive() {
       return
     fi
   done
-  if ((now - unanswered > REPOSITORY_TIMEOUT_SECONDS)); then
-    is_busy || report_backup_failure backup:repository "backups.fails.list" "$unanswered" "no answer in time"
+  if ((now - unanswered > REPOSITORY_TIMEOUT_SECONDS)) && ! has_own_load; then
+    report_backup_failure backup:repository "backups.fails.list" "$unanswered" "no answer in time"
   elif [[ $state =~ ${LINE_START}waiting\ [0-9]+\ $TIME_PATTERN ]] &&
     since=$((10#${BASH_REMATCH[1]})) && ((now - since > ARCHIVE_LAG_SECONDS)); then
     report backup:repository "$TODAY" "backups.lagging" "$(format_time "$since")" "$(format_time "$archived")"

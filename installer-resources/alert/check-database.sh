@@ -188,7 +188,7 @@ health_findings() {
       ;;
     'denied '*)
       if [ "$check_detail" = 'timeout expired' ]; then
-        report_timeout "monitoring:health-$NODE" "health.login-waits" "$NODE"
+        report_cluster_timeout "monitoring:health-$NODE" "health.login-waits" "$NODE"
       else
         report "monitoring:health-$NODE" "$TODAY" "health.denied" "$NODE" "$check_detail"
       fi

@@ -28,11 +28,13 @@ daily_growth() {
 # Arguments: a name, the directory. A test restore fills a disk for a while, which counts only if it is nearly full.
 check_space() {
   local problem=disk:$1 directory=$2 samples=$STATE_DIRECTORY/used-$1 size free available used percent growth days
+  local full="alerts.disk"
+  [ "$1" != data ] || full="alerts.data-disk"
   read -r size free available < <(stat -f -c '%b %f %a' "$directory") || return 0
   used=$((size - free))
   percent=$((100 * used / (used + available)))
   if ((percent >= URGENT_PERCENT)); then
-    report "$problem" "$URGENT" "alerts.disk" "$NODE" "$directory" "$percent"
+    report "$problem" "$URGENT" "$full" "$NODE" "$directory" "$percent"
     return
   fi
   [[ $directory == "$MOUNT" && ! -d $MOUNT/futago-scratch/drill ]] || ! test_restore_is_running || return 0
@@ -40,7 +42,7 @@ check_space() {
   growth=$(daily_growth "$samples" "$used")
   days=$((growth > 0 ? available / growth : FORECAST_DAYS))
   if ((percent >= WARNING_PERCENT)); then
-    report "$problem" "$TODAY" "alerts.disk" "$NODE" "$directory" "$percent"
+    report "$problem" "$TODAY" "$full" "$NODE" "$directory" "$percent"
   elif ((days < NEAR_FORECAST_DAYS)); then
     report "$problem" "$TODAY" "alerts.fills" "$NODE" "$directory" $((days + 1))
   elif ((days < FORECAST_DAYS)); then

@@ -93,10 +93,9 @@ check_node() {
     report "node:$node" "$TODAY" "cluster.finding.offline" "$node"
   elif node_has "$node" standby true; then
     report "node:$node" "$TODAY" "cluster.finding.standby" "$node"
-  elif node_has "$node" maintenance true; then
-    report "node:$node" "$TODAY" "cluster.finding.maintenance" "$node"
   else
     report_ok "node:$node"
+    ! node_has "$node" maintenance true || report cluster:management "$TODAY" "cluster.finding.maintenance" "$node"
   fi
 }
 

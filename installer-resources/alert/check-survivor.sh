@@ -33,6 +33,7 @@ check_survivor() {
   [ -n "$active_node" ] || ! node_has "$PEER" online false || node_has "$PEER" unclean true || key=$(takeover_obstacle)
   if [ -z "$key" ]; then
     [ ! -e held-back ] || rm -f held-back
+    report_ok cluster:survivor
   elif ! since=$(read_number held-back); then
     write_file held-back "$uptime"
   elif ((uptime - since >= HELD_BACK_SECONDS)); then

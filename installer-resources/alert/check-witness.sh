@@ -89,13 +89,19 @@ check_standing() {
   fi
 }
 
+# Silence is also what a node hears whose ping targets have died with its peer, so it is no excuse for long.
+has_just_fallen_silent() {
+  local heard
+  [[ $own_check == *' silent' ]] && heard=$(read_number last-heard) && ((uptime - heard < SILENCE_SECONDS))
+}
+
 # Whether the witness has preferred the peer, which therefore runs, or whether this node reaches no machine at all.
 is_cut_off() {
   local record_standing record_holders record_agreement
   read_record_status
   case $record_standing in
     behind | older) [[ $(timeout "$QUERY_SECONDS" corosync-qdevice-tool -s 2>/dev/null) =~ State:[[:space:]]+Connected ]] ;;
-    away | unreachable) [[ $own_check =~ \ (lost|silent)$ ]] ;;
+    away | unreachable) [[ $own_check == *' lost' ]] || has_just_fallen_silent ;;
     *) false ;;
   esac
 }

@@ -7,6 +7,7 @@ readonly BUSY_IDLE_PERCENT=10
 readonly BUSY_AFTER_SECONDS=$((2 * MINUTE))
 # A node that boots is busy too.
 readonly LASTING_LOAD_SECONDS=$((5 * MINUTE))
+readonly LASTING_TIMEOUT_SECONDS=$((2 * HOUR))
 
 last_ticks=(0 0)
 
@@ -15,6 +16,7 @@ note_load() {
   local since=$uptime
   ! is_busy || read -r since _ <busy
   write_file busy "$since $uptime $1"
+  [ "$1" != "$NODE" ] || write_file own-load "$uptime"
 }
 
 is_busy() {
@@ -29,25 +31,37 @@ sample_load() {
   idle=$((idle + waiting)) total=$((user + nice + system + idle + interrupts + soft + stolen))
   if ((100 * (idle - last_ticks[0]) < BUSY_IDLE_PERCENT * (total - last_ticks[1]))); then
     note_load "$NODE"
-    echo "$uptime" >own-load
   fi
   last_ticks=("$idle" "$total")
 }
 
-# For the peer, whose client check waits for this node too.
 has_own_load() {
   local last
   last=$(read_number own-load) && ((uptime - last <= BUSY_AFTER_SECONDS))
 }
 
-# Arguments: problem, a text's key, values.
-report_timeout() {
+# Argument: the problem. Whether its check has timed out for so long, without a break, that load is no explanation.
+keeps_timing_out() {
+  local file=timed-out-${1//:/-} first=$uptime last=$uptime
+  [ ! -s "$file" ] || read -r first last <"$file"
+  ((uptime - last <= BUSY_AFTER_SECONDS)) || first=$uptime
+  write_file "$file" "$first $uptime"
+  ((uptime - first >= LASTING_TIMEOUT_SECONDS))
+}
+
+# For a check that waits for both nodes. Arguments: problem, a text's key, values.
+report_cluster_timeout() {
   local since node
-  if ! is_busy; then
+  if ! is_busy || keeps_timing_out "$1"; then
     report "$1" "$TODAY" "${@:2}"
   elif read -r since _ node <busy && ((uptime - since >= LASTING_LOAD_SECONDS)); then
     report monitoring:event-busy "$THIS_WEEK" "alerts.busy" "$node"
   fi
+}
+
+# For a check that waits only for this node. The arguments are the same.
+report_timeout() {
+  if has_own_load; then report_cluster_timeout "$@"; else report "$1" "$TODAY" "${@:2}"; fi
 }
 
 # Arguments: a service whose status is out of date, and then as for report_timeout.

@@ -58,8 +58,10 @@ is_flapping() {
   [[ $problem != database:* ]] && ((hot_until - now > (FLAPPING_OCCURRENCES - 1) * HEAT_SECONDS))
 }
 
+# An outage that follows another at once shows that the cluster has not recovered.
 might_recover_by_itself() {
-  [[ $found_key =~ \.(down(\.(hung|load|recovery|isolated))?|stalled|record-awaited)$ ]] && ! is_present cluster:management
+  [[ $found_key =~ \.(down(\.(hung|load|recovery|isolated))?|stalled|record-awaited)$ ]] &&
+    ! is_present cluster:management && ! has_untold_outage
 }
 
 # Argument: since when the finding has been present.
@@ -80,9 +82,9 @@ differs_from_report() {
 }
 
 track_present() {
-  # The end of the last outage could not be reported, but this is a new one.
-  if [[ $state == recovering && $problem == database:* ]] && ((now - changed > CATCH_UP_SECONDS + RECOVERY_SECONDS)); then
-    state=closed
+  # The end of the last occurrence could not be reported, but this is a new one. With another key, it is raised again.
+  if [ "$state" = recovering ] && ! is_flapping && ((now - changed > CATCH_UP_SECONDS + RECOVERY_SECONDS)); then
+    if [[ $problem == database:* ]]; then state=closed; else key=again began=$now; fi
   fi
   case $state in
     closed)

@@ -3,7 +3,7 @@
 # One round: gather the findings of both nodes, track the problems, and post a message if one is due.
 # Both nodes do the same. The second reporter waits for the first, and steps in if that one stays silent.
 
-readonly STEP_IN_SECONDS=$MINUTE
+readonly STEP_IN_SECONDS=$MINUTE SILENCE_SECONDS=$((2 * MINUTE))
 # The checks whose findings are shared with the peer.
 readonly OWN_CHECKS=(node data others system)
 
@@ -84,6 +84,7 @@ run_round() {
   read_clock
   echo "$uptime" >last-round
   read_health
+  [[ $own_check == *' silent' ]] || echo "$uptime" >last-heard
   load_ledger
   [ ! -s membership ] || read -r standing pacemaker_active _ <membership
   [ ! -s cluster.found ] || cluster=$(<cluster.found)

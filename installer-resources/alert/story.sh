@@ -162,6 +162,15 @@ read_story() {
   done <incidents
 }
 
+has_untold_outage() {
+  local told end seconds
+  [ -s incidents ] && told=$(read_number told) || return 1
+  while read -r _ end seconds _; do
+    ((end <= told || end > now || seconds < LONG_OUTAGE_SECONDS)) || return 0
+  done <incidents
+  return 1
+}
+
 # The cause, or the peer's last records, might still arrive.
 story_is_settling() {
   ((now - story_end < CLUE_DELAY_SECONDS))

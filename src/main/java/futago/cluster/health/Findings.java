@@ -3,6 +3,7 @@ package futago.cluster.health;
 import futago.cluster.model.ClientAccess;
 import futago.cluster.model.ClusterResource.Primitive;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.FailedAction;
 import futago.cluster.model.Finding;
 import futago.cluster.model.MoveConstraint;
 import futago.cluster.model.NextStep;
@@ -190,8 +191,7 @@ public final class Findings {
                     .about(Topic.NODE, node.name()));
         case MAINTENANCE ->
             findings.add(
-                Finding.of("cluster.finding.maintenance", node.name())
-                    .about(Topic.NODE, node.name()));
+                Finding.of("cluster.finding.maintenance", node.name()).about(Topic.MANAGEMENT));
         case STANDBY ->
             findings.add(
                 Finding.of(Finding.Kind.STANDBY_MODE, "cluster.finding.standby", node.name())
@@ -205,7 +205,9 @@ public final class Findings {
         .filter(failed -> !FenceDeviceFindings.isFenceDevice(status, failed.resource()))
         .forEach(failed ->
             findings.add(
-                FailureText.finding(failed).about(Topic.RESOURCES).withStep(NextStep.CLEAN_UP)));
+                FailureText.finding(failed)
+                    .about(topicOf(failed, status, view))
+                    .withStep(NextStep.CLEAN_UP)));
     findings.addAll(PromotionFindings.of(status, view));
     ofResources(status, view, unavailablePeer.isPresent(), findings);
     findings.addAll(ForeignFindings.of(status, view.service()));
@@ -219,6 +221,14 @@ public final class Findings {
               .about(Topic.CONSTRAINT)
               .withStep(NextStep.CLEAN_UP));
     }
+  }
+
+  /// While DRBD is down on a node, its failure there is a detail of that.
+  private static Topic topicOf(FailedAction failed, ClusterStatus status, PacemakerView view) {
+    boolean isDrbdDown =
+        failed.resource().equals(view.service().drbd())
+            && status.report(failed.node()).filter(node -> node.drbd().isEmpty()).isPresent();
+    return isDrbdDown ? Topic.CONNECTION : Topic.RESOURCES;
   }
 
   /// A node that has begun to answer is up, and only its cluster software is missing.

@@ -2,7 +2,9 @@ package futago.cluster.reading;
 
 import futago.cluster.model.Alerts;
 import futago.cluster.model.Finding;
+import futago.cluster.model.NextStep;
 import futago.cluster.model.Subject;
+import futago.cluster.model.Topic;
 import futago.command.Facts;
 import futago.command.Probe;
 import futago.platform.program.AlertProgram;
@@ -84,7 +86,9 @@ public final class AlertStatusQuery {
             .map(found -> {
               Subject subject = Subject.ofProblem(found.group(1), output.keySet());
               return finding(found.group(3), found.group(4).split("\t", -1))
-                  .about(subject.topic(), subject.node());
+                  .about(subject.topic(), subject.node())
+                  .withStep(
+                      subject.topic() == Topic.DISK_SPACE ? NextStep.MAKE_ROOM : NextStep.NONE);
             })
             .toList(),
         findings.stream().anyMatch(found -> Integer.parseInt(found.group(2)) >= URGENT));

@@ -51,6 +51,18 @@ class HistoryTest {
     }
   }
 
+  @Test
+  void theTestsOfTheBuildAreNoOutageAndCostNoAvailability() {
+    History history =
+        history(
+            ALICE_ACTIVE + "2000 check no-answer false ok\n2001 cause build-test -\n2008 check ok false ok\n",
+            BOB_STANDBY + "2000 check no-answer false ok\n2008 check ok true ok\n",
+            3008);
+
+    assertThat(history.incidents()).isEmpty();
+    assertThat(history.availability().getFirst()).isEqualTo(new Uptime(30, 1000, 0));
+  }
+
   /// The standby's check times out only after the guard has stopped the database.
   @Test
   void aLostClientNetworkIsNamedEvenIfTheStandbyNoticesLate() {

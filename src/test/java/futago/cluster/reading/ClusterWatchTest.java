@@ -104,6 +104,23 @@ class ClusterWatchTest {
   }
 
   @Test
+  void theLastAnswerOfABusyNodeStandsForAMinuteWithItsTime() throws Exception {
+    var now = new AtomicReference<>(Example.NOW);
+    try (ClusterWatch timed = watch(Duration.ofSeconds(2), now::get)) {
+      timed.read();
+      timed.read();
+      alice.printsAndHangs(Integer.MAX_VALUE);
+
+      now.set(Example.NOW.plusSeconds(30));
+      assertThat(timed.read()).isEqualTo(Example.status("healthy"));
+      assertThat(timed.read()).isEqualTo(Example.status("healthy"));
+
+      now.set(Example.NOW.plusSeconds(61));
+      assertThat(text(timed.read())).contains("alice is responding slowly");
+    }
+  }
+
+  @Test
   void twoSlowNodesAreNotReportedAsLockedOrOff() {
     List<NodeAnswer> answers =
         Stream.of("alice", "bob").map(NodeReport::slow).map(NodeAnswer::none).toList();

@@ -271,6 +271,56 @@ class NotificationTest {
   }
 
   @Test
+  void loadExcusesNeitherTheIdlePeerNorATimeoutOfHours() throws Exception {
+    cluster.bob.flag("crm_mon.hangs", true);
+    assertThat(only(whileBusy(cluster.alice, 4))).startsWith("Pacemaker on bob is not responding");
+    cluster.bob.flag("crm_mon.hangs", false);
+    assertThat(only(cluster.after(10, 60, 60))).startsWith("Resolved");
+
+    cluster.bob.flag("crm_mon.hangs", true);
+    assertThat(whileBusy(cluster.bob, 70))
+        .map(AlertCluster.Sent::text)
+        .satisfiesExactly(
+            text -> assertThat(text).startsWith("The CPUs of bob"),
+            text -> assertThat(text).startsWith("Pacemaker on bob is not responding"));
+  }
+
+  private List<AlertCluster.Sent> whileBusy(AlertNode node, int rounds) throws Exception {
+    var sent = new ArrayList<AlertCluster.Sent>();
+    for (int round = 0; round < rounds; round++) {
+      node.run("note_load $NODE");
+      sent.addAll(cluster.after(110));
+    }
+    return sent;
+  }
+
+  @Test
+  void outagesThatEachEndByThemselvesAreUrgentWhenTheyFollowEachOther() throws Exception {
+    cluster.checks("stalled true ok", STANDBY);
+    assertThat(cluster.during(60)).isEmpty();
+    cluster.checks(UP, STANDBY);
+    assertThat(cluster.after(10)).isEmpty();
+
+    cluster.checks("stalled true ok", STANDBY);
+
+    assertThat(cluster.during(40)).singleElement().matches(AlertCluster.Sent::isUrgent);
+  }
+
+  @Test
+  void aSecondFailureIsReportedAlthoughTheFirstWasNeverResolved() throws Exception {
+    bobDies();
+    cluster.power(cluster.bob, true);
+    cluster.shows("drbd-syncing", "both: mirrored");
+    cluster.checks(UP, STANDBY);
+    assertThat(cluster.after(10, 300)).isEmpty();
+
+    cluster.power(cluster.bob, false);
+    cluster.shows("offline-bob");
+
+    assertThat(only(cluster.during(90))).contains("bob is offline");
+  }
+
+  @Test
   void thePeerStepsInForAHungProgram() throws Exception {
     cluster.bob.define("step() { :; }");
     cluster.checks("no-answer true ok", NO_ANSWER);
