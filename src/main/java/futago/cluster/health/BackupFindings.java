@@ -86,9 +86,10 @@ public final class BackupFindings {
         .tightDataDisk()
         .map(room ->
             Finding.of(
-                "backups.tight",
-                StorageMessages.size(backups.space().copyBytes()),
-                StorageMessages.size(room)).about(Topic.RESTORE_ROOM))
+                    "backups.tight",
+                    StorageMessages.size(backups.space().copyBytes()),
+                    StorageMessages.size(room))
+                .about(Topic.RESTORE_ROOM))
         .ifPresent(findings::add);
     ofWitness(backups.vault()).ifPresent(findings::add);
     OffsiteFindings.of(backups).ifPresent(findings::add);

@@ -117,9 +117,7 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
             down.stream().limit(1).map(Timeline.Period::symptom),
             down.stream().map(Timeline.Period::symptom).filter(FAULTS_OF_MACHINES::contains));
     OutageCause cause =
-        Stream.concat(clues, symptoms)
-            .min(Comparator.naturalOrder())
-            .orElse(OutageCause.UNKNOWN);
+        Stream.concat(clues, symptoms).min(Comparator.naturalOrder()).orElse(OutageCause.UNKNOWN);
     long seconds =
         down.stream()
             .mapToLong(period -> Duration.between(period.start(), period.end()).toSeconds())

@@ -55,7 +55,10 @@ class HistoryTest {
   void theTestsOfTheBuildAreNoOutageAndCostNoAvailability() {
     History history =
         history(
-            ALICE_ACTIVE + "2000 check no-answer false ok\n2001 cause build-test -\n2008 check ok false ok\n",
+            ALICE_ACTIVE
+                + "2000 check no-answer false ok\n"
+                + "2001 cause build-test -\n"
+                + "2008 check ok false ok\n",
             BOB_STANDBY + "2000 check no-answer false ok\n2008 check ok true ok\n",
             3008);
 
