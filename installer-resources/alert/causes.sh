@@ -60,7 +60,7 @@ merge_outage_with_cause() {
 
 reduce_to_causes() {
   local -A cause_by_effect=()
-  local name root cause effect
+  local name root
   # While clients are served, this node has no reason to take over.
   [ "$access" = unknown ] || is_present database:access || ! is_present cluster:survivor || unset "findings[cluster:survivor]"
   find_causes
@@ -69,11 +69,11 @@ reduce_to_causes() {
     is_present "$name" || continue
     root=$name
     while [ -n "${cause_by_effect[$root]:-}" ]; do root=${cause_by_effect[$root]}; done
-    select_finding "$root"
-    cause=$(say "$found_key" "${found_values[@]}")
     select_finding "$name"
-    effect=$(say "$found_key" "${found_values[@]}")
-    [ "$effect" = "$cause" ] || details[$root]+=$'\n'$(say "alerts.detail" "$effect")
+    # Both nodes might have found the same.
+    if [[ ${findings[$root]:-} != *"$TAB${findings[$name]#*"$TAB"*"$TAB"}" ]]; then
+      details[$root]+=$'\n'$(say "alerts.detail" "$(say "$found_key" "${found_values[@]}")")
+    fi
     unset "findings[$name]"
   done
 }

@@ -29,7 +29,7 @@ daily_growth() {
 check_space() {
   local problem=disk:$1 directory=$2 samples=$STATE_DIRECTORY/used-$1 size free available used percent growth days
   local full="alerts.disk"
-  [ "$1" != data ] || full="alerts.data-disk"
+  [ "$1" != data ] || full="alerts.data"
   read -r size free available < <(stat -f -c '%b %f %a' "$directory") || return 0
   used=$((size - free))
   percent=$((100 * used / (used + available)))

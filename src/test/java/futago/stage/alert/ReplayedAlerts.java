@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /// Runs `futago-alert` on a healthy cluster, which then gets into a captured situation.
 public final class ReplayedAlerts {
-  private static final long[] ROUNDS = {0, 10, 20, 30, 10, 30, 20, 20, 40};
+  private static final long[] ROUNDS = {0, 10, 20, 30, 10, 10, 10, 20, 30, 40};
 
   private ReplayedAlerts() {}
 
