@@ -28,6 +28,11 @@ has_waited_for_peer() {
 }
 
 # Leaves only the events that are due among the findings.
+# Busy nodes hear each other too late to agree on who reports their load, so the first one always does.
+may_announce() {
+  [[ $1 != "$LOAD_PROBLEM" || $NODE == "${NODES[0]}" ]] && has_waited_for_peer
+}
+
 track_events() {
   local name
   for name in "${!ledger[@]}"; do
@@ -38,7 +43,7 @@ track_events() {
   done
   for name in "${!findings[@]}"; do
     is_event "$name" || continue
-    if [ -z "${ledger[$name]:-}" ] && has_waited_for_peer; then
+    if [ -z "${ledger[$name]:-}" ] && may_announce "$name"; then
       due+=("announce $name")
     else
       unset "findings[$name]"

@@ -2,6 +2,7 @@
 # Written by Futago, the same on both nodes. To undo: futago remove.
 # A check that times out on a busy node says nothing about the cluster. The load itself is reported, once.
 
+readonly LOAD_PROBLEM=monitoring:event-busy
 readonly BUSY_IDLE_PERCENT=10
 # The checks need this long to catch up.
 readonly BUSY_AFTER_SECONDS=$((2 * MINUTE))
@@ -55,7 +56,7 @@ report_cluster_timeout() {
   if ! is_busy || keeps_timing_out "$1"; then
     report "$1" "$TODAY" "${@:2}"
   elif read -r since _ node <busy && ((uptime - since >= LASTING_LOAD_SECONDS)); then
-    report monitoring:event-busy "$THIS_WEEK" "alerts.busy" "$node"
+    report "$LOAD_PROBLEM" "$THIS_WEEK" "alerts.busy" "$node"
   fi
 }
 

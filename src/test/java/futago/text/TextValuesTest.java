@@ -2,6 +2,7 @@ package futago.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.cluster.model.Requirement;
 import futago.text.TextCalls.Site;
 import java.io.IOException;
 import java.io.Reader;
@@ -70,6 +71,8 @@ class TextValuesTest {
         left.removeIf(key -> program.contains("\"" + key.replace(".cure", "") + "\""));
       }
     }
+    // They get these from a table.
+    left.removeIf(key -> Requirement.TEXTS.containsValue(key.replace(".cure", "")));
     // Only the alert program of commit 02821d5b reports "alerts.key".
     assertThat(left).containsExactly("alerts.key", "alerts.key.cure");
   }

@@ -223,10 +223,11 @@ public final class Findings {
     }
   }
 
-  /// While DRBD is down on a node, its failure there is a detail of that.
+  /// While DRBD is down on the standby, its failure there is a detail of that.
   private static Topic topicOf(FailedAction failed, ClusterStatus status, PacemakerView view) {
     boolean isDrbdDown =
         failed.resource().equals(view.service().drbd())
+            && status.groupOn().isPresent()
             && status.report(failed.node()).filter(node -> node.drbd().isEmpty()).isPresent();
     return isDrbdDown ? Topic.CONNECTION : Topic.RESOURCES;
   }

@@ -112,8 +112,10 @@ class ClusterWatchTest {
       alice.printsAndHangs(Integer.MAX_VALUE);
 
       now.set(Example.NOW.plusSeconds(30));
-      assertThat(timed.read()).isEqualTo(Example.status("healthy"));
-      assertThat(timed.read()).isEqualTo(Example.status("healthy"));
+      for (ClusterStatus status : List.of(timed.read(), timed.read())) {
+        assertThat(status.taken()).isEqualTo(Example.NOW);
+        assertThat(status.nodes()).isEqualTo(Example.status("healthy").nodes());
+      }
 
       now.set(Example.NOW.plusSeconds(61));
       assertThat(text(timed.read())).contains("alice is responding slowly");

@@ -271,6 +271,21 @@ class NotificationTest {
   }
 
   @Test
+  void busyNodesThatDoNotHearEachOtherReportTheLoadOnce() throws Exception {
+    cluster.flag("partitioned", true);
+    cluster.alice.flag("crm_mon.hangs", true);
+    cluster.bob.flag("crm_mon.hangs", true);
+    var sent = new ArrayList<AlertCluster.Sent>();
+    for (int minute = 0; minute < 8; minute++) {
+      cluster.alice.run("note_load $NODE");
+      cluster.bob.run("note_load $NODE");
+      sent.addAll(cluster.after(60));
+    }
+
+    assertThat(only(sent)).startsWith("The CPUs of alice");
+  }
+
+  @Test
   void loadExcusesNeitherTheIdlePeerNorATimeoutOfHours() throws Exception {
     cluster.bob.flag("crm_mon.hangs", true);
     assertThat(only(whileBusy(cluster.alice, 4))).startsWith("Pacemaker on bob is not responding");
