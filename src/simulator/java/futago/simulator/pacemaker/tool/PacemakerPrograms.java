@@ -27,7 +27,7 @@ public final class PacemakerPrograms {
             tools::attribute);
     Program version =
         call -> {
-          call.out().println("Pacemaker " + pacemaker.version.text().split("-")[0]);
+          call.out().println("Pacemaker " + pacemaker.version.text().split("-", 2)[0]);
           return 0;
         };
     machine.install(
