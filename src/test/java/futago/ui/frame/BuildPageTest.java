@@ -103,7 +103,11 @@ class BuildPageTest extends WindowFixture {
                 options,
                 isDryRun,
                 listener,
-                isDryRun ? ended : error -> closed.thenRun(() -> ended.accept(error)));
+                isDryRun
+                    ? ended
+                    : error -> {
+                      CompletableFuture<?> _ = closed.thenRun(() -> ended.accept(error));
+                    });
     window.begin(plan, cluster, slowToEnd);
     List<List<Bounds>> frames = new ArrayList<>();
     Runnable note =
