@@ -40,6 +40,13 @@ final class DiskIncidents {
 
   private static Incident incident(Clue clue) {
     return new Incident(
-        clue.time(), 0, false, clue.cause(), clue.subject(), Optional.empty(), Optional.empty());
+        clue.time(),
+        0,
+        false,
+        clue.cause(),
+        clue.subject(),
+        Optional.empty(),
+        Optional.empty(),
+        false);
   }
 }

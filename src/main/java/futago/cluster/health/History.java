@@ -74,32 +74,42 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
 
   private static List<Incident> incidents(List<Timeline.Period> periods, HistoryLogs logs) {
     var incidents = new ArrayList<Incident>();
-    var down = new ArrayList<Timeline.Period>();
+    var sinceUp = new ArrayList<Timeline.Period>();
     String active =
         periods.stream()
             .flatMap(period -> period.active().stream())
             .findFirst()
             .orElse(logs.nodes().getFirst());
     for (Timeline.Period period : periods) {
-      if (period.state() == Timeline.State.DOWN) {
-        down.add(period);
-      } else if (period.state() == Timeline.State.UP) {
-        String next = period.active().orElse(active);
-        if (!down.isEmpty() || !next.equals(active)) {
-          incidents.add(incident(down, period.start(), active, Optional.of(next), logs));
-        }
-        down.clear();
-        active = next;
+      if (period.state() != Timeline.State.UP) {
+        sinceUp.add(period);
+        continue;
       }
+      String next = period.active().orElse(active);
+      if (!downIn(sinceUp).isEmpty() || !next.equals(active)) {
+        incidents.add(incident(sinceUp, period.start(), active, Optional.of(next), logs));
+      }
+      sinceUp.clear();
+      active = next;
     }
-    if (!down.isEmpty()) {
-      incidents.add(incident(down, logs.now(), active, Optional.empty(), logs));
+    if (!downIn(sinceUp).isEmpty()) {
+      incidents.add(incident(sinceUp, logs.now(), active, Optional.empty(), logs));
     }
     return incidents;
   }
 
+  private static List<Timeline.Period> downIn(List<Timeline.Period> periods) {
+    return periods.stream().filter(period -> period.state() == Timeline.State.DOWN).toList();
+  }
+
   private static Incident incident(
-      List<Timeline.Period> down, Instant end, String from, Optional<String> to, HistoryLogs logs) {
+      List<Timeline.Period> sinceUp,
+      Instant end,
+      String from,
+      Optional<String> to,
+      HistoryLogs logs) {
+    List<Timeline.Period> down = downIn(sinceUp);
+    boolean partial = down.size() < sinceUp.size() && logs.read().size() < logs.nodes().size();
     Instant start = down.isEmpty() ? end : down.getFirst().start();
     Stream<OutageCause> clues =
         logs.records().stream()
@@ -122,7 +132,7 @@ public record History(List<Incident> incidents, List<Uptime> availability) {
         down.stream()
             .mapToLong(period -> Duration.between(period.start(), period.end()).toSeconds())
             .sum();
-    return new Incident(start, seconds, to.isEmpty(), cause, from, to, Optional.empty());
+    return new Incident(start, seconds, to.isEmpty(), cause, from, to, Optional.empty(), partial);
   }
 
   /// Adds each fencing to the outage that it was part of, or else as an incident of its own.

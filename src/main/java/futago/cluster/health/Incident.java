@@ -15,6 +15,7 @@ import java.util.Optional;
 /// @param from the node that was active before, or the node of a disk event
 /// @param to the node that was active afterward; empty while that is unknown
 /// @param fencing the fencing that was part of it
+/// @param partial whether it might have lasted longer, which only a missing log could tell
 public record Incident(
     Instant start,
     long seconds,
@@ -22,7 +23,8 @@ public record Incident(
     OutageCause cause,
     String from,
     Optional<String> to,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Fencing> fencing) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Fencing> fencing,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean partial) {
   /// Fencing outside any recorded outage.
   ///
   /// @param served whether the survivor is known to have served clients at that time
@@ -34,7 +36,8 @@ public record Incident(
         OutageCause.FENCED,
         fencing.by(),
         Optional.of(fencing.by()).filter(_ -> served),
-        Optional.of(fencing));
+        Optional.of(fencing),
+        false);
   }
 
   public Instant end() {
@@ -43,11 +46,11 @@ public record Incident(
 
   /// Returns the same incident with the duration that a client has measured.
   public Incident lasting(long measuredSeconds) {
-    return new Incident(start, measuredSeconds, ongoing, cause, from, to, fencing);
+    return new Incident(start, measuredSeconds, ongoing, cause, from, to, fencing, false);
   }
 
   Incident with(Fencing during) {
-    return new Incident(start, seconds, ongoing, cause, from, to, Optional.of(during));
+    return new Incident(start, seconds, ongoing, cause, from, to, Optional.of(during), partial);
   }
 
   /// Such as "alice failed. Down for 6 s. The database moved to bob."
@@ -63,16 +66,21 @@ public record Incident(
         fencing
             .map(each -> Message.of("cluster.now.but", cause.describe(from), each.describe()))
             .orElseGet(() -> cause.describe(from));
-    Message downtime =
-        seconds == 0 && !ongoing
-            ? Message.of("history.brief")
-            : Message.of(
-                ongoing ? "history.still-down" : "history.down",
-                TransientState.formatDuration(Duration.ofSeconds(seconds)));
-    Message both = Message.of("cluster.now.but", what, downtime);
+    Message both = Message.of("cluster.now.but", what, downtime());
     return to.filter(node -> !node.equals(from))
         .map(node -> Message.of("cluster.now.but", both, Message.of("history.moved", node)))
         .orElse(both);
+  }
+
+  private Message downtime() {
+    Message duration = TransientState.formatDuration(Duration.ofSeconds(seconds));
+    if (ongoing) {
+      return Message.of("history.still-down", duration);
+    }
+    if (seconds == 0) {
+      return Message.of(partial ? "history.down-unknown" : "history.brief");
+    }
+    return Message.of(partial ? "history.down-at-least" : "history.down", duration);
   }
 
   /// The severity for display.

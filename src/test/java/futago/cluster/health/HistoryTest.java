@@ -1,6 +1,7 @@
 package futago.cluster.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import futago.cluster.model.OutageCause;
 import futago.cluster.reading.HistoryReader;
@@ -49,6 +50,21 @@ class HistoryTest {
       assertThat(history.availability().getFirst()).isEqualTo(new Uptime(30, 10_000, 6));
       assertThat(history.availability().getFirst().percent()).contains(new BigDecimal("99.9400"));
     }
+  }
+
+  @Test
+  void anOutageThatOnlyTheMissingLogHasSeenGetsNoDuration() {
+    String active = "1000 check ok true ok\n4970 off\n";
+
+    assertThat(words(history("", active + "5100 check ok false ok\n", 6000)))
+        .singleElement(STRING)
+        .contains("The downtime is in the other node's log");
+    assertThat(
+            words(
+                history(
+                    "", active + "5100 check no-answer false ok\n5130 check ok true ok\n", 6000)))
+        .singleElement(STRING)
+        .contains("Down for at least 30 s");
   }
 
   @Test

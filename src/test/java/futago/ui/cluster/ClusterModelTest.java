@@ -162,7 +162,8 @@ class ClusterModelTest {
                     OutageCause.NODE_LOST,
                     "alice",
                     Optional.of("bob"),
-                    Optional.empty())),
+                    Optional.empty(),
+                    false)),
             List.of()));
 
     assertThat(model.events()).hasSize(2);

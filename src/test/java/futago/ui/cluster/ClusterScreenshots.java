@@ -157,7 +157,8 @@ class ClusterScreenshots {
                           OutageCause.NODE_LOST,
                           "bob",
                           Optional.of("alice"),
-                          Optional.empty())),
+                          Optional.empty(),
+                          false)),
                   List.of(new Uptime(30, 2_592_000, 6), new Uptime(365, 9_000_000, 31))));
         });
     view(

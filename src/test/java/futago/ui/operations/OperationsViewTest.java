@@ -45,7 +45,8 @@ class OperationsViewTest {
           OutageCause.NODE_LOST,
           "alice",
           Optional.of("bob"),
-          Optional.of(new Fencing("bob", "alice", Instant.parse("2026-12-26T18:12:09Z"))));
+          Optional.of(new Fencing("bob", "alice", Instant.parse("2026-12-26T18:12:09Z"))),
+          false);
   static final History HISTORY =
       new History(
           List.of(POWER_CUT),
