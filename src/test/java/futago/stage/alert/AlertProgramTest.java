@@ -53,7 +53,7 @@ class AlertProgramTest {
         .isEqualTo(
             """
             bob is offline, so there is no standby.
-            Act today: Power on bob, or repair its network. It then rejoins by itself.
+            Act today: Power on bob, or repair its network. It then rejoins automatically.
 
             The database is running on alice.
             Open the cluster in Futago for its current state, and for the buttons named here.
