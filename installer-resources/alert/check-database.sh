@@ -117,9 +117,18 @@ failure_start() {
   fi
 }
 
-# A node that is outside the cluster and does not hear its peer cannot tell an outage from its own isolation.
+# Without a witness, a node keeps its quorum in a partition. Only fencing then shows that the peer is off.
+peer_might_be_active() {
+  [ -z "$WITNESS" ] && [ "$standing $peer_online" = 'member false' ] && { ! $IS_PROTECTED || [ "$peer_unclean" = true ]; }
+}
+
+is_alone() {
+  [ -z "$peer_delivery" ] && { [ "$standing" = outsider ] || peer_might_be_active; }
+}
+
+# Such a node cannot tell an outage from its own isolation.
 is_isolated() {
-  [ "$standing" = outsider ] && [ -z "$peer_delivery" ] && ! is_active "$own_check"
+  is_alone && ! is_active "$own_check"
 }
 
 report_access() {
@@ -195,7 +204,7 @@ health_findings() {
       ;;
     *) report_ok "monitoring:health-$NODE" ;;
   esac
-  report_ok {disk:read-only,disk:inodes,failover:forced-stop,cluster:readiness}-"$NODE"
+  report_ok {disk:read-only,disk:inodes,disk:unmounted,failover:forced-stop,cluster:readiness}-"$NODE"
   report_ok {replication:comparison,monitoring:rollback}-"$NODE"
   if is_active "$own_check"; then
     report_ok capacity:{connections,wraparound,slot,invalid-index}

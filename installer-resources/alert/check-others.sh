@@ -20,7 +20,7 @@ publish_clock() {
 # The file "peer-clock" holds the peer's last time, the uptime at which it was new, and the difference of the clocks.
 check_peer_clock() {
   local time previous=- changed=$uptime difference=0 peer_online=false
-  [ ! -s membership ] || read -r _ _ peer_online <membership
+  [ ! -s membership ] || read -r _ _ peer_online _ <membership
   if ! $peer_online; then
     rm -f peer-clock
     return

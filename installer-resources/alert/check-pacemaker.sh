@@ -197,11 +197,13 @@ cluster_findings() {
   check_survivor
 }
 
-# The file "membership" holds: member, outsider or unknown; the active node; whether the peer is online.
+# The file "membership" holds: member, outsider or unknown; the active node; whether the peer is online, and whether
+# it still has to be fenced.
 write_membership() {
-  local peer_online=false
+  local peer_online=false peer_unclean=false
   ! node_has "$PEER" online true || peer_online=true
-  write_file membership "$1 ${active_node:--} $peer_online"
+  ! node_has "$PEER" unclean true || peer_unclean=true
+  write_file membership "$1 ${active_node:--} $peer_online $peer_unclean"
 }
 
 check_cluster() {

@@ -60,6 +60,15 @@ read_number() {
   [ -s "$1" ] && read -r number _ <"$1" && [[ $number =~ ^[0-9]+$ ]] && echo "$number"
 }
 
+# Notes that a condition holds now, and succeeds if it has held for that long. Arguments: its name, the seconds.
+has_persisted() {
+  local file=${1//:/-} first=$uptime last=$uptime
+  [ ! -s "$file" ] || read -r first last <"$file"
+  ((uptime - last <= 2 * MINUTE)) || first=$uptime
+  write_file "$file" "$first $uptime"
+  ((uptime - first >= $2))
+}
+
 enter_run_directory() {
   if [ ! -d "$RUN_DIRECTORY" ]; then
     mkdir -p "$RUN_DIRECTORY"

@@ -47,14 +47,18 @@ readonly PARTS='{{directory}}'
 
 readonly ROUND_SECONDS=10
 readonly WATCHDOG_SECONDS=$MINUTE
+# How long systemd waits for the next notification.
+readonly HUNG_SECONDS=$((5 * MINUTE)) BUSY_HUNG_SECONDS=$((30 * MINUTE))
 next_watchdog=0
 
 # Goes by the clock, because a round can take minutes on an overloaded node.
 notify_watchdog() {
+  local limit=$HUNG_SECONDS
   read_clock
   if [ -n "${NOTIFY_SOCKET:-}" ] && ((uptime >= next_watchdog)); then
     next_watchdog=$((uptime + WATCHDOG_SECONDS))
-    systemd-notify WATCHDOG=1
+    ! has_own_load || limit=$BUSY_HUNG_SECONDS
+    systemd-notify WATCHDOG=1 "WATCHDOG_USEC=${limit}000000"
   fi
 }
 

@@ -8,6 +8,7 @@ readonly BUSY_IDLE_PERCENT=10
 readonly BUSY_AFTER_SECONDS=$((2 * MINUTE))
 # A node that boots is busy too.
 readonly LASTING_LOAD_SECONDS=$((5 * MINUTE))
+# Load is no explanation for a check that has timed out for this long.
 readonly LASTING_TIMEOUT_SECONDS=$((2 * HOUR))
 
 last_ticks=(0 0)
@@ -41,19 +42,10 @@ has_own_load() {
   last=$(read_number own-load) && ((uptime - last <= BUSY_AFTER_SECONDS))
 }
 
-# Argument: the problem. Whether its check has timed out for so long, without a break, that load is no explanation.
-keeps_timing_out() {
-  local file=timed-out-${1//:/-} first=$uptime last=$uptime
-  [ ! -s "$file" ] || read -r first last <"$file"
-  ((uptime - last <= BUSY_AFTER_SECONDS)) || first=$uptime
-  write_file "$file" "$first $uptime"
-  ((uptime - first >= LASTING_TIMEOUT_SECONDS))
-}
-
 # For a check that waits for both nodes. Arguments: problem, a text's key, values.
 report_cluster_timeout() {
   local since node
-  if ! is_busy || keeps_timing_out "$1"; then
+  if ! is_busy || has_persisted "timed-out-$1" "$LASTING_TIMEOUT_SECONDS"; then
     report "$1" "$TODAY" "${@:2}"
   elif read -r since _ node <busy && ((uptime - since >= LASTING_LOAD_SECONDS)); then
     report "$LOAD_PROBLEM" "$THIS_WEEK" "alerts.busy" "$node"

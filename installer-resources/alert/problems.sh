@@ -82,6 +82,9 @@ differs_from_report() {
 }
 
 track_present() {
+  if [ "$state" = recovering ] && is_flapping && is_normal_if_brief; then
+    has_persisted "again-$problem" "$DEFAULT_CONFIRM_SECONDS" || return 0
+  fi
   # The end of the last occurrence could not be reported, but this is a new one. With another key, it is raised again.
   if [ "$state" = recovering ] && ! is_flapping && ((now - changed > CATCH_UP_SECONDS + RECOVERY_SECONDS)); then
     if [[ $problem == database:* ]]; then state=closed; else key=again began=$now; fi
@@ -124,6 +127,7 @@ close_problem() {
 }
 
 track_absent() {
+  [ ! -e "again-${problem//:/-}" ] || rm -f "again-${problem//:/-}"
   case $state in
     pending)
       # A node that has left the cluster even briefly might have crashed.

@@ -50,7 +50,7 @@ judge_database() {
 
 # A node outside the cluster leaves the reporting to the node that serves the clients.
 is_bystander() {
-  [ "$standing" = outsider ] && [ -z "$peer_delivery" ] && { [[ $own_check == 'ok false '* ]] || is_cut_off; }
+  is_alone && { [[ $own_check == 'ok false '* ]] || is_cut_off; }
 }
 
 may_report() {
@@ -79,14 +79,14 @@ report_what_is_due() {
 }
 
 run_round() {
-  local own own_log standing=unknown pacemaker_active=- cluster=
+  local own own_log standing=unknown pacemaker_active=- peer_online='' peer_unclean='' cluster=
   read_peer
   read_clock
   echo "$uptime" >last-round
   read_health
   [[ $own_check == *' silent' ]] || echo "$uptime" >last-heard
   load_ledger
-  [ ! -s membership ] || read -r standing pacemaker_active _ <membership
+  [ ! -s membership ] || read -r standing pacemaker_active peer_online peer_unclean <membership
   [ ! -s cluster.found ] || cluster=$(<cluster.found)
   own=$(own_findings) own_log=$(own_records)
   own_delivery=$(delivery_state)

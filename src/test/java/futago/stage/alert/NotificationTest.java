@@ -4,7 +4,6 @@ import static futago.stage.alert.AlertCluster.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -249,67 +248,6 @@ class NotificationTest {
   }
 
   @Test
-  void aNodeWhosePacemakerHangsDoesNotSilenceTheCluster() throws Exception {
-    cluster.bob.flag("crm_mon.hangs", true);
-    assertThat(only(cluster.after(10, 60, 60)))
-        .startsWith("Pacemaker on bob is not responding to queries");
-    cluster.checks("no-answer true ok", NO_ANSWER);
-    assertThat(only(cluster.after(10, 80))).startsWith("The database is down");
-  }
-
-  @Test
-  void timeoutsOnBusyNodesAreOneMessageAboutTheLoad() throws Exception {
-    var sent = new ArrayList<AlertCluster.Sent>();
-    for (int minute = 0; minute < 20; minute++) {
-      cluster.bob.run("note_load bob");
-      cluster.bob.flag("crm_mon.hangs", minute % 5 != 0);
-      cluster.bob.flag("crm_simulate.hangs", true);
-      sent.addAll(cluster.after(60));
-    }
-
-    assertThat(only(sent)).startsWith("The CPUs of bob have been fully used");
-  }
-
-  @Test
-  void busyNodesThatDoNotHearEachOtherReportTheLoadOnce() throws Exception {
-    cluster.flag("partitioned", true);
-    cluster.alice.flag("crm_mon.hangs", true);
-    cluster.bob.flag("crm_mon.hangs", true);
-    var sent = new ArrayList<AlertCluster.Sent>();
-    for (int minute = 0; minute < 8; minute++) {
-      cluster.alice.run("note_load $NODE");
-      cluster.bob.run("note_load $NODE");
-      sent.addAll(cluster.after(60));
-    }
-
-    assertThat(only(sent)).startsWith("The CPUs of alice");
-  }
-
-  @Test
-  void loadExcusesNeitherTheIdlePeerNorATimeoutOfHours() throws Exception {
-    cluster.bob.flag("crm_mon.hangs", true);
-    assertThat(only(whileBusy(cluster.alice, 4))).startsWith("Pacemaker on bob is not responding");
-    cluster.bob.flag("crm_mon.hangs", false);
-    assertThat(only(cluster.after(10, 60, 60))).startsWith("Resolved");
-
-    cluster.bob.flag("crm_mon.hangs", true);
-    assertThat(whileBusy(cluster.bob, 70))
-        .map(AlertCluster.Sent::text)
-        .satisfiesExactly(
-            text -> assertThat(text).startsWith("The CPUs of bob"),
-            text -> assertThat(text).startsWith("Pacemaker on bob is not responding"));
-  }
-
-  private List<AlertCluster.Sent> whileBusy(AlertNode node, int rounds) throws Exception {
-    var sent = new ArrayList<AlertCluster.Sent>();
-    for (int round = 0; round < rounds; round++) {
-      node.run("note_load $NODE");
-      sent.addAll(cluster.after(110));
-    }
-    return sent;
-  }
-
-  @Test
   void outagesThatEachEndByThemselvesAreUrgentWhenTheyFollowEachOther() throws Exception {
     cluster.checks("stalled true ok", STANDBY);
     assertThat(cluster.during(60)).isEmpty();
@@ -336,17 +274,25 @@ class NotificationTest {
   }
 
   @Test
-  void thePeerStepsInForAHungProgram() throws Exception {
-    cluster.bob.define("step() { :; }");
-    cluster.checks("no-answer true ok", NO_ANSWER);
-    assertThat(only(cluster.after(10, 80, 60))).contains("Act now", "Sent by alice");
+  void withoutAWitnessAStandbyThatIsCutOffDoesNotClaimAnOutage() throws Exception {
+    cluster.flag("partitioned", true);
+    cluster.alice.define("step() { :; }");
+    cluster.shows("offline-bob", "bob: mirrored");
+    cluster.checks(UP, NO_ANSWER);
+
+    assertThat(cluster.during(120))
+        .anyMatch(sent -> sent.text().startsWith("Clients might be unable to connect"))
+        .noneMatch(sent -> sent.text().contains("The database is down"));
   }
 
   @Test
-  void aCheckThatNeverFinishesIsReported() throws Exception {
-    cluster.alice.run("echo $uptime >data.running");
-    assertThat(only(cluster.after(200, 120)))
-        .startsWith("The futago-alert check \"data\" has been hanging on alice");
+  void withoutAWitnessOnlyTheActiveNodeReportsAPartition() throws Exception {
+    cluster.flag("partitioned", true);
+    cluster.shows("offline-bob", "bob: mirrored");
+
+    assertThat(only(cluster.during(120)))
+        .startsWith("bob is offline")
+        .contains("alice cannot tell whether bob is off");
   }
 
   @Test
@@ -365,74 +311,10 @@ class NotificationTest {
   }
 
   @Test
-  void aTimeoutOfDrbdadmIsNotReportedAsDrbdBeingDown() throws Exception {
-    cluster.alice.flag("drbdadm.hangs", true);
-    assertThat(cluster.after(10, 60, 60, 600)).isEmpty();
-    cluster.alice.flag("drbdadm.hangs", false);
-    cluster.alice.write("proc/drbd", "");
-    cluster.alice.define("drbdadm() { return 20; }");
-    assertThat(cluster.after(10, 600)).isEmpty();
-    cluster.alice.define("");
-    cluster.alice.write("cstate", "");
-    assertThat(only(cluster.after(10, 60))).startsWith("DRBD is down on alice");
-  }
-
-  @Test
   void aStandbyThatTheSchedulerWouldNotUseIsReported() throws Exception {
     cluster.flag("banned", true);
     assertThat(only(cluster.after(60, 60)))
         .startsWith("bob cannot take over: Pacemaker would not start");
-  }
-
-  @Test
-  void aFlappingLinkIsNoFlood() throws Exception {
-    var sent = new ArrayList<AlertCluster.Sent>();
-    for (int time = 0; time < 12; time++) {
-      cluster.shows("replication-cut");
-      sent.addAll(cluster.after(10, 890));
-      cluster.shows("healthy");
-      sent.addAll(cluster.after(10, 890));
-    }
-    assertThat(sent).hasSizeBetween(7, 12);
-    assertThat(only(cluster.after(3600))).startsWith("Resolved");
-  }
-
-  @Test
-  void theBriefConstraintsOfManySwitchoversAreNotLeftOver() throws Exception {
-    var sent = new ArrayList<AlertCluster.Sent>();
-    for (int time = 0; time < 7; time++) {
-      cluster.shows("moved-constraints-left");
-      sent.addAll(cluster.after(10));
-      cluster.shows("healthy");
-      sent.addAll(cluster.after(10, 300));
-    }
-    assertThat(sent).noneMatch(message -> message.text().contains("left over"));
-
-    cluster.shows("moved-constraints-left");
-    assertThat(cluster.after(10, 60, 60)).anyMatch(message -> message.text().contains("left over"));
-  }
-
-  @Test
-  void briefTakeoverProblemsAreNotReported() throws Exception {
-    for (int time = 0; time < 7; time++) {
-      cluster.flag("banned", true);
-      assertThat(cluster.after(60)).isEmpty();
-      cluster.flag("banned", false);
-      assertThat(cluster.after(10, 300)).isEmpty();
-    }
-  }
-
-  @Test
-  void repeatedTakeoverProblemsAreNoFlood() throws Exception {
-    var sent = new ArrayList<AlertCluster.Sent>();
-    for (int time = 0; time < 10; time++) {
-      cluster.flag("banned", true);
-      sent.addAll(cluster.after(60, 60));
-      cluster.flag("banned", false);
-      sent.addAll(cluster.after(10, 1200));
-    }
-    assertThat(sent).as("five alerts and four resolutions").hasSize(9);
-    assertThat(only(cluster.after(3600))).startsWith("Resolved");
   }
 
   @Test

@@ -75,6 +75,15 @@ class ScheduleTest {
     assertThat(watchdogNotifications(70)).containsExactly("0", "70", "140");
   }
 
+  @Test
+  void aBusyNodeGetsMoreTimeForARound() throws Exception {
+    String notify = "NOTIFY_SOCKET=unused; systemd-notify() { echo \"$2\"; }; %s; notify_watchdog";
+
+    assertThat(alice.run(notify.formatted(":"))).isEqualTo("WATCHDOG_USEC=300000000\n");
+    assertThat(alice.run(notify.formatted("note_load alice")))
+        .isEqualTo("WATCHDOG_USEC=1800000000\n");
+  }
+
   /// Runs the main loop for 150 simulated seconds, and returns the times at which it notifies.
   private List<String> watchdogNotifications(int secondsPerRound) throws Exception {
     return alice
