@@ -92,10 +92,20 @@ file_system_warnings() {
   warn inodes "$urgency" "$NODE" "$directory" $(((total - free) * 100 / total))
 }
 
+# While no node has mounted the data disk, its superblock has the free space of the last unmount.
+unmounted_disk_warnings() {
+  local pattern='Reserved block count: +([0-9]+).*Free blocks: +([0-9]+).*Block size: +([0-9]+)' disk_path bytes
+  read_drbd_state
+  [[ $role == Secondary && $peer_role != Primary && $disk =~ ^(UpToDate|Consistent)$ ]] || return 0
+  disk_path=$(backing_disk) && [[ $(debugfs -c -D -R 'stats -h' "$disk_path" 2>/dev/null) =~ $pattern ]] || return 0
+  bytes=$(((BASH_REMATCH[2] - BASH_REMATCH[1]) * BASH_REMATCH[3]))
+  ((bytes >= FULL_BYTES)) || warn full-unmounted today "$NODE"
+}
+
 disk_warnings() {
   file_system_warnings /
   [ "$(stat -c %d /)" = "$(stat -c %d /var/lib)" ] || file_system_warnings /var/lib
-  ! $active || file_system_warnings "$MOUNT"
+  if $active; then file_system_warnings "$MOUNT"; else unmounted_disk_warnings; fi
 }
 
 check_warnings() {

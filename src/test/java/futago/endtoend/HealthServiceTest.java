@@ -234,6 +234,22 @@ class HealthServiceTest {
   }
 
   @Test
+  void aFullDiskIsFoundWhileNoNodeHasMountedIt() throws Exception {
+    String check =
+        """
+        cd %s; . ./settings.sh; . ./warnings.sh
+        NODE=alice role=Secondary disk=UpToDate peer_role=%s
+        read_drbd_state() { :; }
+        backing_disk() { echo /var/tmp/$$.img; }
+        mkfs.ext4 -q "$(backing_disk)" %s >/dev/null && unmounted_disk_warnings; rm "$(backing_disk)"
+        """;
+
+    assertThat(inside(check.formatted(directory, "Secondary", "20M"))).contains("full-unmounted");
+    assertThat(inside(check.formatted(directory, "Secondary", "80M"))).isEmpty();
+    assertThat(inside(check.formatted(directory, "Primary", "20M"))).isEmpty();
+  }
+
+  @Test
   void aReadOnlyFileSystemAndAnOldTransactionIdAreWarnings() throws Exception {
     String parts = "cd %s; . ./settings.sh; . ./warnings.sh; ".formatted(directory);
     String readOnly =

@@ -16,6 +16,7 @@ public enum WarningType {
   UNCHECKED("health.warning.unchecked", "monitoring:unchecked"),
   READ_ONLY("health.warning.read-only", "disk:read-only-"),
   INODES("health.warning.inodes", "disk:inodes-"),
+  FULL_UNMOUNTED("health.warning.full-unmounted", "disk:unmounted-"),
   FORCED_STOP("health.warning.forced-stop", "failover:forced-stop-"),
   /// A forced stop has emptied the unlogged tables.
   EMPTIED("health.warning.emptied", "failover:forced-stop-"),
