@@ -9,6 +9,7 @@ import futago.command.WaitFor;
 import futago.command.WriteFile;
 import futago.engine.Step;
 import futago.engine.StepState;
+import futago.platform.MembershipLayer;
 import futago.platform.Services;
 import futago.platform.program.HealthProgram;
 import futago.spec.FailureTimeouts;
@@ -179,10 +180,26 @@ public final class CorosyncSteps {
                 Message.of("stage.condition.corosync-to-be-started"),
                 Run.script(
                     Services.RUNS + "runs corosync && runs pacemaker || exit 0\n" + mayHaveChanged),
-                List.<Action>of(
-                    services.restart("corosync.service"), services.restart("pacemaker.service"))),
+                restartActions()),
             SecondLink.STARTED.recordDigest())
         .waitsFor(this::waits);
+  }
+
+  /// An empty configuration demands fencing without having a device. Pacemaker 3.0 would then
+  /// report that error in every later transition, until it is restarted.
+  private List<Action> restartActions() {
+    Services services = input.platform().services();
+    var actions = new ArrayList<Action>();
+    if (!input.replacesNode()) {
+      actions.add(
+          Run.script(
+                  CommonProbes.shell("first-cib", Map.of()),
+                  MembershipLayer.COROSYNC.cibDirectory())
+              .withBrief(Message.of("stage.brief.first-cib"), "cibadmin --empty"));
+    }
+    actions.add(services.restart("corosync.service"));
+    actions.add(services.restart("pacemaker.service"));
+    return actions;
   }
 
   /// Returns the steps that get the survivor of a replacement the vote of a witness that is new
