@@ -28,7 +28,7 @@ final class ActionBar extends HBox {
 
   private final ActionModel model;
   private final Language language;
-  private final Button switchover = Widgets.noShrink(new Button());
+  private final Button switchover = new Button();
   private final Button remedy = Widgets.noShrink(Widgets.styled(new Button(), "primary"));
   private final MenuButton more =
       Widgets.noShrink(Widgets.styled(new MenuButton(), "#action-more"));
@@ -42,8 +42,8 @@ final class ActionBar extends HBox {
     this.model = model;
     this.language = language;
     getChildren().addAll(switchover, more, remedy);
-    // A fixed width keeps the menu in place when the label changes.
-    switchover.setPrefWidth(WIDTH);
+    // This width keeps the menu in place when the label changes, unless the names are long.
+    switchover.setMinWidth(WIDTH);
     switchover.setMnemonicParsing(false);
     remedy.setMnemonicParsing(false);
     Widgets.styled(this, "#cluster-actions", "cluster-actions").setAlignment(Pos.CENTER_LEFT);

@@ -53,6 +53,7 @@ public final class ClusterModel {
   private final Value<Faults> faults = new Value<>(Faults.NONE);
   private final Value<Tone> tone = new Value<>(Tone.PLAIN);
   private Verdict.Clients clients = Verdict.Clients.UNKNOWN;
+  private Instant connectionLost = Instant.MIN;
   private boolean needsBackups;
   private final Map<Instant, Duration> measuredOutages = new HashMap<>();
   private final StatusDiff changes = new StatusDiff();
@@ -247,6 +248,18 @@ public final class ClusterModel {
     }
   }
 
+  /// Notes that the SQL tab has lost its connection, which outdates the polls that began earlier.
+  public void noteLostConnection() {
+    connectionLost = clock.instant();
+    tick();
+  }
+
+  private Verdict.Clients clientsSince(Observation seen) {
+    return clients == Verdict.Clients.UNKNOWN && seen.status().taken().isBefore(connectionLost)
+        ? Verdict.Clients.DISCONNECTED
+        : clients;
+  }
+
   /// Makes missing backups a finding, as they are on any cluster that is not for practice.
   public void expectBackups() {
     needsBackups = true;
@@ -306,7 +319,7 @@ public final class ClusterModel {
         latest
             .get()
             .filter(_ -> !silent && !building.get())
-            .map(seen -> new Verdict(spec, seen, faults.get(), clients, needsBackups))
+            .map(seen -> new Verdict(spec, seen, faults.get(), clientsSince(seen), needsBackups))
             .filter(each -> phase.get() == Phase.LIVE || each.outageCorrection().isPresent());
     Optional<Headline> shown = verdict.map(Verdict::headline).or(() -> headlineWithoutVerdict(old));
     tone.set(verdict.map(Verdict::tone).or(() -> shown.map(Headline::tone)).orElse(Tone.PLAIN));

@@ -3,8 +3,16 @@ package futago.ui.cluster;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 
-/// Always three lines tall, so that nothing below it moves. The remedy gets at least one of them.
+/// Its height depends only on its width, so that nothing below it moves when the text changes. The
+/// remedy gets at least one line.
 final class HeadlineLines extends Region {
+  /// The room that a long headline and its remedy need, as the total width of their lines in line
+  /// heights.
+  private static final double TEXT_LENGTH = 130;
+
+  private static final int FEWEST_LINES = 3;
+  private static final int MOST_LINES = 6;
+
   private final Label what;
   private final Label remedy;
 
@@ -14,6 +22,7 @@ final class HeadlineLines extends Region {
     what.setWrapText(true);
     remedy.setWrapText(true);
     getChildren().addAll(what, remedy);
+    widthProperty().addListener(_ -> requestLayout());
   }
 
   @Override
@@ -23,7 +32,8 @@ final class HeadlineLines extends Region {
 
   @Override
   protected double computePrefHeight(double width) {
-    return 3 * lineHeight();
+    double lines = getWidth() == 0 ? 0 : Math.ceil(TEXT_LENGTH * lineHeight() / getWidth());
+    return Math.clamp(lines, FEWEST_LINES, MOST_LINES) * lineHeight();
   }
 
   @Override
@@ -38,7 +48,7 @@ final class HeadlineLines extends Region {
   @Override
   protected void layoutChildren() {
     double width = getWidth();
-    double first = Math.min(Math.ceil(what.prefHeight(width)), 2 * lineHeight());
+    double first = Math.min(Math.ceil(what.prefHeight(width)), getHeight() - lineHeight());
     double second = Math.min(Math.ceil(remedy.prefHeight(width)), getHeight() - first);
     double top = Math.floor((getHeight() - first - second) / 2);
     what.resizeRelocate(0, top, width, first);

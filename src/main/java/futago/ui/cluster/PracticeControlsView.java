@@ -14,13 +14,13 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.StackPane;
 
 /// The buttons below the diagram that inject faults into a practice cluster.
-final class PracticeControlsView extends HBox {
+final class PracticeControlsView extends FlowPane {
   PracticeControlsView(PracticeControls model, Language language) {
-    super(8);
+    super(4, 4);
     Button network =
         Widgets.button(
             Icon.CUT.of(16),
@@ -39,17 +39,14 @@ final class PracticeControlsView extends HBox {
     Widgets.setChildren(
         this,
         power(model.nodes().getFirst(), model, language),
-        Widgets.spacer(),
         network,
         otherFaults(model, language),
         working,
-        Widgets.spacer(),
         power(model.nodes().getLast(), model, language));
     if (model.hasWitness()) {
       getChildren().add(getChildren().indexOf(working), witnessPower(model, language));
     }
     setAlignment(Pos.CENTER);
-    setSpacing(4);
     disableProperty().bind(model.locked());
   }
 

@@ -25,6 +25,7 @@ public final class StatusPoller implements AutoCloseable {
   private final AtomicReference<ClusterStatus> newest = new AtomicReference<>();
   private final Thread thread =
       Thread.ofPlatform().daemon().name("futago-status").unstarted(this::run);
+  private volatile boolean yielding;
   private volatile boolean closed;
 
   /// @param watch the status source, which is closed when polling ends
@@ -43,6 +44,11 @@ public final class StatusPoller implements AutoCloseable {
     thread.start();
   }
 
+  /// Sets whether an operation is running, to which slow nodes should give most of their time.
+  public void setYielding(boolean isOperationRunning) {
+    yielding = isOperationRunning;
+  }
+
   /// Stops polling. The listener is not called again.
   @Override
   public void close() {
@@ -55,7 +61,7 @@ public final class StatusPoller implements AutoCloseable {
       while (!closed) {
         long start = System.nanoTime();
         publish(watch.read());
-        Thread.sleep(Duration.ofNanos(pauseNanos(System.nanoTime() - start, pace)));
+        Thread.sleep(Duration.ofNanos(pauseNanos(System.nanoTime() - start, pace, yielding)));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -63,9 +69,11 @@ public final class StatusPoller implements AutoCloseable {
   }
 
   /// Returns the pause before the next poll, in nanoseconds. A slow node is busy and needs its time
-  /// to monitor its own resources, so the pause is as long as the poll took, up to a limit.
-  static long pauseNanos(long took, long pace) {
-    return Math.min(Math.max(took, pace - took), MAX_PAUSE.toNanos());
+  /// to monitor its own resources, so the pause is as long as the poll took, up to a limit. During
+  /// an operation, both are three times as long.
+  static long pauseNanos(long took, long pace, boolean yielding) {
+    int factor = yielding ? 3 : 1;
+    return Math.min(Math.max(factor * took, pace - took), factor * MAX_PAUSE.toNanos());
   }
 
   private void publish(ClusterStatus status) {

@@ -19,12 +19,14 @@ import java.util.Optional;
 /// @param needsBackups whether the cluster holds real data
 record Verdict(
     ClusterSpec spec, Observation seen, Faults faults, Clients clients, boolean needsBackups) {
-  /// What the diagram's downtime counter knows.
+  /// What the GUI's own database clients know.
   enum Clients {
-    /// The counter is running.
+    /// The downtime counter is running.
     BLOCKED,
     /// The test client has just committed a row.
     WRITING,
+    /// The SQL tab has lost its connection since the last poll.
+    DISCONNECTED,
     UNKNOWN
   }
 
@@ -55,6 +57,9 @@ record Verdict(
     if (faults.stopActiveNodeOf(seen.status())) {
       return say("cluster.now.active-off", Tone.BAD);
     }
+    if (clients == Clients.DISCONNECTED && polled().tone() == Tone.GOOD) {
+      return say("cluster.now.sql-lost", Tone.BUSY);
+    }
     return say("cluster.now.client-blocked", Tone.BAD)
         .filter(_ ->
             clients == Clients.BLOCKED
@@ -62,9 +67,12 @@ record Verdict(
                 && polled().tone() != Tone.BAD);
   }
 
-  /// Present if the last poll still counts on a standby that is gone.
+  /// Present if the last poll still counts on a machine that is gone, or does not know why the
+  /// witness is missing.
   private Optional<Headline> redundancyCorrection() {
-    if (!seen.status().hasFullRedundancy() && !is(Finding.Kind.REJOINING)) {
+    boolean explainsPoll =
+        faults.isWitnessOff() && polled().summary().subject().topic() == Topic.WITNESS;
+    if (!seen.status().hasFullRedundancy() && !is(Finding.Kind.REJOINING) && !explainsPoll) {
       return Optional.empty();
     }
     if (faults.off().contains(spec.peerOf(active()).name())) {

@@ -415,6 +415,8 @@ final class ClusterController {
   }
 
   private void onStatus(ClusterStatus status) {
+    poller.ifPresent(
+        each -> each.setYielding(operations().stream().anyMatch(OperationModel::isBusy)));
     model.update(status);
     history.update(status);
     checklist.update(status);

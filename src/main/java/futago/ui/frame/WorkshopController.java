@@ -90,6 +90,7 @@ final class WorkshopController {
 
     cluster.diagram().follow(state.book());
     cluster.addStatusListener(this::update);
+    guestBook.setOnLostConnection(cluster.model()::noteLostConnection);
     lossLogging = state.book().subscribe(this::logLostRows);
   }
 

@@ -38,6 +38,8 @@ public final class GuestBookModel implements AutoCloseable {
   private final Value<Boolean> running = new Value<>(false);
   private final Value<Optional<SqlOutcome>> outcome = new Value<>(Optional.empty());
   private final Value<Optional<GuestBook.Entry>> lastAdded = new Value<>(Optional.empty());
+  private Runnable onLostConnection = () -> {};
+  private boolean wasReadable;
   private boolean reading;
   private long lastId;
 
@@ -101,6 +103,11 @@ public final class GuestBookModel implements AutoCloseable {
     return client.isPresent();
   }
 
+  /// Sets what runs when a read fails after one that has succeeded.
+  public void setOnLostConnection(Runnable listener) {
+    onLostConnection = listener;
+  }
+
   void logIn(Secret password) {
     client.ifPresent(each -> each.setPassword(password));
     readError.set(Optional.empty());
@@ -135,6 +142,10 @@ public final class GuestBookModel implements AutoCloseable {
       fxExecutor.execute(() -> {
         reading = false;
         readError.set(failures.stream().findFirst().filter(_ -> tables.isEmpty()));
+        if (wasReadable && readError.get().isPresent()) {
+          onLostConnection.run();
+        }
+        wasReadable = !tables.isEmpty();
         needsPassword.set(lacksPassword());
         state.set(state.get().after(tables, status));
         then.run();

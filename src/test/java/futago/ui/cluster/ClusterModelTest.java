@@ -71,6 +71,20 @@ class ClusterModelTest {
   }
 
   @Test
+  void aLostConnectionOutdatesOnlyEarlierPolls() {
+    ClusterStatus healthy = CapturedCluster.status("healthy");
+    clock.turn(Duration.between(clock.instant(), healthy.taken()).toSeconds() - 1);
+    model.noteLostConnection();
+    model.update(healthy);
+    assertThat(banner()).startsWith("All is well");
+
+    clock.turn(3);
+    model.noteLostConnection();
+
+    assertThat(banner()).startsWith("The SQL tab has lost its connection");
+  }
+
+  @Test
   void aRealClusterWithoutBackupsIsNotWell() {
     model.expectBackups();
     model.update(CapturedCluster.status("healthy"));

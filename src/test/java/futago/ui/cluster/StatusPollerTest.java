@@ -29,10 +29,12 @@ class StatusPollerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100, 900", "500, 500", "3000, 3000", "20000, 5000"})
-  void leavesABusyNodeAloneForAsLongAsItTook(long tookMillis, long restMillis) {
-    assertThat(StatusPoller.pauseNanos(tookMillis * 1_000_000, 1_000_000_000))
+  @CsvSource({"100, 900, 900", "500, 500, 1500", "3000, 3000, 9000", "20000, 5000, 15000"})
+  void leavesABusyNodeAlone(long tookMillis, long restMillis, long restDuringOperation) {
+    assertThat(StatusPoller.pauseNanos(tookMillis * 1_000_000, 1_000_000_000, false))
         .isEqualTo(restMillis * 1_000_000);
+    assertThat(StatusPoller.pauseNanos(tookMillis * 1_000_000, 1_000_000_000, true))
+        .isEqualTo(restDuringOperation * 1_000_000);
   }
 
   @Test

@@ -2,8 +2,12 @@ package futago.ui.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import futago.practice.workshop.SimulatedPracticeHosts;
+import futago.simulator.Simulation;
 import futago.simulator.machine.Faults;
 import futago.spec.PlatformName;
+import futago.spec.SpecReader;
+import futago.spec.SpecWriter;
 import futago.ui.Picturing;
 import futago.ui.PngFile;
 import futago.ui.theme.Theme;
@@ -60,6 +64,28 @@ class SimulatedScreenshots extends WindowFixture {
     window.turnTo(ClusterPage.CLUSTER);
     window.fire("#power-line");
     inAllLooks("cut");
+  }
+
+  @Test
+  void threeMachinesWithLongNames() throws Exception {
+    PlatformName platform = PlatformName.DEBIAN_COROSYNC;
+    String json =
+        SpecWriter.write(SimulatedPracticeHosts.equippedExample(platform))
+            .replace("\"alice\"", "\"accounting-database-01\"")
+            .replace("\"bob\"", "\"accounting-database-02\"");
+    Simulation simulation = Simulation.start(SpecReader.parse(json), platform, 2 * SPEED);
+    PlannedCluster opened = SimulationLauncher.open(simulation, SPEED);
+    window.on(() -> window.frame().open(opened));
+    window.await(LONG, window::isReady);
+    window.fire("#run-all");
+    window.await(LONG, () -> window.has("#now") && window.says("#now", "All is well"));
+    window.turnTo(ClusterPage.CARE);
+    window.fire("#care-protection");
+    new WorkshopSteps(window, LONG, _ -> {}).add("#add-witness");
+    window.await(LONG, () -> window.has("#power-witness"));
+    window.fire("#power-witness");
+    window.await(LONG, () -> window.says("#now", "192.168.137.9"));
+    inAllLooks("long-names");
   }
 
   @Test
