@@ -29,6 +29,7 @@ print_room() {
 create_copy_directory() {
   local room
   remove_copy "$copy_path" || exit
+  await_growth "$mount" "$1"
   if [[ $copy_path == "$mount"/* ]]; then mkdir "$into"; else into=$(create_scratch "$copy_path" "$mount" "$1"); fi ||
     fail_with no-room "$copy_path"
   room=$(room_bytes "$into") || exit

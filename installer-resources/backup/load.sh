@@ -120,6 +120,7 @@ consume_copy() {
 need_space_for() {
   local wal floor free needed
   wal=$(server_sql "SELECT least($1, pg_size_bytes(current_setting('max_wal_size')))") || fail_with not-here
+  await_growth "$mount" $(($1 + wal))
   floor=$(floor_bytes "$data") && free=$(free_bytes "$data") || exit
   needed=$(($1 + wal + floor))
   ((free > needed)) || fail_with live-room "$mount: $((needed >> 20)) MiB needed, $((free >> 20)) MiB free"

@@ -30,7 +30,8 @@ do_resize_drbd() {
 
 do_resize_file_system() {
   keep_mounted "$1"
-  resize2fs "$DEVICE"
+  # That extension continues to the new end of the device.
+  is_growing "$MOUNT" || resize2fs "$DEVICE"
 }
 
 do_start_postgresql() {

@@ -119,6 +119,7 @@ load_wal_mib() {
 # Loads and compares all databases.
 copy_databases() {
   local index started=$SECONDS hashing
+  await_growth "$mount" $((2 * expected_bytes))
   step create '' raise_wal_size "$data" "$(load_wal_mib)"
   ! $stops_writers || stop_writers
   for index in "${!names[@]}"; do

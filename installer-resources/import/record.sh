@@ -132,7 +132,7 @@ do_clean_up_after_failover() {
 # Prints what earlier imports have left, and the size of the data disk.
 do_state() {
   local directory state count
-  result space "$(free_bytes "$data")" "$(floor_bytes "$data")"
+  result space $(($(free_bytes "$data") + $(growth_bytes "$mount"))) "$(floor_bytes "$data")"
   if is_running; then
     result running "$(<"$status/id")"
   elif [ -e "$status/succeeded" ]; then

@@ -8,11 +8,16 @@ free_bytes() {
   product=$(stat -f -c '%a * %S' "$1") && echo $((product))
 }
 
+total_bytes() {
+  local product
+  product=$(stat -f -c '%b * %S' "$1") && echo $((product))
+}
+
 # 5 % of the file system, but from 96 MiB to 2 GiB. NodeChecks.java estimates it before the disk exists.
 floor_bytes() {
-  local product bytes least=$((96 << 20)) most=$((2 << 30))
-  product=$(stat -f -c '%b * %S' "$1") || return
-  bytes=$((product / 20))
+  local bytes least=$((96 << 20)) most=$((2 << 30))
+  bytes=$(total_bytes "$1") || return
+  bytes=$((bytes / 20))
   echo $((bytes < least ? least : bytes > most ? most : bytes))
 }
 
@@ -35,4 +40,30 @@ await_floor() {
     if ((${room:-0} > 128 << 20)); then sleep 1; else sleep 0.2; fi
   done
   return 1
+}
+
+# A new file system on a large disk has this file until it fills that disk; see storage/extend.sh.
+GROWING_NOTE=futago-growing
+
+# is_growing MOUNT
+is_growing() {
+  [ -e "$1/$GROWING_NOTE" ]
+}
+
+# growth_bytes MOUNT: prints about how much free space is still to come.
+growth_bytes() {
+  local device total sectors
+  is_growing "$1" || { echo 0 && return; }
+  device=$(mountpoint -d "$1") && read -r sectors <"/sys/dev/block/$device/size" && total=$(total_bytes "$1") || return
+  echo $(((sectors * 512 - total) / 10 * 9))
+}
+
+# await_growth MOUNT BYTES: returns when there is that much room, or when the file system has stopped growing.
+await_growth() {
+  local total last='' idle_rounds=0
+  while is_growing "$1" && (($(room_bytes "$1") <= $2 && idle_rounds++ < 150)); do
+    sleep 2
+    total=$(total_bytes "$1")
+    [ "$total" = "$last" ] || last=$total idle_rounds=0
+  done
 }

@@ -11,9 +11,9 @@ LARGEST_RESERVE=$((2 << 30))
 
 # Prints the size that the reserve should have: 5 % of the file system, within the limits above.
 reserve_bytes() {
-  local blocks bytes
-  blocks=$(stat -f -c '%b * %S' "$MOUNT") || return
-  bytes=$((blocks / 20 >> 20 << 20))
+  local bytes
+  bytes=$(total_bytes "$MOUNT") || return
+  bytes=$((bytes / 20 >> 20 << 20))
   ((bytes >= SMALLEST_RESERVE)) || bytes=$SMALLEST_RESERVE
   ((bytes <= LARGEST_RESERVE)) || bytes=$LARGEST_RESERVE
   echo "$bytes"

@@ -17,6 +17,7 @@ do_state() {
   local bytes file
   data_is_mounted || return 0
   emit reserve "$(reserve_state)"
+  ! is_growing "$MOUNT" || emit growing $(($(device_sectors) * 512))
   last_verification | grep '^verified'
   for file in "$MOUNT"/futago-upgrade/{previous,discarded}/PG_VERSION; do
     [ ! -f "$file" ] || emit kept "$(head -c 2 "$file" | tr -cd 0-9)"

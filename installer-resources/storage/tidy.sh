@@ -51,6 +51,7 @@ limit_log() {
 
 # Called by the timer every minute.
 do_tidy() {
+  keep_extending
   limit_log
   if data_is_mounted && is_wal_size_raised "$MOUNT/data" && ! is_importing; then
     as_postgres /usr/local/sbin/futago-storage reset-wal-size

@@ -38,14 +38,14 @@ differing_ranges() {
     sed -nE "s/.*\\b${DEVICE##*/}\\b.*Out of sync: start=([0-9]+), size=([0-9]+).*/range\\t\\1\\t\\2/p" | sort -u -k 2,2n
 }
 
-# verify_slice SECTOR. Follows DRBD's events instead of polling: a brief disconnection also ends a verification,
+# verify_slice SECTOR END. Follows DRBD's events instead of polling: a brief disconnection also ends a verification,
 # and must not look like a completed one.
 verify_slice() (
   exec {events}< <(follow_drbd_events)
   listener=$!
   trap 'kill "$listener"' EXIT
   while read -r -u "$events" event && [ "$event" != 'exists -' ]; do :; done
-  said=$(drbdadm "-W--start=$1" "-W--stop=$(($1 + SLICE_SECTORS))" verify "$RESOURCE" 2>&1) || fail not-begun "$said"
+  said=$(drbdadm "-W--start=$1" "-W--stop=$(($1 + SLICE_SECTORS < $2 ? $1 + SLICE_SECTORS : $2))" verify "$RESOURCE" 2>&1) || fail not-begun "$said"
   while read -r -u "$events" event; do
     case $event in
     *replication:Established*) if is_at_rest; then exit 0; else break; fi ;;
@@ -73,15 +73,22 @@ device_sectors() {
   cat "/sys/block/${DEVICE##*/}/size"
 }
 
+# Beyond a file system that is still growing, the disks are not equal yet. DRBD can go a little past its last sector.
+comparable_sectors() {
+  local bytes
+  is_growing "$MOUNT" || { device_sectors; return; }
+  bytes=$(file_system_bytes) && echo $(((bytes - (1 << 20)) / 512))
+}
+
 # verify_slices SECTOR [SECONDS]: returns 1 if it pauses before the end of the device.
 verify_slices() {
   local sector=$1 size began
-  size=$(device_sectors) || fail not-active
+  size=$(comparable_sectors) || fail not-active
   read_uptime
   began=$uptime
   while :; do
     data_is_mounted || fail interrupted
-    verify_slice "$sector" 7>&- || exit
+    verify_slice "$sector" "$size" 7>&- || exit
     sector=$((sector + SLICE_SECTORS))
     ((sector < size)) || return 0
     echo "progress:$((100 * sector / size))"
@@ -158,7 +165,7 @@ is_verification_due() {
 do_verify_if_due() {
   local began
   [ -s "$VERIFIED_SIZE_FILE" ] || record_disk_size
-  data_is_mounted && [ -e "$MOUNT/data/PG_VERSION" ] && is_at_rest && is_verification_due || return 0
+  data_is_mounted && [ -e "$MOUNT/data/PG_VERSION" ] && ! is_growing "$MOUNT" && is_at_rest && is_verification_due || return 0
   exec 7>"$VERIFY_LOCK" && flock --nonblock 7 || return 0
   began=$(date +%s)
   # The owner learns of a difference at once. The repair then verifies the whole device.

@@ -3,41 +3,132 @@ package futago.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.practice.lab.Lab;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-/// Builds the recommended cluster on sparse disks of 2 TB. The copy to the standby takes real
-/// space, about 40 GB by the end, so the test ends as soon as the database has been used.
+/// Builds the recommended cluster on disks that are too large to be copied, and that hold different
+/// random bytes. It needs 40 GB of free space.
 @Tag("lifecycle")
 class LargeDiskLabTest {
-  private static final int TWO_TERABYTES_IN_MIB = 1_907_349;
+  private static final int SMALLEST_LARGE_GIB = 17;
+  private static final int TWO_TERABYTES_IN_GIB = 1862;
+  private static final Duration LONG = Duration.ofMinutes(15);
+  private static final List<String> NODES = List.of("alice", "bob");
+  private static final String MOUNT = "/mnt/pgsql-data";
 
-  @Test
-  void theDatabaseIsUsableDuringTheFirstSynchronization() throws Exception {
-    var cluster = new LabCluster("large", TWO_TERABYTES_IN_MIB);
-    Lab lab = cluster.lab();
-    lab.down(false);
-    try {
-      lab.up();
-      Path spec = lab.addServices();
+  private LabCluster cluster;
+  private Lab lab;
+  private LabMachines machines;
+  private LabInspector inspector;
+  private Path spec;
 
-      LabCluster.Result apply =
-          cluster.futagoWith(RecommendedCluster.SECRETS, LabCluster.words("apply", spec, "--yes"));
-
-      assertThat(apply.status()).as(apply.output()).isZero();
-      assertThat(apply.output()).contains("No failover is possible until then");
-      var client = new ApplicationClient(lab::insideCommand, lab.settings().network().virtualIp());
-      assertThat(client.query("app", "CREATE TABLE t AS SELECT 7; TABLE t; SHOW max_wal_size"))
-          .isEqualTo("7\n1GB");
-      String status = cluster.futago("status", spec.toString()).output();
-      LabCluster.log(status);
-      assertThat(status).containsPattern("is catching up: \\d+ %.* h");
-    } catch (AssertionError e) {
+  @AfterEach
+  void stopTheLab() throws Exception {
+    if (LabCluster.REUSED.isEmpty()) {
       cluster.keepEvidence();
-      throw e;
-    } finally {
       lab.down(false);
     }
+  }
+
+  @Test
+  void disksThatCannotZeroThemselvesStayEqualThroughAPowerCut() throws Exception {
+    start(SMALLEST_LARGE_GIB, SMALLEST_LARGE_GIB, false);
+    machines.run(
+        "alice", "systemd-run --unit hold flock /run/futago-storage-extend.lock sleep infinity");
+    machines.run(
+        "bob", "systemd-run --unit hold flock /run/futago-storage-extend.lock sleep infinity");
+    build();
+    assertThat(succeeds("status")).contains("All is well", "still growing to 17");
+    assertDisksAreEqual();
+
+    LabMachines.inParallel(NODES, node -> machines.run(node, "systemctl stop hold"));
+    LabCluster.await("the file system has grown", LONG, () -> sizeGib("alice") > 2);
+    assertThat(isGrowing("alice")).isTrue();
+    lab.powerOff("alice");
+    LabCluster.await("bob is active", LONG, () -> sizeGib("bob") > 2);
+    lab.powerOn("alice");
+    inspector.awaitHealthy(LONG);
+    LabCluster.await("the file system is complete", LONG, () -> !isGrowing("bob"));
+
+    assertThat(sizeGib("bob")).isGreaterThanOrEqualTo(SMALLEST_LARGE_GIB - 1);
+    assertThat(inspector.sqlIn("app", "SELECT sum(n) FROM t")).isEqualTo("5000050000");
+    assertDisksAreEqual();
+  }
+
+  @Test
+  void disksThatZeroThemselvesStayEqualThroughATrim() throws Exception {
+    start(SMALLEST_LARGE_GIB, SMALLEST_LARGE_GIB, true);
+    build();
+    LabCluster.await("the file system is complete", LONG, () -> !isGrowing("alice"));
+
+    inspector.sqlIn("app", "DROP TABLE t; CHECKPOINT");
+    machines.run("alice", "sync && fstrim " + MOUNT);
+
+    assertDisksAreEqual();
+  }
+
+  @Test
+  void twoTerabytesAreProtectedWhenTheBuildEnds() throws Exception {
+    start(TWO_TERABYTES_IN_GIB, 1, true);
+    build();
+    assertThat(succeeds("status")).contains("All is well");
+
+    LabCluster.await("the file system is complete", LONG, () -> !isGrowing("alice"));
+
+    assertThat(sizeGib("alice")).isGreaterThan(1800);
+    succeeds("switchover", "--yes");
+    assertThat(inspector.sqlIn("app", "SELECT sum(n) FROM t")).isEqualTo("5000050000");
+  }
+
+  private void start(int gib, int randomGib, boolean zeroesItself) throws Exception {
+    cluster = new LabCluster("large", (gib + gib / 10 + 1) * 1024);
+    lab = cluster.lab();
+    lab.down(false);
+    lab.up();
+    machines = new LabMachines(lab);
+    inspector = new LabInspector(cluster);
+    var json = (ObjectNode) JsonMapper.shared().readTree(Files.readString(lab.addServices()));
+    json.withObject("/drbd").put("resyncRate", "400M").putObject("disk").put("device", "/dev/mapper/data");
+    spec = Files.writeString(lab.files().directory().resolve("large.json"), json.toString());
+    LabMachines.inParallel(
+        NODES,
+        node ->
+            machines.runScript(
+                node, "used-disk.sh", "" + gib, "" + randomGib, Boolean.toString(zeroesItself)));
+  }
+
+  private void build() throws Exception {
+    assertThat(succeeds("apply", "--yes")).contains("can fail over from the start");
+    inspector.awaitHealthy(LONG);
+    inspector.sqlIn("app", "CREATE TABLE t AS SELECT generate_series(1, 100000) AS n");
+  }
+
+  private void assertDisksAreEqual() throws Exception {
+    succeeds("verify-disks", "--yes");
+    assertThat(machines.run("alice", "cat /proc/drbd")).contains("UpToDate/UpToDate", "oos:0");
+  }
+
+  /// The size of the data file system, or 0 if that node has not mounted it.
+  private long sizeGib(String node) throws Exception {
+    String command = "mountpoint -q %1$s && echo $(($(stat -f -c '%%b * %%S' %1$s) >> 30)) || echo 0";
+    return Long.parseLong(cluster.on(node, command.formatted(MOUNT)));
+  }
+
+  private boolean isGrowing(String node) throws Exception {
+    return machines.run(node, "mountpoint -q %1$s && ls %1$s".formatted(MOUNT)).contains("futago-growing");
+  }
+
+  private String succeeds(String command, String... more) throws Exception {
+    LabCluster.Result result =
+        cluster.futagoWith(RecommendedCluster.SECRETS, LabCluster.words(command, spec, more));
+    assertThat(result.status()).as(result.output()).isZero();
+    return result.output();
   }
 }

@@ -45,7 +45,7 @@ final class HostNotices {
               platform.distributionPostgresql()));
     }
     OlderRelease.edits(site).ifPresent(edits -> cli.out(cli.texts().format(edits)));
-    site.initialSyncNotice().ifPresent(notice -> cli.out(cli.texts().format(notice)));
+    site.largeDiskNotice().ifPresent(notice -> cli.out(cli.texts().format(notice)));
     ExpiringAddresses.warnings(site).forEach(warning -> cli.out(cli.texts().format(warning)));
   }
 }

@@ -33,6 +33,7 @@ public final class StorageMessages {
   private static List<Message> of(DataDisk disk, ZoneId zone) {
     var lines = new ArrayList<Message>();
     lines.add(Message.of("storage.space", size(disk.availableBytes()), size(disk.sizeBytes())));
+    disk.growingToBytes().ifPresent(bytes -> lines.add(Message.of("storage.growing", size(bytes))));
     disk.keptVersion().ifPresent(version -> lines.add(Message.of("storage.kept", version)));
     if (disk.reserve().isPresent()) {
       lines.add(

@@ -11,6 +11,7 @@ import java.util.Optional;
 ///
 /// @param sizeBytes its size
 /// @param availableBytes how much postgres can still write
+/// @param growingToBytes the size of the device, while a new file system is still being extended
 /// @param reserve the state of the reserve space; empty on a node without `futago-storage`
 /// @param verification the last complete comparison of the two disks
 /// @param walSinceCheckpointBytes WAL since the last checkpoint's redo point; empty if PostgreSQL
@@ -20,6 +21,7 @@ import java.util.Optional;
 public record DataDisk(
     long sizeBytes,
     long availableBytes,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> growingToBytes,
     Optional<Reserve> reserve,
     Optional<Verification> verification,
     Optional<Long> walSinceCheckpointBytes,

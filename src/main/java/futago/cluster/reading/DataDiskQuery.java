@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 final class DataDiskQuery {
   private static final Pattern SPACE =
       Pattern.compile("(?m)^space (\\d{1,6}) (\\d{1,12}) (\\d{1,12})$");
+  private static final Pattern GROWING = Pattern.compile("(?m)^growing\t(\\d{1,18})$");
   private static final Pattern RESERVE = Pattern.compile("(?m)^reserve\t(held|released|absent)$");
   private static final Pattern VERIFIED =
       Pattern.compile("(?m)^verified\t(\\d{1,11})\t(\\d{1,15})$");
@@ -50,6 +51,7 @@ final class DataDiskQuery {
             new DataDisk(
                 number(space, 1) * number(space, 2),
                 number(space, 1) * number(space, 3),
+                find(GROWING, answer).map(line -> number(line, 1)),
                 find(RESERVE, answer)
                     .map(line -> line.group(1).toUpperCase(Locale.ROOT))
                     .map(DataDisk.Reserve::valueOf),

@@ -46,7 +46,7 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
         CommonProbes.isManaged(site.survey().facts())
             ? steps.exceptFor(Disruptions.FOUND_BY_CHECKS)
             : steps;
-    return site.initialSyncNotice()
+    return site.largeDiskNotice()
         .map(notice -> ready.concluding(() -> List.of(notice)))
         .orElse(ready);
   }

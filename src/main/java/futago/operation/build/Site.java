@@ -20,7 +20,7 @@ import futago.stage.AlertInput;
 import futago.stage.Change;
 import futago.stage.ChangeReview;
 import futago.stage.CommonProbes;
-import futago.stage.InitialSync;
+import futago.stage.LargeDisk;
 import futago.stage.PlanInput;
 import futago.stage.backup.BackupInput;
 import futago.stage.backup.ShareOwner;
@@ -140,12 +140,12 @@ public record Site(
     return Advice.of(survey.spec(), platform.name(), input.watchdog());
   }
 
-  /// Says how long a new cluster will lack redundancy, if the build does not wait for that.
-  public Optional<Message> initialSyncNotice() {
+  /// Says that the file system of a new cluster will grow after the build, if it will.
+  public Optional<Message> largeDiskNotice() {
     PlanInput input = input(PlanInput.Secrets.fresh(PostgresPassword.UNKNOWN));
-    return InitialSync.inBackground(input)
+    return LargeDisk.of(input)
         .filter(_ -> !CommonProbes.isManaged(survey.facts()))
-        .map(InitialSync::notice);
+        .map(LargeDisk::notice);
   }
 
   /// Proposes a longer tolerated pause if a node is a virtual machine and the spec sets none.

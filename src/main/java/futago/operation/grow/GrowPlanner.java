@@ -34,6 +34,10 @@ record GrowPlanner(ClusterContext cluster, ClusterStatus status, DiskSpace space
     if (space.drbdBytes() == 0) {
       return new Proposal.Refused(Finding.of("storage.refused.no-node"), true);
     }
+    Optional<Long> growingTo = status.dataDisk().flatMap(DataDisk::growingToBytes);
+    if (growingTo.isPresent()) {
+      return Proposal.refused("growth.refused.growing", StorageMessages.size(growingTo.get()));
+    }
     boolean growsDrbd = space.addedBytes() > 0;
     // Without a Primary, the size of the file system is unknown.
     boolean isKnown = space.nodes().stream().anyMatch(disk -> disk.fileSystem().isPresent());

@@ -27,7 +27,7 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
   /// the parts that are being replaced might still need its earlier functions.
   public static final List<String> PARTS =
       Stream.of(
-              "cluster clock drbd space scratch job wal-size settings reserve tidy interrupted room usage state verify checksums repair metadata common"
+              "cluster clock uptime drbd space scratch job wal-size settings reserve extend tidy interrupted room usage state verify checksums repair metadata common"
                   .split(" "))
           .map(part -> part + ".sh")
           .toList();

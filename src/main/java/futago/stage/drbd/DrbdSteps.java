@@ -17,7 +17,7 @@ import futago.platform.program.VersionRecord;
 import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.stage.CommonProbes;
-import futago.stage.InitialSync;
+import futago.stage.LargeDisk;
 import futago.stage.Inspections;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -186,15 +186,19 @@ public final class DrbdSteps {
                 device,
                 context.text(fileSystemType(context.node()))))
         .cleansUpWith(_ -> List.of(input.platform().disks().wipe(device)))
-        .runs(BlankDeviceGuard.guard(device, makeFileSystem()).within(Duration.ofMinutes(30)));
+        .runs(makeFileSystem().within(Duration.ofMinutes(30)));
   }
 
-  /// Discarding terabytes through DRBD takes hours, and with the default number of inodes, the
-  /// kernel would initialize 16 GB of tables for each of them.
-  private String[] makeFileSystem() {
-    return InitialSync.inBackground(input).isPresent()
-        ? new String[] {"mkfs.ext4", "-E", "nodiscard", "-i", "65536", device}
-        : new String[] {"mkfs.ext4", device};
+  private Run makeFileSystem() {
+    if (LargeDisk.of(input).isEmpty()) {
+      return BlankDeviceGuard.guard(device, "mkfs.ext4", device);
+    }
+    String size = LargeDisk.FIRST_GIB + "G";
+    String script = CommonProbes.shell("first-file-system", Map.of());
+    return BlankDeviceGuard.guard(device, "sh", "-c", script, "futago", device, size)
+        .withBrief(
+            Message.of("stage.brief.first-file-system", device, LargeDisk.FIRST_GIB),
+            "mkfs.ext4 %s %s".formatted(device, size));
   }
 
   /// Detects the file system on the backing disk, because the DRBD device cannot be read on a

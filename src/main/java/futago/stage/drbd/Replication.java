@@ -13,7 +13,7 @@ import futago.platform.DrbdSeries;
 import futago.spec.NodeSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
-import futago.stage.InitialSync;
+import futago.stage.LargeDisk;
 import futago.stage.Inspections;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
@@ -31,6 +31,14 @@ import java.util.stream.Stream;
 final class Replication {
   /// The slides' rate for the initial sync, which nearly saturates a gigabit link.
   private static final long INITIAL_MIB_PER_SECOND = 110;
+
+  /// Only a new cluster's data may be declared UpToDate. This node must have fresh metadata, and the
+  /// peer must have no valid data either, or DRBD would already be syncing from it.
+  private static final String IS_NEW_PAIR =
+      """
+      link=$(drbdadm cstate "$1") && disks=$(drbdadm dstate "$1") && data=$(drbdadm get-gi "$1") || exit 2
+      case "$link $disks $data" in 'Connected Inconsistent/Inconsistent 0000000000000004:'*) ;; *) exit 1 ;; esac
+      """;
 
   private final PlanInput input;
   private final String resource;
@@ -189,33 +197,41 @@ final class Replication {
             nine ? "peer-device-options" : "disk-options",
             "--resync-rate=" + initialRate(),
             resource);
+    var actions = new ArrayList<Action>();
+    LargeDisk.of(input).ifPresent(_ -> actions.add(skipSync()));
+    actions.addAll(
+        List.of(
+            raiseRate,
+            beginSync(),
+            Waits.upToDateOnBoth(input),
+            Run.asRoot("drbdadm", "adjust", resource)));
     return StepBuilder.of("drbd.initial-sync")
         .shows(Inspections.replication(input))
         .on(Target.ACT)
         .probing(this::probes)
         .rule(this::isSynchronous)
-        .runs(
-            InitialSync.inBackground(input).isPresent()
-                ? List.of(beginSync())
-                : List.of(
-                    raiseRate,
-                    beginSync(),
-                    Waits.upToDateOnBoth(input),
-                    Run.asRoot("drbdadm", "adjust", resource)));
+        .runs(actions);
+  }
+
+  /// Declares two new disks equal. That is true enough only while they hold no file system.
+  private OnlyIf skipSync() {
+    return new OnlyIf(
+        Message.of("stage.condition.both-empty"),
+        Run.script(
+            IS_NEW_PAIR
+                + """
+                disk=$(drbdadm sh-ll-dev "$1") && blockdev --flushbufs "$disk" || exit 2
+                seen=$(blkid -p -S 1048576 "$disk" 2>&1)
+                case $?:$seen in 2:) ;; [08]:*) exit 1 ;; *) exit 2 ;; esac
+                """,
+            resource),
+        List.of(Run.asRoot("drbdadm", "new-current-uuid", "--clear-bitmap", resource + "/0")));
   }
 
   private OnlyIf beginSync() {
     return new OnlyIf(
         Message.of("stage.condition.inconsistent"),
-        // Only a new cluster's data may be forced UpToDate. This node must have fresh
-        // metadata, and the peer must have no valid data either, or DRBD would already be
-        // syncing from it.
-        Run.script(
-            """
-            link=$(drbdadm cstate "$1") && disks=$(drbdadm dstate "$1") && data=$(drbdadm get-gi "$1") || exit 2
-            case "$link $disks $data" in 'Connected Inconsistent/Inconsistent 0000000000000004:'*) ;; *) exit 1 ;; esac
-            """,
-            resource),
+        Run.script(IS_NEW_PAIR, resource),
         List.of(forcePrimary()));
   }
 
@@ -226,9 +242,7 @@ final class Replication {
 
   private Optional<StepState> isSynchronous(CheckContext context) {
     String now = context.text(state);
-    String enough =
-        InitialSync.inBackground(input).isPresent() ? "ds:UpToDate/" : "ds:UpToDate/UpToDate";
-    if (context.managed() || now.contains(enough)) {
+    if (context.managed() || now.contains("ds:UpToDate/UpToDate")) {
       return Optional.of(StepState.satisfied());
     }
     return Optional.of(

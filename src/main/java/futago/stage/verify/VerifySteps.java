@@ -18,7 +18,6 @@ import futago.platform.Superuser;
 import futago.spec.NodeSpec;
 import futago.stage.AppliedSpec;
 import futago.stage.CommonProbes;
-import futago.stage.InitialSync;
 import futago.stage.Inspections;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
@@ -79,7 +78,7 @@ public final class VerifySteps {
             .showsOn(input.act(), Inspections.CRM_MON)
             .maySkip()
             .runs(Waits.bothOnline(input)),
-        needingRedundancy("verify.replication", List.of(verified))
+        verificationStep("verify.replication")
             .showsOn(input.act(), Inspections.replication(input))
             .maySkip()
             .runs(Waits.upToDateOnBoth(input)),
@@ -102,28 +101,6 @@ public final class VerifySteps {
     return StepBuilder.of(id)
         .probing(verified)
         .doneWhen(context -> context.allYes(verified))
-        .orMissing("stage.missing.not-verified");
-  }
-
-  /// Starts a step that is left out while a large disk is being copied.
-  ///
-  /// @param marks the step is done if both nodes have one of them
-  private StepBuilder needingRedundancy(String id, List<Probe> marks) {
-    Optional<Probe> isCopying =
-        InitialSync.inBackground(input)
-            .map(_ ->
-                Probe.yesOrNo(
-                    "standby-incomplete",
-                    "[ -e /proc/drbd ] || exit 1; drbdadm dstate %s | grep -q Inconsistent"
-                        .formatted(Shell.quote(input.spec().drbd().resource()))));
-    return StepBuilder.of(id)
-        .probing(_ -> Stream.concat(marks.stream(), isCopying.stream()).toList())
-        .doneWhen(context -> marks.stream().anyMatch(context::allYes))
-        .rule(context ->
-            isCopying
-                .filter(context::allYes)
-                .map(_ ->
-                    new StepState.Satisfied(Optional.of(Message.of("stage.found.synchronizing")))))
         .orMissing("stage.missing.not-verified");
   }
 
@@ -169,7 +146,10 @@ public final class VerifySteps {
   /// IP. This is skipped for a cluster that was verified before: it has clients, and a changed
   /// setting does not justify disconnecting them twice.
   private StepBuilder switchOver(String id, NodeSpec target) {
-    return needingRedundancy(id, List.of(verified, BEFORE))
+    return StepBuilder.of(id)
+        .probing(verified, BEFORE)
+        .doneWhen(context -> context.allYes(verified) || context.allYes(BEFORE))
+        .orMissing("stage.missing.not-verified")
         .shows(Inspections.CRM_MON)
         .on(target.equals(input.act()) ? Target.SBY : Target.ACT)
         .runs(

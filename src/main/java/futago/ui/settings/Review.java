@@ -10,7 +10,7 @@ import futago.spec.DiskSpec;
 import futago.spec.NodeSpec;
 import futago.spec.PlatformName;
 import futago.spec.WitnessRepository;
-import futago.stage.InitialSync;
+import futago.stage.LargeDisk;
 import futago.text.Message;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,9 +144,9 @@ record Review(ClusterSpec spec, ConnectModel model) {
     if (bytes.isEmpty()) {
       return Message.of("wizard.review.time.unknown", roughly(STEPS));
     }
-    var sync = new InitialSync(spec, bytes.get());
-    return sync.isLong() && spec.platform().map(PlatformName::hasCorosync).orElse(true)
-        ? Message.of("wizard.review.time.background", roughly(STEPS), sync.notice())
+    Optional<LargeDisk> large = LargeDisk.ofSize(bytes.get());
+    return large.isPresent() && spec.platform().map(PlatformName::hasCorosync).orElse(true)
+        ? Message.of("wizard.review.time.background", roughly(STEPS), large.get().notice())
         : Message.of(
             "wizard.review.time",
             roughly(STEPS.plus(syncTime(bytes.get()))),

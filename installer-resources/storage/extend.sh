@@ -1,0 +1,87 @@
+# shellcheck shell=bash disable=SC2154
+# Written by Futago. Extends the file system of a new cluster to the end of its disk.
+
+# Such a cluster has never copied its disk, so the two disks are equal only as far as the file system reaches. The rest
+# is filled with zeros through DRBD, and then added. The size of the file system is the only record of the progress, so
+# either node can continue after any interruption.
+
+GROUP_BYTES=$((128 << 20))
+SMALLEST_PIECE=$((4 << 20)) LARGEST_PIECE=$((8 << 30))
+# A commit might wait for a piece, and so does a switchover.
+PIECE_MILLIS=200
+# The file system is extended after this time or this amount, whichever comes first.
+STEP_MILLIS=20000 LARGEST_STEP=$((64 << 30))
+
+piece=$SMALLEST_PIECE
+
+file_system_bytes() {
+  local pattern='Block count: +([0-9]+).*Block size: +([0-9]+)'
+  [[ $(dumpe2fs -h "$DEVICE" 2>/dev/null) =~ $pattern ]] && echo $((BASH_REMATCH[1] * BASH_REMATCH[2]))
+}
+
+# The zeros that the standby misses would have to be copied to it later, and no failover is possible during a copy.
+may_extend() {
+  read_drbd_state
+  is_mirroring || (($(stat -f -c '%a * 2 < %b' "$MOUNT")))
+}
+
+# Zeros must never reach a file system that someone else is extending. Argument: its usable bytes when the step began.
+is_unchanged() {
+  pgrep --exact resize2fs >/dev/null
+  (($? == 1)) && data_is_mounted && [ "$(total_bytes "$MOUNT")" = "$1" ]
+}
+
+# Each disk zeroes itself if it can guarantee the result, and Linux writes the zeros otherwise. Clients then get the
+# disks for as long as that took. Arguments: the offset, the length.
+zero_piece() {
+  local began ended millis
+  read_precise_uptime began
+  fallocate --punch-hole --offset "$1" --length "$2" "$DEVICE" || return
+  read_precise_uptime ended
+  millis=$((ended - began))
+  if ((millis > PIECE_MILLIS && piece > SMALLEST_PIECE)); then
+    piece=$((piece / 2))
+  elif ((millis < PIECE_MILLIS / 2 && piece < LARGEST_PIECE)); then
+    piece=$((piece * 2))
+  fi
+  printf -v millis '%d.%03d' $((millis / 1000)) $((millis % 1000))
+  pause "$millis"
+}
+
+# Arguments: the size of the file system, its usable bytes, and its final size.
+extend_once() {
+  local zeroed=$1 limit=$(($3 < $1 + LARGEST_STEP ? $3 : $1 + LARGEST_STEP)) began now length
+  read_precise_uptime began
+  while ((zeroed < limit)); do
+    read_precise_uptime now
+    ((now - began < STEP_MILLIS || zeroed - $1 < GROUP_BYTES)) || break
+    length=$((piece < limit - zeroed ? piece : limit - zeroed))
+    may_extend && is_unchanged "$2" && zero_piece "$zeroed" "$length" || return
+    zeroed=$((zeroed + length))
+  done
+  ((zeroed == $3)) || zeroed=$((zeroed / GROUP_BYTES * GROUP_BYTES))
+  is_unchanged "$2" && resize2fs "$DEVICE" "$((zeroed >> 10))K" >/dev/null 2>&1 || return
+  extended_to=$zeroed
+}
+
+finish_extension() (
+  enter_data_disk && rm "$GROWING_NOTE" || exit
+  [ ! -s "$RESERVE_FILE" ] || fallocate -l "$(reserve_bytes)" "$RESERVE_FILE"
+)
+
+# Ends at any obstacle, because the timer starts it again.
+do_extend() {
+  local final size usable extended_to=0
+  exec 6>/run/futago-storage-extend.lock && flock --nonblock 6 && is_growing "$MOUNT" || return 0
+  while final=$(($(device_sectors) * 512)); ((extended_to < final)); do
+    # In this order, an extension in between counts as a change.
+    usable=$(total_bytes "$MOUNT") && size=$(file_system_bytes) && ((size > usable)) || return 0
+    extend_once "$size" "$usable" "$final" || return 0
+  done
+  finish_extension
+}
+
+keep_extending() {
+  ! is_growing "$MOUNT" || systemctl is-active --quiet futago-extend.service ||
+    systemd-run --quiet --collect --unit futago-extend /usr/local/sbin/futago-storage extend
+}
