@@ -138,6 +138,11 @@
       <version>${commonmark.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
@@ -231,6 +236,14 @@
       </resource>
       <resource>
         <directory>src/simulator/resources</directory>
+      </resource>
+      <resource>
+        <directory>.</directory>
+        <targetPath>manual</targetPath>
+        <includes>
+          <include>README*.md</include>
+          <include>docs/*</include>
+        </includes>
       </resource>
     </resources>
     <plugins>

@@ -25,7 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// One printable page from which a cluster can be restored after all of its machines, and the
-/// control machine, are lost. Unlike a report, it contains secrets.
+/// control machine, are lost. Unlike a report, it contains secrets. The manual's emergency page
+/// follows it.
 public record RecoverySheet(ClusterSpec spec, RecoverySecrets secrets, Texts texts, LocalDate day) {
   /// Returns the name that is proposed for the file.
   public static String fileName(ClusterSpec spec) {
@@ -42,7 +43,7 @@ public record RecoverySheet(ClusterSpec spec, RecoverySecrets secrets, Texts tex
   /// Returns the page.
   public String html() {
     Markup body =
-        Markup.of("body")
+        Markup.of("main")
             .add(
                 Markup.of("h1").text(text("sheet.title", spec.name())),
                 Markup.of("p", "warning").text(text("sheet.warning")),
@@ -55,7 +56,8 @@ public record RecoverySheet(ClusterSpec spec, RecoverySecrets secrets, Texts tex
         Map.of(
             "language", texts.locale().getLanguage(),
             "title", Markup.of("title").text(text("sheet.title", spec.name())).html(),
-            "body", body.html()));
+            "sheet", body.html(),
+ "emergency", ManualHtml.emergencyPage(texts.locale())));
   }
 
   private List<Markup> facts() {

@@ -29,7 +29,7 @@ class ArchitectureTest {
   /// The layers, from the lowest. A package can use those of its own layer and of lower ones.
   private static final List<List<String>> LAYERS =
       List.of(
-          List.of("text", "local", "log", "command", "spec", "remote", "platform"),
+          List.of("text", "local", "log", "command", "manual", "spec", "remote", "platform"),
           List.of("engine", "stage", "slide", "cluster"),
           List.of("operation"),
           List.of("practice", "report"),

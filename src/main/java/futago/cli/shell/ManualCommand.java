@@ -14,7 +14,7 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/// `futago manual`: prints the help of all commands as a man page.
+/// `futago manual`: prints the help of all commands as a man page, or the whole manual as HTML.
 @Command
 public final class ManualCommand implements Callable<Integer> {
   /// The text width that fits next to man's left margin on an 80-column terminal.
@@ -24,12 +24,19 @@ public final class ManualCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
+  @Option(names = "--html", descriptionKey = "manual-html")
+  private boolean html;
+
   public ManualCommand(Cli cli) {
     this.cli = cli;
   }
 
   @Override
   public Integer call() {
+    if (html) {
+      cli.context().out().print(ManualHtml.document(cli.texts().locale()));
+      return ExitStatus.DONE;
+    }
     CommandLine root = spec.root().commandLine();
     root.setUsageHelpWidth(WIDTH);
     List<Map<String, String>> commands = pages(root).toList();
