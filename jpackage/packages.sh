@@ -15,11 +15,18 @@ mvn -q package -Dmaven.test.skip=true
 version=$(basename target/futago/lib/futago-*[0-9].jar .jar)
 version=${version#futago-}
 
+# Argument: the directory.
+manuals() {
+  target/futago/bin/futago --lang en manual --html >"$1/manual.html"
+  target/futago/bin/futago --lang ja manual --html >"$1/manual.ja.html"
+}
+
 # The same jars for every system, but those of JavaFX; and how it is started there.
 archive() {
   local platform=$1 name=futago-$version-$1 jar
   cp -a target/futago "$out/$name"
-  cp -r LICENSE README.md docs "$out/$name"
+  cp LICENSE "$out/$name"
+  manuals "$out/$name"
   if [ "$platform" != linux ]; then
     # JavaFX's own POMs always choose the platform on which Maven runs.
     for jar in "$out/$name"/lib/javafx-*-linux.jar; do
@@ -58,8 +65,7 @@ tree() {
   cp jpackage/linux/futago.xml "$share/mime/packages"
   cp installer-resources/ui/futago-128.png "$share/icons/hicolor/128x128/apps/futago.png"
   cp LICENSE "$share/doc/futago/copyright"
-  "$futago" --lang en manual --html > "$share/doc/futago/manual.html"
-  "$futago" --lang ja manual --html > "$share/doc/futago/manual.ja.html"
+  manuals "$share/doc/futago"
   "$futago" completion bash > "$share/bash-completion/completions/futago"
   "$futago" completion fish > "$share/fish/vendor_completions.d/futago.fish"
   "$futago" completion zsh > "$share/zsh/site-functions/_futago"

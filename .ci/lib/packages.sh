@@ -48,7 +48,7 @@ install_fencing_packages() {
   install_packages fence-agents pacemaker crmsh pcs
 }
 
-# Installs what docs/lab.md lists, and the tests' database client and packet capture.
+# Installs what docs/workshop.md lists, and the tests' database client and packet capture.
 install_lab_packages() {
   install_packages qemu-system-x86 qemu-utils mmdebstrap debian-archive-keyring openipmi uidmap slirp4netns \
     postgresql-client tcpdump

@@ -1,4 +1,4 @@
-# Builds the files of a release, and attaches them to a draft release for a tag. docs/development.md says which of its steps have been tested.
+# Builds the files of a release, and attaches them to a draft release for a tag. docs/dev/development.md says which of its steps have been tested.
 name: packages
 on:
   workflow_dispatch:

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# The ledger has one record per problem. docs/formats.md describes the file "problems".
+# The ledger has one record per problem. docs/dev/formats.md describes the file "problems".
 #
 #   closed -> pending -> open <-> recovering -> closed
 #

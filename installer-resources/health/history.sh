@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# The log that "futago history" reads; docs/formats.md describes it. It is kept in memory and copied to the disk in
+# The log that "futago history" reads; docs/dev/formats.md describes it. It is kept in memory and copied to the disk in
 # the background, so that a full or hanging system disk does not stop the check.
 
 readonly HISTORY=$RUN_DIRECTORY/history SAVED_HISTORY=$STATE_DIRECTORY/history

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Enforces the rules of docs/architecture.md.
+/// Enforces the rules of docs/dev/architecture.md.
 class ArchitectureTest {
   /// The layers, from the lowest. A package can use those of its own layer and of lower ones.
   private static final List<List<String>> LAYERS =

@@ -49,8 +49,8 @@ class CiSuiteRecordsTest {
           src/test/java/futago/stage/FenceDeviceTest.java     | run slow, run tools
           src/test/java/futago/text/TextsTest.java            | run slow
           src/test/resources/window/work.txt                  | full gui, full gui_slow, run slow
-          docs/lab.md                                         | full deb, full windows, run slow
-          docs/dependencies.md                                | full deb, full windows, run medium, run slow
+          docs/dev/lab.md                                     | full deb, full windows, run slow
+          docs/dev/dependencies.md                            | full deb, full windows, run medium, run slow
           """)
   void anEditToOneTestOrPageVoidsOnlyThePartsThatUseIt(String file, String parts) throws Exception {
     assertThat(voidedBy(file)).containsExactly(parts.split(", ", -1));

@@ -80,27 +80,24 @@ class ManualTest {
         .containsExactly(page + ": page.md#fencing", page + ": other.md", page + ": none.png");
   }
 
-  @Test
-  void theContentsListEveryPage() throws IOException {
-    Path contents = DOCS.resolve("README.md");
-    List<Path> listed =
-        new Page(contents)
-            .links.stream().map(link -> DOCS.resolve(link.split("#", -1)[0]).normalize()).toList();
+  @ParameterizedTest
+  @ValueSource(strings = {"docs", "docs/dev"})
+  void theContentsListEveryPage(Path directory) throws IOException {
+    Path contents = directory.resolve("README.md");
+    List<Path> listed = new Page(contents).links.stream().map(directory::resolve).toList();
 
     assertThat(pages())
-        .filteredOn(page -> page.startsWith(DOCS) && !page.equals(contents))
+        .filteredOn(page -> directory.equals(page.getParent()) && !page.equals(contents))
+        .filteredOn(page -> !page.toString().endsWith(".ja.md"))
         .isSubsetOf(listed);
   }
 
+  /// Users have the manual as one HTML file.
   @Test
-  void everyPageThatAMessageNamesExists() throws IOException {
-    Pattern reference = Pattern.compile("docs/[\\w.-]+\\.md");
+  void noMessageNamesAMarkdownFile() throws IOException {
     try (Stream<Path> bundles = Files.list(Path.of("installer-resources/text"))) {
-      assertThat(
-              bundles
-                  .flatMap(file -> reference.matcher(read(file)).results())
-                  .map(MatchResult::group))
-          .allSatisfy(page -> assertThat(Path.of(page)).exists());
+      assertThat(bundles.flatMap(file -> read(file).lines()))
+          .noneMatch(line -> line.matches("[^#].*docs/[\\w.-]+\\.md.*"));
     }
   }
 
@@ -138,7 +135,7 @@ class ManualTest {
 
   private static List<Path> pages() throws IOException {
     try (Stream<Path> files = Files.walk(DOCS)) {
-      return Stream.concat(Stream.of(Path.of("README.md")), files)
+      return Stream.concat(Stream.of(Path.of("README.md"), Path.of("README.ja.md")), files)
           .filter(file -> file.toString().endsWith(".md"))
           .toList();
     }

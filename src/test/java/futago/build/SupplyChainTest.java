@@ -42,7 +42,7 @@ import org.w3c.dom.Element;
 /// Checks the versions and licenses of Futago's libraries and the signature checks for node
 /// packages.
 class SupplyChainTest {
-  private static final Path LIST = Path.of("docs/dependencies.md");
+  private static final Path LIST = Path.of("docs/dev/dependencies.md");
   private static final Pattern ROW =
       Pattern.compile("\\| `([^:`]+):([^:`]+)` \\| (\\S+) \\| (.+) \\|");
   private static final Pattern EXACT = Pattern.compile("[0-9]+(\\.[0-9A-Za-z]+)*(-[0-9A-Za-z.]+)?");

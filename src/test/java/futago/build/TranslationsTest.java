@@ -17,11 +17,13 @@ import org.commonmark.parser.Parser;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Keeps the commands of each Japanese page the same as those of its English original.
+/// Keeps the commands and headings of each Japanese page the same as those of its English original.
 class TranslationsTest {
   private static final class Commands extends AbstractVisitor {
     final List<String> blockLines = new ArrayList<>();
     final Set<String> inline = new TreeSet<>();
+
+    final List<Integer> headingLevels = new ArrayList<>();
 
     Commands(Path page) throws IOException {
       Parser.builder().build().parse(Files.readString(page)).accept(this);
@@ -40,6 +42,11 @@ class TranslationsTest {
     }
 
     @Override
+    public void visit(Heading heading) {
+      headingLevels.add(heading.getLevel());
+    }
+
+    @Override
     public void visit(Code code) {
       if (code.getLiteral().matches("(futago |--).*")) {
         inline.add(code.getLiteral());
@@ -49,19 +56,25 @@ class TranslationsTest {
 
   static List<Path> japanesePages() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("docs"))) {
-      return files.filter(file -> file.toString().endsWith(".ja.md")).toList();
+      return Stream.concat(Stream.of(Path.of("README.ja.md")), files).filter(file -> file.toString().endsWith(".ja.md")).toList();
     }
   }
 
   @ParameterizedTest
   @MethodSource("japanesePages")
-  void bothLanguagesHaveTheSameCommands(Path page) throws IOException {
-    String name = page.getFileName().toString().replace(".ja.", ".");
-    var english =
-        new Commands(name.equals("README.md") ? Path.of(name) : page.resolveSibling(name));
+  void bothLanguagesHaveTheSameCommandsAndHeadings(Path page) throws IOException {
+    var english = new Commands(Path.of(page.toString().replace(".ja.", ".")));
     var japanese = new Commands(page);
 
     assertThat(japanese.blockLines).containsExactlyElementsOf(english.blockLines);
-    assertThat(japanese.inline).isNotEmpty().containsExactlyElementsOf(english.inline);
+    assertThat(japanese.inline).containsExactlyElementsOf(english.inline);
+    assertThat(japanese.headingLevels).isNotEmpty().isEqualTo(english.headingLevels);
+  }
+
+  @ParameterizedTest
+  @MethodSource("japanesePages")
+  void aLinkToAnEnglishPageSaysSo(Path page) throws IOException {
+    assertThat(Files.readString(page))
+        .doesNotContainPattern("\\[[^\\]英]*]\\([\\w./-]+(?<!\\.ja)\\.md[^)]*\\)(?! \\(英語\\))");
   }
 }

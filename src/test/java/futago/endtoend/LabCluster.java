@@ -295,7 +295,12 @@ final class LabCluster {
   ProcessBuilder background(String... arguments) {
     List<String> command =
         Stream.concat(Stream.of(COMMAND.toString()), Stream.of(arguments)).toList();
-    return withEnvironment(new ProcessBuilder(lab.insideCommand(command)), Map.of());
+    return inBackground(Map.of(), command);
+  }
+
+  /// Prepares any command in the lab's network, with the environment that `futago` needs.
+  ProcessBuilder inBackground(Map<String, String> environment, List<String> command) {
+    return withEnvironment(new ProcessBuilder(lab.insideCommand(command)), environment);
   }
 
   private ProcessBuilder withEnvironment(ProcessBuilder builder, Map<String, String> environment) {

@@ -161,6 +161,10 @@ public final class StatusCommand implements Callable<Integer> {
       cli.out("");
       cli.out(cli.text("cli.status.no-health"));
     }
+    Headline headline = ClusterHealth.of(status).headline();
+    if (!json && headline.tone() != Tone.GOOD) {
+      cli.referTo(FindingHelp.of(headline.summary()));
+    }
     return status.pacemaker().isPresent() ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 

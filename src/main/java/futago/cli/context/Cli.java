@@ -37,6 +37,23 @@ public record Cli(CliContext context, Texts texts, Style style) {
       err("futago: " + texts.format(error.what()));
       error.remedy().ifPresent(remedy -> err("  " + texts.format(remedy)));
     }
+    failure.errors().stream()
+        .filter(error -> error.remedy().isPresent())
+        .findFirst()
+        .ifPresent(error -> referTo(ManualSection.about(error.what())));
     return failure.status();
+  }
+
+  /// Tells a person at a terminal where the manual has this section.
+  public void referTo(ManualSection section) {
+    if (context.screen().isEmpty()) {
+      return;
+    }
+    var folders = new Folders(context.environment(), context.home());
+    try {
+      report("manual.location", new Manual(folders, texts.locale()).location(section));
+    } catch (IOException e) {
+      report("manual.unwritable", folders.cache().toString(), FileErrors.reason(e));
+    }
   }
 }

@@ -50,6 +50,9 @@ record StepDisplay(Cli cli, PlanOptions options, Plan plan, Clock clock) impleme
     Style style = options.json() ? Style.PLAIN : cli.style();
     new OutcomePrinter(out, new StepNames(plan, cli.texts()), cli.texts(), style)
         .print(outcome, journal, options.resumeCommand());
+    if (outcome instanceof RunOutcome.Failed failed) {
+      cli.referTo(ManualSection.about(failed.failures().getFirst().what()));
+    }
     conclusion.forEach(line -> out.println(cli.texts().format(line)));
   }
 }

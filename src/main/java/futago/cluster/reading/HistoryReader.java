@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Reads the logs of `futago-health` from both nodes; docs/formats.md describes them.
+/// Reads the logs of `futago-health` from both nodes; docs/dev/formats.md describes them.
 public record HistoryReader(ClusterSpec spec, ClusterNodes nodes, InstantSource clock) {
   /// If the service is not running, nothing has been observed since it was last seen.
   private static final Run READ =

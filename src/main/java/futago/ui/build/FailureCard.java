@@ -44,7 +44,7 @@ public record FailureCard(Language language, Function<StepId, String> titles, Ru
             saveBundle,
             "#failure-bundle",
             "link");
-    row.getChildren().addAll(copy, bundle);
+    row.getChildren().addAll(copy, bundle, HelpRequest.link(ManualSection.about(failures.getFirst().what()), language));
     VBox card = Widgets.styled(new VBox(12), "#failure-card", "card", "notice", "failure");
     failures.forEach(failure -> card.getChildren().add(part(failure)));
     // Put the buttons above the output, which can be long.

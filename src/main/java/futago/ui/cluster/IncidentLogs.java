@@ -55,6 +55,7 @@ public record IncidentLogs(
         all.getChildren()
             .add(Widgets.wrappingLabel(language.format("alerts.detail", detail), "faint"));
       }
+      all.getChildren().add(HelpRequest.link(FindingHelp.of(finding), language));
     }
     troubled.ifPresent(status -> all.getChildren().add(logOf(status)));
     dialog.accept(language.format("ui.cluster.details"), all);

@@ -5,20 +5,26 @@ import java.util.List;
 /// The pages of an open cluster, in the order of the top bar.
 enum ClusterPage {
   /// The status and the cluster diagram.
-  CLUSTER("ui.side.cluster"),
+  CLUSTER("ui.side.cluster", ManualSection.CLUSTER_PAGE),
   /// Databases, logins, connection strings and activity.
-  DATABASES("databases.tab.databases"),
+  DATABASES("databases.tab.databases", ManualSection.DATABASES_PAGE),
   /// Operations: connections, backups, alerts and settings.
-  CARE("ui.side.care"),
+  CARE("ui.side.care", ManualSection.OPERATIONS_PAGE),
   /// Failover drills.
-  DRILLS("ui.side.drills"),
+  DRILLS("ui.side.drills", ManualSection.DRILLS_PAGE),
   /// The installation steps.
-  BUILD("ui.side.build");
+  BUILD("ui.side.build", ManualSection.BUILD_PAGE);
 
   private final String title;
+  private final ManualSection help;
 
-  ClusterPage(String title) {
+  ClusterPage(String title, ManualSection help) {
     this.title = title;
+    this.help = help;
+  }
+
+  ManualSection help() {
+    return help;
   }
 
   /// The message key of the page's title.

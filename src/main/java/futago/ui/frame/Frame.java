@@ -49,6 +49,7 @@ public final class Frame {
   private final Scaled root = new Scaled(layers, this::scaleAt);
   private final Zoom zoom;
   private final Dialogs dialogs;
+  private final HelpOpener help;
   private final OpenCluster.Context clusterContext;
   private final ConnectTask connectTask;
   private final HomeController home;
@@ -67,6 +68,8 @@ public final class Frame {
         new Zoom(root, settings.zoom().orElse(1.0), level -> remember(settings.withZoom(level)));
     this.language = new Language(settings.language().map(Locale::of).orElse(context.locale()));
     this.dialogs = new Dialogs(overlay, language);
+    this.help = new HelpOpener(context, dialogs);
+    root.addEventHandler(HelpRequest.ANY, request -> help.open(request.section()));
     var login = new LoginDialogs(dialogs, language, fxExecutor);
 
     this.connectTask = new ConnectTask(this, new ClusterConnector(context, login), fxExecutor);
@@ -322,17 +325,25 @@ public final class Frame {
     return shown;
   }
 
-  /// Shows the explanation of the current stage, or the glossary on other pages.
+  /// Explains the current stage of a build, or else opens the manual for the current page. A
+  /// presentation stays on the screen, and gets the glossary.
   void explain() {
     Locale locale = language.locale().get();
     Optional<WorkModel> work =
         shown().filter(_ -> currentPage == ClusterPage.BUILD).flatMap(OpenCluster::work);
     work.flatMap(each -> each.explanation(locale))
-        .or(() -> Explanations.markdown("words", locale, Map.of()))
-        .ifPresent(text ->
-            dialogs.showContent(
-                work.map(WorkModel::stageTitle).orElse(language.format("ui.words")),
-                Markdown.of(text)));
+        .or(() -> Explanations.markdown("words", locale, Map.of()).filter(_ -> presenting.get()))
+        .ifPresentOrElse(
+            text ->
+                dialogs.showContent(
+                    work.map(WorkModel::stageTitle).orElse(language.format("ui.words")),
+                    Markdown.of(text)),
+            this::help);
+  }
+
+  /// Opens the manual for the current page.
+  void help() {
+    help.open(page.get().map(ClusterPage::help).orElseGet(() -> HelpOpener.about(body.getCenter())));
   }
 
   /// Whether closing the window would interrupt an operation.

@@ -59,7 +59,7 @@ final class TopBar extends HBox {
             "#theme");
     Button help =
         Widgets.iconOnly(
-            Icon.HELP, language.bind("ui.words.key", Keys.EXPLAIN), frame::explain, "#explain");
+            Icon.HELP, language.bind("manual.key", Keys.EXPLAIN), frame::help, "#help");
     ObservableValue<Boolean> canResume = frame.presentation().canResume();
     Button projector =
         Widgets.button(

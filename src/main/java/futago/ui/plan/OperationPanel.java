@@ -279,6 +279,7 @@ public class OperationPanel extends VBox {
                 language.format("ui.failure.cure", why.remedy()), id("remedy"), "remedy"));
     advice.forEach(
         line -> getChildren().add(Widgets.wrappingLabel(language.format(line), "remedy")));
+    getChildren().add(HelpRequest.link(ManualSection.about(why.what()), language));
   }
 
   /// Adds the final messages, after the notices of the run if the panel shows them.

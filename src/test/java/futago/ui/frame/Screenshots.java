@@ -220,6 +220,7 @@ class Screenshots {
             _ -> {},
             window -> {
               window.press(KeyCode.ESCAPE);
+              window.on(() -> window.frame().presentation().presenting().set(true));
               window.press(KeyCode.F1);
             }));
     views.put(
