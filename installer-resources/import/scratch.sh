@@ -24,6 +24,7 @@ do_create_scratch() {
   local directory
   ! is_running || fail_with busy
   delete_local_files
+  (($(room_bytes "$work") > EXPANSION * $1)) || await_growth "$mount" $((EXPANSION * $1))
   { directory=$(create_scratch "$scratch" "$mount" $((EXPANSION * $1))) && mkdir "$directory/input"; } || fail_with disk-full "$work"
   (($(room_bytes "$directory") > $1)) || fail_with disk-full "$directory"
 }

@@ -1,7 +1,7 @@
 {{! Creates the file system on the start of a large disk; see storage/extend.sh. Arguments: the device, the size. }}
 {{! The journal and the number of inodes suit the final size. The kernel has to initialize a table for the inodes. }}
 set -e
-fallocate --punch-hole --length "$2" "$1"
+fallocate --zero-range --length "$2" "$1"
 contents=$(mktemp -d)
 trap 'rm -r "$contents"' EXIT
 chmod 755 "$contents"

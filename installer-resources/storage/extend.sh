@@ -5,8 +5,11 @@
 # is filled with zeros through DRBD, and then added. The size of the file system is the only record of the progress, so
 # either node can continue after any interruption.
 
-GROUP_BYTES=$((128 << 20))
+# A whole flex group. Some kernels crash if an extension begins inside one.
+UNIT_BYTES=$((2 << 30))
 SMALLEST_PIECE=$((4 << 20)) LARGEST_PIECE=$((8 << 30))
+# The peer might return at any moment, and its disk might be much slower.
+LONE_PIECE=$((64 << 20))
 # A commit might wait for a piece, and so does a switchover.
 PIECE_MILLIS=200
 # The file system is extended after this time or this amount, whichever comes first.
@@ -20,9 +23,12 @@ file_system_bytes() {
 }
 
 # The zeros that the standby misses would have to be copied to it later, and no failover is possible during a copy.
+# So without it, space is added only if it is needed; await_growth holds a lock meanwhile.
 may_extend() {
   read_drbd_state
-  is_mirroring || (($(stat -f -c '%a * 2 < %b' "$MOUNT")))
+  ! is_mirroring || return 0
+  piece=$((piece < LONE_PIECE ? piece : LONE_PIECE))
+  (($(stat -f -c '%a * 2 < %b' "$MOUNT"))) || ! flock --nonblock 5 5<"$MOUNT/$GROWING_NOTE"
 }
 
 # Zeros must never reach a file system that someone else is extending. Argument: its usable bytes when the step began.
@@ -36,7 +42,9 @@ is_unchanged() {
 zero_piece() {
   local began ended millis
   read_precise_uptime began
-  fallocate --punch-hole --offset "$1" --length "$2" "$DEVICE" || return
+  # DRBD 8.4 punches no holes until it has met its peer.
+  { $MAY_DEALLOCATE && fallocate --punch-hole --offset "$1" --length "$2" "$DEVICE" 2>/dev/null; } ||
+    fallocate --zero-range --offset "$1" --length "$2" "$DEVICE" || return
   read_precise_uptime ended
   millis=$((ended - began))
   if ((millis > PIECE_MILLIS && piece > SMALLEST_PIECE)); then
@@ -54,13 +62,14 @@ extend_once() {
   read_precise_uptime began
   while ((zeroed < limit)); do
     read_precise_uptime now
-    ((now - began < STEP_MILLIS || zeroed - $1 < GROUP_BYTES)) || break
+    ((now - began < STEP_MILLIS || zeroed - $1 < UNIT_BYTES)) || break
+    may_extend || return
     length=$((piece < limit - zeroed ? piece : limit - zeroed))
-    may_extend && is_unchanged "$2" && zero_piece "$zeroed" "$length" || return
+    is_unchanged "$2" && zero_piece "$zeroed" "$length" || return
     zeroed=$((zeroed + length))
   done
-  ((zeroed == $3)) || zeroed=$((zeroed / GROUP_BYTES * GROUP_BYTES))
-  is_unchanged "$2" && resize2fs "$DEVICE" "$((zeroed >> 10))K" >/dev/null 2>&1 || return
+  ((zeroed == $3)) || zeroed=$((zeroed / UNIT_BYTES * UNIT_BYTES))
+  is_unchanged "$2" && resize2fs "$DEVICE" "$((zeroed >> 10))K" || return
   extended_to=$zeroed
 }
 

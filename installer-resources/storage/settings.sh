@@ -4,3 +4,5 @@ PG_BIN={{programs}}
 PG_PORT={{port}}
 # The data disk counts as full when fewer bytes than this are available to postgres.
 FULL_BYTES={{full}}
+# A disk image must keep the space that it has taken.
+MAY_DEALLOCATE={{deallocates}}

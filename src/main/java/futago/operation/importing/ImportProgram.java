@@ -67,9 +67,10 @@ record ImportProgram(ClusterSpec spec, Platform platform) {
             Message.of("import.brief.call"), "bash " + PATH + " " + Shell.quote(List.of(words)));
   }
 
-  /// Creates the scratch directory for a dump file of this size.
+  /// Creates the scratch directory for a dump file of this size. It waits for a file system that is
+  /// still growing.
   static Run makeRoom(long bytes) {
-    return Run.asRoot("bash", PATH, "make_room", Long.toString(bytes));
+    return Run.asRoot("bash", PATH, "make_room", Long.toString(bytes)).within(Run.NO_DEADLINE);
   }
 
   /// Starts the job.

@@ -47,6 +47,7 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
             "port", spec.postgresql().port(),
             "version", Shell.quote(spec.postgresql().version()),
             "superuser", Superuser.functions(),
+            "deallocates", spec.nodes().stream().map(spec::diskOf).noneMatch(DiskSpec.Image.class::isInstance),
             "full", FULL_BYTES));
   }
 

@@ -80,6 +80,10 @@ record StorageSteps(PlanInput input) {
             "for unit in \"$@\"; do [ ! -e \"%s$unit\" ] || systemctl disable --now \"$unit\" || exit; done"
                 .formatted(UNITS),
             units().toList()));
+    actions.add(
+        Run.script(
+            "! systemctl is-active --quiet \"$1\" || systemctl stop \"$1\"",
+            "futago-extend.service"));
     files().reversed().forEach(file -> actions.add(FileScripts.restore(file.path())));
     String minor = Integer.toString(input.spec().drbd().minor());
     actions.add(Run.asRoot("rm", "-f", "/var/lib/drbd/futago-minor-" + minor + ".verified-size"));
