@@ -122,13 +122,9 @@ peer_might_be_active() {
   [ -z "$WITNESS" ] && [ "$standing $peer_online" = 'member false' ] && { ! $IS_PROTECTED || [ "$peer_unclean" = true ]; }
 }
 
-is_alone() {
-  [ -z "$peer_delivery" ] && { [ "$standing" = outsider ] || peer_might_be_active; }
-}
-
-# Such a node cannot tell an outage from its own isolation.
+# Such a node cannot tell an outage from its own isolation, and neither can one that is outside the cluster.
 is_isolated() {
-  is_alone && ! is_active "$own_check"
+  [ -z "$peer_delivery" ] && ! is_active "$own_check" && { [ "$standing" = outsider ] || peer_might_be_active; }
 }
 
 report_access() {

@@ -150,7 +150,9 @@ post_message() {
   add_story
   [ -n "$body" ] || ! $has_redundancy || ((${#other_lines[@]} > 0)) || news_lines+=("$(say "alerts.nothing")")
   footer=$(database_line)
-  ! is_active "$own_check" || ! peer_might_be_active || other_lines+=("$(say "alerts.peer-unknown" "$NODE" "$PEER")")
+  if is_active "$own_check" && peer_might_be_active && ! (query_drbd timeout 5 && is_connected); then
+    other_lines+=("$(say "alerts.peer-unknown" "$NODE" "$PEER")")
+  fi
   ((message_severity == NO_ACTION)) || other_lines+=("$(say "alerts.where")")
   for line in "${news_lines[@]}" ${footer:+"$footer"} "${other_lines[@]}"; do
     body+=$line$'\n'

@@ -50,7 +50,7 @@ judge_database() {
 
 # A node outside the cluster leaves the reporting to the node that serves the clients.
 is_bystander() {
-  is_alone && { [[ $own_check == 'ok false '* ]] || is_cut_off; }
+  [ "$standing" = outsider ] && [ -z "$peer_delivery" ] && { [[ $own_check == 'ok false '* ]] || is_cut_off; }
 }
 
 may_report() {

@@ -92,13 +92,14 @@ file_system_warnings() {
   warn inodes "$urgency" "$NODE" "$directory" $(((total - free) * 100 / total))
 }
 
-# While no node has mounted the data disk, its superblock has the free space of the last unmount.
+# After a clean unmount, the superblock has the free space. ext4 keeps up to 4096 more blocks for itself.
 unmounted_disk_warnings() {
-  local pattern='Reserved block count: +([0-9]+).*Free blocks: +([0-9]+).*Block size: +([0-9]+)' disk_path bytes
+  local pattern='Reserved block count: +([0-9]+).*Free blocks: +([0-9]+).*Block size: +([0-9]+)' superblock bytes
   read_drbd_state
   [[ $role == Secondary && $peer_role != Primary && $disk =~ ^(UpToDate|Consistent)$ ]] || return 0
-  disk_path=$(backing_disk) && [[ $(debugfs -c -D -R 'stats -h' "$disk_path" 2>/dev/null) =~ $pattern ]] || return 0
-  bytes=$(((BASH_REMATCH[2] - BASH_REMATCH[1]) * BASH_REMATCH[3]))
+  superblock=$(debugfs -c -D -R 'stats -h' "$(backing_disk)" 2>/dev/null)
+  [[ $superblock != *needs_recovery* && $superblock =~ $pattern ]] || return 0
+  bytes=$(((BASH_REMATCH[2] - BASH_REMATCH[1] - 4096) * BASH_REMATCH[3]))
   ((bytes >= FULL_BYTES)) || warn full-unmounted today "$NODE"
 }
 

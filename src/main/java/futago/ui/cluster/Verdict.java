@@ -71,7 +71,9 @@ record Verdict(
   /// witness is missing.
   private Optional<Headline> redundancyCorrection() {
     boolean explainsPoll =
-        faults.isWitnessOff() && polled().summary().subject().topic() == Topic.WITNESS;
+        faults.isWitnessOff()
+            && polled().summary().subject().topic() == Topic.WITNESS
+            && faults.serviceIn(seen.status()) == ServiceState.UP;
     if (!seen.status().hasFullRedundancy() && !is(Finding.Kind.REJOINING) && !explainsPoll) {
       return Optional.empty();
     }

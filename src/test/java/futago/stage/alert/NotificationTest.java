@@ -286,13 +286,11 @@ class NotificationTest {
   }
 
   @Test
-  void withoutAWitnessOnlyTheActiveNodeReportsAPartition() throws Exception {
-    cluster.flag("partitioned", true);
-    cluster.shows("offline-bob", "bob: mirrored");
+  void withoutAWitnessTheActiveNodeDoesNotClaimThatItIsTheOnlyOne() throws Exception {
+    cluster.power(cluster.bob, false);
+    cluster.shows("offline-bob");
 
-    assertThat(only(cluster.during(120)))
-        .startsWith("bob is offline")
-        .contains("alice cannot tell whether bob is off");
+    assertThat(only(cluster.during(120))).contains("alice cannot tell whether bob is off");
   }
 
   @Test
