@@ -12,14 +12,14 @@ const sections = [...document.querySelectorAll('main [id]')].map((heading) => {
     text += ` ${part.textContent}`;
   }
   const page = heading.closest('article').firstElementChild;
-  const title = heading === page ? page.textContent : `${page.textContent} › ${heading.textContent}`;
+  const title = heading === page ? page.textContent : `${page.textContent} \u203a ${heading.textContent}`;
   return { id: heading.id, title, text: text.normalize('NFKC'), heading: fold(heading.textContent), all: fold(title + text) };
 });
 
 function resultFor(section, word) {
   const start = Math.max(0, fold(section.text).indexOf(word) - 40);
   const excerpt = document.createElement('small');
-  excerpt.textContent = `${start > 0 ? '…' : ''}${section.text.slice(start, start + 140)}…`;
+  excerpt.textContent = `${start > 0 ? '\u2026' : ''}${section.text.slice(start, start + 140)}\u2026`;
   const link = document.createElement('a');
   link.href = `#${section.id}`;
   link.append(section.title, excerpt);

@@ -26,16 +26,20 @@ public final class ManualHtml {
   /// By the path of the English page.
   private final Map<String, ManualPage> pages = new LinkedHashMap<>();
 
+  /// By the path of a page or of its translation.
+  private final Map<String, List<String>> anchors = new HashMap<>();
+
   private final Map<Node, String> ids = new IdentityHashMap<>();
 
   private ManualHtml(List<String> paths, Locale language) {
     for (String path : paths) {
       ManualPage page = ManualPage.read(path, language);
       pages.put(path, page);
-      List<String> anchors = ManualPage.read(path, Locale.ENGLISH).anchors();
+      anchors.put(page.path(), page.anchors());
+      anchors.computeIfAbsent(path, _ -> ManualPage.read(path, Locale.ENGLISH).anchors());
       List<Heading> headings = page.all(Heading.class);
       for (int i = 0; i < headings.size(); i++) {
-        ids.put(headings.get(i), idOf(path, i == 0 ? "" : anchors.get(i)));
+        ids.put(headings.get(i), idOf(path, i == 0 ? "" : anchors.get(path).get(i)));
       }
     }
   }
@@ -111,14 +115,18 @@ public final class ManualHtml {
         .ifPresentOrElse(id -> link.setDestination("#" + id), () -> unwrap(link));
   }
 
+  /// A page without a translation links to English pages. A link between the two languages of one
+  /// page leads nowhere.
   private Optional<String> idBehind(String link, ManualPage from) {
     String path = from.resolve(link);
+    String englishPath = ManualPage.englishPathOf(path);
     String anchor = link.replaceFirst("^[^#]*#?", "");
-    return Optional.ofNullable(pages.get(ManualPage.englishPathOf(path)))
-        .filter(page -> page.path().equals(path))
-        .map(page ->
-            page.all(Heading.class).get(anchor.isEmpty() ? 0 : page.anchors().indexOf(anchor)))
-        .map(ids::get);
+    ManualPage target = pages.get(englishPath);
+    if (target == null || (target.equals(from) && !path.equals(from.path()))) {
+      return Optional.empty();
+    }
+    int heading = anchor.isEmpty() ? 0 : anchors.get(path).indexOf(anchor);
+    return Optional.of(ids.get(target.all(Heading.class).get(heading)));
   }
 
   private static void unwrap(Link link) {

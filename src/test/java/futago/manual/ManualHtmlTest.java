@@ -42,9 +42,11 @@ class ManualHtmlTest {
   }
 
   @Test
-  void bothLanguagesHaveTheSameSections() {
+  void bothLanguagesHaveTheSameSectionsAndLinks() {
     assertThat(values("id", ManualHtml.document(Locale.JAPANESE)))
         .isEqualTo(values("id", ManualHtml.document(Locale.ENGLISH)));
+    assertThat(values("href", ManualHtml.document(Locale.JAPANESE)))
+        .containsAll(values("href", ManualHtml.document(Locale.ENGLISH)));
   }
 
   @Test

@@ -20,6 +20,8 @@ public final class ManualCommand implements Callable<Integer> {
   /// The text width that fits next to man's left margin on an 80-column terminal.
   private static final int WIDTH = 72;
 
+  private static final Pattern NON_ASCII = Pattern.compile("[^\\p{ASCII}]");
+
   private final Cli cli;
 
   @Spec private CommandSpec spec;
@@ -34,7 +36,9 @@ public final class ManualCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (html) {
-      cli.context().out().print(ManualHtml.document(cli.texts().locale()));
+      // The character references survive the encoding that Windows gives to redirected output.
+      String document = ManualHtml.document(cli.texts().locale());
+      cli.context().out().print(NON_ASCII.matcher(document).replaceAll(each -> "&#" + each.group().codePointAt(0) + ";"));
       return ExitStatus.DONE;
     }
     CommandLine root = spec.root().commandLine();
