@@ -90,7 +90,7 @@ check_node() {
     report "node:$node" "$TODAY" "health.pacemaker-hangs" "$node"
   # Pacemaker also marks a node that is still joining as "standby".
   elif node_has "$node" online false || node_has "$node" pending true; then
-    report "node:$node" "$TODAY" "cluster.finding.offline" "$node"
+    report_since "node:$node" "$TODAY" "$now" "cluster.finding.offline" "$node"
   elif node_has "$node" standby true; then
     report "node:$node" "$TODAY" "cluster.finding.standby" "$node"
   else

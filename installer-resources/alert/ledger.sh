@@ -16,7 +16,7 @@ declare -gA ledger=()
 #   severity, key, text   what was last reported
 #   remind_at  when a reminder is due
 #   hot_until  moves into the future with every occurrence that counts, which detects flapping
-#   state, and changed: since when the problem has been gone, or different from what was reported
+#   state, and changed: since when the problem has been gone, different from what was reported, or closed by the peer
 select_problem() {
   problem=$1
   IFS=$TAB read -r state changed version began severity remind_at hot_until key text \
@@ -81,6 +81,7 @@ adopt_record() {
   own_hot_until=$hot_until
   ledger[$1]=$2
   select_problem "$1"
+  [ "$state" != closed ] || changed=$now
   ((hot_until > own_hot_until)) || hot_until=$own_hot_until
   store_problem
 }

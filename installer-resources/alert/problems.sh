@@ -81,7 +81,13 @@ differs_from_report() {
   [ "$key" != - ] && ! is_flapping && [[ $found_key != "$key" || $found_severity != "$severity" ]]
 }
 
+# On a busy node, a check can take minutes. The peer might have reported the end of what it saw.
+is_outdated() {
+  [[ $state == closed && $problem == node:* ]] && ((found_since > 0 && found_since < changed))
+}
+
 track_present() {
+  ! is_outdated || return 0
   if [ "$state" = recovering ] && is_flapping && is_normal_if_brief; then
     has_persisted "again-$problem" "$DEFAULT_CONFIRM_SECONDS" || return 0
   fi

@@ -86,6 +86,22 @@ class SlowNodeAlertTest {
   }
 
   @Test
+  void aSlowCheckDoesNotReportANodeThatIsBack() throws Exception {
+    cluster.power(cluster.bob, false);
+    cluster.shows("offline-bob");
+    assertThat(only(cluster.after(10, 60))).startsWith("bob is offline");
+    cluster.alice.define("run_check() { :; }");
+    cluster.power(cluster.bob, true);
+    cluster.shows("healthy");
+    cluster.checks("ok true ok", "ok false ok");
+    assertThat(only(cluster.during(100))).startsWith("Resolved");
+
+    cluster.alice.define("");
+
+    assertThat(cluster.during(200)).isEmpty();
+  }
+
+  @Test
   void thePeerStepsInForAHungProgram() throws Exception {
     cluster.bob.define("step() { :; }");
     cluster.checks("no-answer true ok", NO_ANSWER);
