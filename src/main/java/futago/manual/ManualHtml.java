@@ -1,5 +1,6 @@
 package futago.manual;
 
+import java.util.HashMap;
 import futago.command.Template;
 import futago.text.Message;
 import futago.text.Texts;

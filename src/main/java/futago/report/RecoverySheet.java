@@ -1,5 +1,6 @@
 package futago.report;
 
+import futago.manual.ManualHtml;
 import futago.command.Secret;
 import futago.command.Shell;
 import futago.command.Template;

@@ -1,5 +1,6 @@
 package futago.build;
 
+import org.commonmark.node.Heading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

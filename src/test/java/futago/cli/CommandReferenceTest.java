@@ -1,5 +1,6 @@
 package futago.cli;
 
+import java.util.stream.Collectors;
 import futago.build.Golden;
 import java.io.IOException;
 import java.nio.file.Files;

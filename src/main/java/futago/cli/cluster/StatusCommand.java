@@ -1,5 +1,8 @@
 package futago.cli.cluster;
 
+import futago.cluster.health.FindingHelp;
+import futago.cluster.model.Tone;
+import futago.cluster.health.Headline;
 import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.LoginPrompts;
 import futago.cli.ask.SpecFile;

@@ -1,5 +1,10 @@
 package futago.cli.context;
 
+import futago.text.FileErrors;
+import java.io.IOException;
+import futago.manual.Manual;
+import futago.local.Folders;
+import futago.manual.ManualSection;
 import futago.cli.progress.Style;
 import futago.text.Message;
 import futago.text.Texts;

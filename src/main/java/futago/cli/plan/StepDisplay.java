@@ -1,5 +1,6 @@
 package futago.cli.plan;
 
+import futago.manual.ManualSection;
 import futago.cli.context.Cli;
 import futago.cli.context.CliContext;
 import futago.cli.progress.JsonProgress;

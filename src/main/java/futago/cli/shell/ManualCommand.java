@@ -1,5 +1,8 @@
 package futago.cli.shell;
 
+import futago.manual.ManualHtml;
+import picocli.CommandLine.Option;
+import java.util.regex.Pattern;
 import futago.cli.context.Cli;
 import futago.cli.context.ExitStatus;
 import futago.command.Template;

@@ -1,5 +1,6 @@
 package futago.operation.grow;
 
+import futago.cluster.model.DataDisk;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.health.StorageMessages;
 import futago.cluster.model.ClusterStatus;

@@ -1,5 +1,6 @@
 package futago.platform.program;
 
+import futago.spec.DiskSpec;
 import futago.command.Content;
 import futago.command.Run;
 import futago.command.Shell;

@@ -1,5 +1,7 @@
 package futago.ui.build;
 
+import futago.manual.ManualSection;
+import futago.ui.theme.HelpRequest;
 import futago.engine.StepFailure;
 import futago.engine.StepId;
 import futago.slide.RunEventFormatter;

@@ -1,5 +1,7 @@
 package futago.ui.cluster;
 
+import futago.cluster.health.FindingHelp;
+import futago.ui.theme.HelpRequest;
 import futago.cluster.health.Incident;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.FailedAction;

@@ -1,5 +1,6 @@
 package futago.ui.cluster;
 
+import futago.cluster.model.Topic;
 import futago.cluster.health.Headline;
 import futago.cluster.health.ServiceState;
 import futago.cluster.model.Finding;

@@ -1,5 +1,6 @@
 package futago.ui.frame;
 
+import futago.manual.ManualSection;
 import java.util.List;
 
 /// The pages of an open cluster, in the order of the top bar.

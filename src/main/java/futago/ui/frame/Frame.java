@@ -1,5 +1,6 @@
 package futago.ui.frame;
 
+import futago.ui.theme.HelpRequest;
 import futago.cluster.reading.ClusterNodes;
 import futago.operation.ClusterContext;
 import futago.spec.ClusterSpec;

@@ -1,5 +1,6 @@
 package futago.ui.frame;
 
+import futago.text.FileErrors;
 import futago.local.Folders;
 import futago.manual.Manual;
 import futago.manual.ManualSection;

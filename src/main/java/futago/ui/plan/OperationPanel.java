@@ -1,5 +1,7 @@
 package futago.ui.plan;
 
+import futago.manual.ManualSection;
+import futago.ui.theme.HelpRequest;
 import futago.cluster.model.Finding;
 import futago.operation.OperationResult;
 import futago.operation.Proposal;

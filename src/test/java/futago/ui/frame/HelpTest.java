@@ -28,7 +28,7 @@ class HelpTest extends WindowFixture {
 
   @Test
   void aFindingLinksToItsSection() throws Exception {
-    cluster.shows("offline-bob");
+    cluster.shows("offline-bob").dies("bob");
     watch();
     window.await(() -> window.says("#now", "bob is offline"));
 
