@@ -69,8 +69,8 @@ is_confirmed() {
   local seconds=${CONFIRM_SECONDS[${problem%%:*}]:-$DEFAULT_CONFIRM_SECONDS}
   [[ $found_key != *.drbd-syncing ]] || seconds=$RESYNC_CONFIRM_SECONDS
   ((found_severity < URGENT || seconds < DEFAULT_CONFIRM_SECONDS)) || seconds=$DEFAULT_CONFIRM_SECONDS
-  # If only the standby's check fails, the active node needs this long to see whether other clients get through.
-  [[ $found_key != *.partial || "$own_check $peer_check" != *'ok true '* ]] || seconds=$DEFAULT_CONFIRM_SECONDS
+  # One node's check can time out under load, and the active node needs this long to see whether clients get through.
+  [[ $found_key != *.partial ]] || seconds=$DEFAULT_CONFIRM_SECONDS
   ! might_recover_by_itself || seconds=$AUTOMATIC_RECOVERY_SECONDS
   ((now - $1 >= seconds))
 }

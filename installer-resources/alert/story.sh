@@ -35,14 +35,14 @@ remember_peer_log() {
   [ "$peer_log" = "$known" ] || write_file peer-log "$peer_log"
 }
 
-# Arguments: the seconds for which the checks in "current" have held. Sets verdict, and is_disputed if only the standby
+# Arguments: the seconds for which the checks in "current" have held. Sets verdict, and is_disputed if only one node
 # gets no answer. A node with a hanging disk reboots, and the standby's reads do not end that outage.
 judge_period() {
   local first=${current[$NODE]} second=${current[$PEER]} states
   states="$first,$second" is_disputed=false
   verdict=$(judge_access "${first#off}" "${second#off}")
   if [ "$verdict" = partial ]; then
-    is_active "$first" || first=$second
+    [[ $first == 'ok '* ]] || first=$second
     is_disputed=true verdict=unknown
     (($1 >= LONGEST_LAG_SECONDS)) || verdict=$(judge_access "$first" '')
   fi

@@ -24,7 +24,7 @@ final class Timeline {
   enum State {
     UP,
     DOWN,
-    /// Only the standby gets no answer. That is the start of an outage if one follows.
+    /// Only one node gets no answer. That is the start of an outage if one follows.
     DOUBTFUL,
     UNOBSERVED
   }
@@ -95,11 +95,11 @@ final class Timeline {
     ClientAccess access = ClientAccess.of(checks);
     boolean isDisputed = access == ClientAccess.PARTIAL;
     if (isDisputed) {
-      // If only the standby gets no answer for long, the fault might be its own cable.
+      // A busy node's own check can time out. A long disagreement might be the standby's cable.
       boolean lagging = Duration.between(start, end).compareTo(LONGEST_LAG) < 0;
       access =
           lagging
-              ? ClientAccess.of(checks.stream().filter(ClientCheck::active).toList())
+              ? ClientAccess.of(checks.stream().filter(check -> check.result() == ClientCheck.Result.OK).toList())
               : ClientAccess.UNKNOWN;
     }
     access = rememberFailedWrites(access);

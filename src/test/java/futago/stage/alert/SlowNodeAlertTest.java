@@ -102,6 +102,16 @@ class SlowNodeAlertTest {
   }
 
   @Test
+  void aTimeoutOfTheActiveNodesOwnCheckIsNoOutage() throws Exception {
+    cluster.checks("no-answer true ok", "ok false ok");
+    assertThat(cluster.after(10, 15)).isEmpty();
+
+    cluster.checks("ok true ok", "ok false ok");
+
+    assertThat(cluster.during(150)).isEmpty();
+  }
+
+  @Test
   void thePeerStepsInForAHungProgram() throws Exception {
     cluster.bob.define("step() { :; }");
     cluster.checks("no-answer true ok", NO_ANSWER);
