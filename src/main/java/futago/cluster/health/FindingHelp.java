@@ -23,7 +23,18 @@ public final class FindingHelp {
       case VAULT -> ManualSection.VAULT;
       case OFFSITE -> ManualSection.OFFSITE;
       case UPDATES, REBOOT -> ManualSection.UPDATES;
-      case OTHER -> ManualSection.about(finding.what());
+      case OTHER -> ofKind(finding);
+    };
+  }
+
+  /// The summaries of the whole cluster have no topic.
+  private static ManualSection ofKind(Finding finding) {
+    return switch (finding.kind()) {
+      case OUTAGE -> ManualSection.DATABASE_DOWN;
+      case WITHOUT_STANDBY, REJOINING -> ManualSection.NODE_OFFLINE;
+      case STOPPED -> ManualSection.STOP_AND_START;
+      case ALL_WELL -> ManualSection.STATUS;
+      default -> ManualSection.about(finding.what());
     };
   }
 }

@@ -82,6 +82,13 @@ class HistoryTest {
     assertThat(history.availability().getFirst()).isEqualTo(new Uptime(30, 1000, 0));
   }
 
+  @Test
+  void aTimeoutOfTheActiveNodesOwnCheckIsNoOutage() {
+    String busy = ALICE_ACTIVE + "2000 check no-answer true ok\n2025 check ok true ok\n";
+
+    assertThat(history(busy, BOB_STANDBY, 3000).incidents()).isEmpty();
+  }
+
   /// The standby's check times out only after the guard has stopped the database.
   @Test
   void aLostClientNetworkIsNamedEvenIfTheStandbyNoticesLate() {
