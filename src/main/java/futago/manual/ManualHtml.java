@@ -1,10 +1,10 @@
 package futago.manual;
 
-import java.util.HashMap;
 import futago.command.Template;
 import futago.text.Message;
 import futago.text.Texts;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

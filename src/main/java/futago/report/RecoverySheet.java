@@ -1,10 +1,10 @@
 package futago.report;
 
-import futago.manual.ManualHtml;
 import futago.command.Secret;
 import futago.command.Shell;
 import futago.command.Template;
 import futago.local.PrivateFiles;
+import futago.manual.ManualHtml;
 import futago.operation.recover.RecoverySecrets;
 import futago.spec.BackupRepository;
 import futago.spec.BackupSpec;
@@ -55,10 +55,14 @@ public record RecoverySheet(ClusterSpec spec, RecoverySecrets secrets, Texts tex
     return Template.render(
         "report/recovery-sheet.html",
         Map.of(
-            "language", texts.locale().getLanguage(),
-            "title", Markup.of("title").text(text("sheet.title", spec.name())).html(),
-            "sheet", body.html(),
- "emergency", ManualHtml.emergencyPage(texts.locale())));
+            "language",
+            texts.locale().getLanguage(),
+            "title",
+            Markup.of("title").text(text("sheet.title", spec.name())).html(),
+            "sheet",
+            body.html(),
+            "emergency",
+            ManualHtml.emergencyPage(texts.locale())));
   }
 
   private List<Markup> facts() {

@@ -1,6 +1,5 @@
 package futago.build;
 
-import org.commonmark.node.Heading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Code;
 import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
 import org.commonmark.parser.Parser;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -57,7 +57,9 @@ class TranslationsTest {
 
   static List<Path> japanesePages() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("docs"))) {
-      return Stream.concat(Stream.of(Path.of("README.ja.md")), files).filter(file -> file.toString().endsWith(".ja.md")).toList();
+      return Stream.concat(Stream.of(Path.of("README.ja.md")), files)
+          .filter(file -> file.toString().endsWith(".ja.md"))
+          .toList();
     }
   }
 

@@ -1,15 +1,11 @@
 package futago.cli;
 
-import java.util.stream.Collectors;
 import futago.build.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +14,6 @@ class CommandReferenceTest {
   private static final Path PAGE = Path.of("docs/commands.md");
   private static final String MARKER =
       "<!-- Generated below: mvn -q test -Dtest=CommandReferenceTest -Dfutago.golden=write -->\n";
-
 
   /// A command and its summary, whose continuation lines are indented further.
   private static final Pattern ENTRY =

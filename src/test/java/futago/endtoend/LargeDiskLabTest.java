@@ -95,7 +95,10 @@ class LargeDiskLabTest {
     machines = new LabMachines(lab);
     inspector = new LabInspector(cluster);
     var json = (ObjectNode) JsonMapper.shared().readTree(Files.readString(lab.addServices()));
-    json.withObject("/drbd").put("resyncRate", "400M").putObject("disk").put("device", "/dev/mapper/data");
+    json.withObject("/drbd")
+        .put("resyncRate", "400M")
+        .putObject("disk")
+        .put("device", "/dev/mapper/data");
     spec = Files.writeString(lab.files().directory().resolve("large.json"), json.toString());
     LabMachines.inParallel(
         NODES,
@@ -117,12 +120,15 @@ class LargeDiskLabTest {
 
   /// The size of the data file system, or 0 if that node has not mounted it.
   private long sizeGib(String node) throws Exception {
-    String command = "mountpoint -q %1$s && echo $(($(stat -f -c '%%b * %%S' %1$s) >> 30)) || echo 0";
+    String command =
+        "mountpoint -q %1$s && echo $(($(stat -f -c '%%b * %%S' %1$s) >> 30)) || echo 0";
     return Long.parseLong(cluster.on(node, command.formatted(MOUNT)));
   }
 
   private boolean isGrowing(String node) throws Exception {
-    return machines.run(node, "mountpoint -q %1$s && ls %1$s".formatted(MOUNT)).contains("futago-growing");
+    return machines
+        .run(node, "mountpoint -q %1$s && ls %1$s".formatted(MOUNT))
+        .contains("futago-growing");
   }
 
   private String succeeds(String command, String... more) throws Exception {

@@ -63,7 +63,12 @@ class TutorialLabTest {
         LAB.cluster()
             .inBackground(
                 RecommendedCluster.SECRETS,
-                List.of("sh", "-ec", script, directory.toString(), LabCluster.COMMAND.getParent().toString()));
+                List.of(
+                    "sh",
+                    "-ec",
+                    script,
+                    directory.toString(),
+                    LabCluster.COMMAND.getParent().toString()));
     Process process = shell.redirectErrorStream(true).start();
     process.getOutputStream().close();
     String output = process.inputReader().readAllAsString();

@@ -1,8 +1,5 @@
 package futago.cli.cluster;
 
-import futago.cluster.health.FindingHelp;
-import futago.cluster.model.Tone;
-import futago.cluster.health.Headline;
 import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.LoginPrompts;
 import futago.cli.ask.SpecFile;
@@ -13,11 +10,14 @@ import futago.cli.context.ExitStatus;
 import futago.cluster.health.ClusterHealth;
 import futago.cluster.health.EndOfSupport;
 import futago.cluster.health.FailoverEstimate;
+import futago.cluster.health.FindingHelp;
+import futago.cluster.health.Headline;
 import futago.cluster.health.SoftwareNotice;
 import futago.cluster.health.VersionNotice;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NextStep;
+import futago.cluster.model.Tone;
 import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.ClusterReader;
 import futago.cluster.reading.ClusterWatch;

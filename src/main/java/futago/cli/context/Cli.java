@@ -1,13 +1,13 @@
 package futago.cli.context;
 
-import futago.text.FileErrors;
-import java.io.IOException;
-import futago.manual.Manual;
-import futago.local.Folders;
-import futago.manual.ManualSection;
 import futago.cli.progress.Style;
+import futago.local.Folders;
+import futago.manual.Manual;
+import futago.manual.ManualSection;
+import futago.text.FileErrors;
 import futago.text.Message;
 import futago.text.Texts;
+import java.io.IOException;
 
 /// One CLI invocation: its environment, language and output style.
 ///

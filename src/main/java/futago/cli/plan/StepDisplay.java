@@ -1,6 +1,5 @@
 package futago.cli.plan;
 
-import futago.manual.ManualSection;
 import futago.cli.context.Cli;
 import futago.cli.context.CliContext;
 import futago.cli.progress.JsonProgress;
@@ -12,6 +11,7 @@ import futago.cli.progress.StepNames;
 import futago.cli.progress.Style;
 import futago.engine.Plan;
 import futago.engine.RunOutcome;
+import futago.manual.ManualSection;
 import futago.text.Message;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,20 +1,20 @@
 package futago.cli.shell;
 
-import futago.manual.ManualHtml;
-import picocli.CommandLine.Option;
-import java.util.regex.Pattern;
 import futago.cli.context.Cli;
 import futago.cli.context.ExitStatus;
 import futago.command.Template;
 import futago.local.FutagoVersion;
+import futago.manual.ManualHtml;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /// `futago manual`: prints the help of all commands as a man page, or the whole manual as HTML.
@@ -41,7 +41,12 @@ public final class ManualCommand implements Callable<Integer> {
     if (html) {
       // The character references survive the encoding that Windows gives to redirected output.
       String document = ManualHtml.document(cli.texts().locale());
-      cli.context().out().print(NON_ASCII.matcher(document).replaceAll(each -> "&#" + each.group().codePointAt(0) + ";"));
+      cli.context()
+          .out()
+          .print(
+              NON_ASCII
+                  .matcher(document)
+                  .replaceAll(each -> "&#" + each.group().codePointAt(0) + ";"));
       return ExitStatus.DONE;
     }
     CommandLine root = spec.root().commandLine();

@@ -99,7 +99,8 @@ final class Timeline {
       boolean lagging = Duration.between(start, end).compareTo(LONGEST_LAG) < 0;
       access =
           lagging
-              ? ClientAccess.of(checks.stream().filter(check -> check.result() == ClientCheck.Result.OK).toList())
+              ? ClientAccess.of(
+                  checks.stream().filter(check -> check.result() == ClientCheck.Result.OK).toList())
               : ClientAccess.UNKNOWN;
     }
     access = rememberFailedWrites(access);

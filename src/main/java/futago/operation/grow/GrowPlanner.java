@@ -1,9 +1,9 @@
 package futago.operation.grow;
 
-import futago.cluster.model.DataDisk;
 import futago.cluster.health.StorageFindings;
 import futago.cluster.health.StorageMessages;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.DataDisk;
 import futago.cluster.model.DrbdConnection;
 import futago.cluster.model.DrbdDisk;
 import futago.cluster.model.Finding;

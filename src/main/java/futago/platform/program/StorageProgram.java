@@ -1,12 +1,12 @@
 package futago.platform.program;
 
-import futago.spec.DiskSpec;
 import futago.command.Content;
 import futago.command.Run;
 import futago.command.Shell;
 import futago.platform.Platform;
 import futago.platform.Superuser;
 import futago.spec.ClusterSpec;
+import futago.spec.DiskSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -48,7 +48,8 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
             "port", spec.postgresql().port(),
             "version", Shell.quote(spec.postgresql().version()),
             "superuser", Superuser.functions(),
-            "deallocates", spec.nodes().stream().map(spec::diskOf).noneMatch(DiskSpec.Image.class::isInstance),
+            "deallocates",
+                spec.nodes().stream().map(spec::diskOf).noneMatch(DiskSpec.Image.class::isInstance),
             "full", FULL_BYTES));
   }
 

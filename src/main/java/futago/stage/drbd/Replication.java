@@ -13,8 +13,8 @@ import futago.platform.DrbdSeries;
 import futago.spec.NodeSpec;
 import futago.stage.CheckContext;
 import futago.stage.CommonProbes;
-import futago.stage.LargeDisk;
 import futago.stage.Inspections;
+import futago.stage.LargeDisk;
 import futago.stage.NodePaths;
 import futago.stage.PlanInput;
 import futago.stage.StepBuilder;
@@ -32,8 +32,8 @@ final class Replication {
   /// The slides' rate for the initial sync, which nearly saturates a gigabit link.
   private static final long INITIAL_MIB_PER_SECOND = 110;
 
-  /// Only a new cluster's data may be declared UpToDate. This node must have fresh metadata, and the
-  /// peer must have no valid data either, or DRBD would already be syncing from it.
+  /// Only a new cluster's data may be declared UpToDate. This node must have fresh metadata, and
+  /// the peer must have no valid data either, or DRBD would already be syncing from it.
   private static final String IS_NEW_PAIR =
       """
       link=$(drbdadm cstate "$1") && disks=$(drbdadm dstate "$1") && data=$(drbdadm get-gi "$1") || exit 2

@@ -6,11 +6,9 @@ import futago.command.OnlyIf;
 import futago.command.Probe;
 import futago.command.Run;
 import futago.command.Secret;
-import futago.command.Shell;
 import futago.command.WaitFor;
 import futago.command.WriteFile;
 import futago.engine.Step;
-import futago.engine.StepState;
 import futago.engine.Target;
 import futago.platform.DiskProgram;
 import futago.platform.ResourceNames;
@@ -27,8 +25,6 @@ import futago.text.Message;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Verifies that the cluster accepts writes and can switch over (slide "動作確認"). A verified
 /// configuration is not verified again, so a later run with no changes causes no switchover.

@@ -1,10 +1,10 @@
 package futago.ui.build;
 
-import futago.manual.ManualSection;
-import futago.ui.theme.HelpRequest;
 import futago.engine.StepFailure;
 import futago.engine.StepId;
+import futago.manual.ManualSection;
 import futago.slide.RunEventFormatter;
+import futago.ui.theme.HelpRequest;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
@@ -46,7 +46,11 @@ public record FailureCard(Language language, Function<StepId, String> titles, Ru
             saveBundle,
             "#failure-bundle",
             "link");
-    row.getChildren().addAll(copy, bundle, HelpRequest.link(ManualSection.about(failures.getFirst().what()), language));
+    row.getChildren()
+        .addAll(
+            copy,
+            bundle,
+            HelpRequest.link(ManualSection.about(failures.getFirst().what()), language));
     VBox card = Widgets.styled(new VBox(12), "#failure-card", "card", "notice", "failure");
     failures.forEach(failure -> card.getChildren().add(part(failure)));
     // Put the buttons above the output, which can be long.

@@ -1,7 +1,6 @@
 package futago.ui.cluster;
 
 import futago.cluster.health.FindingHelp;
-import futago.ui.theme.HelpRequest;
 import futago.cluster.health.Incident;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.FailedAction;
@@ -12,6 +11,7 @@ import futago.cluster.reading.ClusterNodes;
 import futago.cluster.reading.NodeLog;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
+import futago.ui.theme.HelpRequest;
 import futago.ui.theme.Language;
 import futago.ui.theme.Widgets;
 import java.util.List;

@@ -1,11 +1,11 @@
 package futago.ui.cluster;
 
-import futago.cluster.model.Topic;
 import futago.cluster.health.Headline;
 import futago.cluster.health.ServiceState;
 import futago.cluster.model.Finding;
 import futago.cluster.model.NextStep;
 import futago.cluster.model.Tone;
+import futago.cluster.model.Topic;
 import futago.practice.workshop.NetworkCut;
 import futago.spec.Advice;
 import futago.spec.ClusterSpec;

@@ -1,6 +1,5 @@
 package futago.ui.frame;
 
-import futago.ui.theme.HelpRequest;
 import futago.cluster.reading.ClusterNodes;
 import futago.operation.ClusterContext;
 import futago.spec.ClusterSpec;
@@ -13,6 +12,7 @@ import futago.ui.build.EngineRuns;
 import futago.ui.build.Runs;
 import futago.ui.build.WorkModel;
 import futago.ui.settings.ConnectView;
+import futago.ui.theme.HelpRequest;
 import futago.ui.theme.Language;
 import futago.ui.theme.Markdown;
 import futago.ui.theme.Scaled;
@@ -344,7 +344,8 @@ public final class Frame {
 
   /// Opens the manual for the current page.
   void help() {
-    help.open(page.get().map(ClusterPage::help).orElseGet(() -> HelpOpener.about(body.getCenter())));
+    help.open(
+        page.get().map(ClusterPage::help).orElseGet(() -> HelpOpener.about(body.getCenter())));
   }
 
   /// Whether closing the window would interrupt an operation.

@@ -1,9 +1,9 @@
 package futago.ui.frame;
 
-import futago.text.FileErrors;
 import futago.local.Folders;
 import futago.manual.Manual;
 import futago.manual.ManualSection;
+import futago.text.FileErrors;
 import futago.ui.ask.Dialogs;
 import futago.ui.settings.ConnectView;
 import futago.ui.theme.Language;

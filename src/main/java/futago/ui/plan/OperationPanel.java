@@ -1,12 +1,12 @@
 package futago.ui.plan;
 
-import futago.manual.ManualSection;
-import futago.ui.theme.HelpRequest;
 import futago.cluster.model.Finding;
+import futago.manual.ManualSection;
 import futago.operation.OperationResult;
 import futago.operation.Proposal;
 import futago.operation.TypedConfirmation;
 import futago.text.Message;
+import futago.ui.theme.HelpRequest;
 import futago.ui.theme.Icon;
 import futago.ui.theme.Language;
 import futago.ui.theme.Scrolling;
