@@ -3,4 +3,4 @@
 new=$1/cib.futago
 cibadmin --empty >"$new" &&
   CIB_file=$new crm_attribute --name stonith-enabled --update false &&
-  chown hacluster:haclient "$new" && chmod 600 "$new" && sync "$new" && mv "$new" "$1/cib.xml"
+  chown hacluster:haclient "$new" && chmod 600 "$new" && sync -d "$new" && mv "$new" "$1/cib.xml"

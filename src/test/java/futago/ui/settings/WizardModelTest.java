@@ -76,7 +76,7 @@ class WizardModelTest {
     assertThat(spec().alerts().channels().getFirst().mail().orElseThrow().by())
         .isEqualTo("smtp://smtp.office.example:587");
     assertThat(Texts.in(Locale.ENGLISH).format(new Review(spec(), model).duration()))
-        .contains("86 min", "200");
+        .contains("fail over from the start", "200");
   }
 
   @Test
