@@ -18,6 +18,10 @@ resource {{resource}} {
 {{#waits}}
     # The rate while clients use the disk. By default, it is 250 KiB a second.
     c-min-rate {{busyRate}};
+{{^nine}}
+    # A disk can keep its old contents after a discard, so this node has the blocks zeroed instead.
+    discard-zeroes-if-aligned no;
+{{/nine}}
 {{/waits}}
 {{#nine}}
   }

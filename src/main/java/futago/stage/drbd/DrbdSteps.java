@@ -190,8 +190,12 @@ public final class DrbdSteps {
   }
 
   private Run makeFileSystem() {
-    if (LargeDisk.of(input).isEmpty()) {
+    if (!input.platform().name().hasCorosync()) {
       return BlankDeviceGuard.guard(device, "mkfs.ext4", device);
+    }
+    if (LargeDisk.of(input).isEmpty()) {
+      // Two disks can hold different bytes after a discard, and an image would lose its space.
+      return BlankDeviceGuard.guard(device, "mkfs.ext4", "-E", "nodiscard", device);
     }
     String size = LargeDisk.FIRST_GIB + "G";
     String script = CommonProbes.shell("first-file-system", Map.of());

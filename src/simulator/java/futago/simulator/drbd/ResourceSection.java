@@ -13,7 +13,7 @@ enum ResourceSection {
       """
       size on-io-error disk-barrier disk-flushes disk-drain md-flushes resync-rate
       resync-after al-extents al-updates c-plan-ahead c-delay-target c-fill-target c-max-rate
-      c-min-rate disk-timeout read-balancing rs-discard-granularity
+      c-min-rate disk-timeout read-balancing rs-discard-granularity discard-zeroes-if-aligned
       """),
   NET(
       """

@@ -51,7 +51,7 @@ public final class HostDisks {
     Request.install(machine, "dumpe2fs", "h", DeviceProbes::dumpe2fs);
     Request.install(machine, "blockdev", "sf getsize64=s flushbufs=f", DeviceProbes::blockdev);
     Request.install(machine, "dd", "-", DiskCopy::dd);
-    Request.install(machine, "mkfs.ext4", "", request -> FileSystems.make(request, release));
+    Request.install(machine, "mkfs.ext4", "E:", request -> FileSystems.make(request, release));
     Request.install(machine, "mount", "t:", FileSystems::mount);
     Request.install(machine, "umount", "", FileSystems::unmount);
     Request.install(machine, "df", "Pm", DiskFree::df);

@@ -1,0 +1,48 @@
+# shellcheck shell=bash disable=SC2154
+# Written by Futago. Speeds up a long resynchronization of DRBD 8.4, on the node that receives it.
+
+# The peer sends only a note for each block of zeros, which needs a local disk that supports discards. DRBD counts these
+# blocks against its rate all the same, so the rate is raised for as long as little arrives. The options cannot be in
+# the resource file: DRBD drops them for other disks, and "drbdadm adjust" would never be satisfied.
+
+LONG_RESYNC_KIB=$((2 << 20))
+ZERO_BLOCK_BYTES=$((1 << 20))
+# DRBD requests half of its buffers ten times per second. Commits wait for those that turn out to hold data.
+KIB_PER_BUFFER=20 FEWEST_BUFFERS=8000 FASTEST_KIB=$((1280 << 10))
+
+# Sets received_kib and remaining_kib. Fails unless this node is receiving.
+read_resync() {
+  local text pattern="[^0-9]$MINOR: cs:SyncTarget [^:]*:[^:]*:[^:]*:[0-9]+ nr:([0-9]+) [^"$'\n'"]* oos:([0-9]+)"
+  { read -r -d '' text </proc/drbd; } 2>/dev/null
+  [[ ${text:-} =~ $pattern ]] && received_kib=${BASH_REMATCH[1]} remaining_kib=${BASH_REMATCH[2]}
+}
+
+supports_discards() {
+  local bytes
+  bytes=$(lsblk --nodeps --noheadings --bytes --output DISC-MAX "$(backing_disk)") && ((bytes >= ZERO_BLOCK_BYTES))
+}
+
+# Argument: the rate in KiB per second.
+set_thin_options() {
+  local buffers=$(($1 / KIB_PER_BUFFER))
+  drbdadm disk-options "--resync-rate=$1K" "--rs-discard-granularity=$ZERO_BLOCK_BYTES" "$RESOURCE" &&
+    drbdadm net-options "--max-buffers=$((buffers > FEWEST_BUFFERS ? buffers : FEWEST_BUFFERS))" "$RESOURCE"
+}
+
+# A failed command would print the shared secret.
+do_thin_resync() {
+  local rate=$RESYNC_KIB arrived synchronized
+  read_resync && ((remaining_kib > LONG_RESYNC_KIB)) && supports_discards || return 0
+  trap '{ drbdadm disk-options "$RESOURCE"; drbdadm net-options "$RESOURCE"; } >/dev/null 2>&1' EXIT
+  while set_thin_options "$rate" >/dev/null 2>&1 && read_resync; do
+    arrived=$received_kib synchronized=$remaining_kib
+    pause 1
+    read_resync || break
+    arrived=$((received_kib - arrived)) synchronized=$((synchronized - remaining_kib))
+    if ((arrived > RESYNC_KIB / 2 || 4 * arrived > synchronized)); then
+      rate=$RESYNC_KIB
+    elif ((rate < FASTEST_KIB)); then
+      rate=$((rate * 2))
+    fi
+  done
+}
