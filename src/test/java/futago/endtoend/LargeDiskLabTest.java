@@ -101,9 +101,10 @@ class LargeDiskLabTest {
     assertThat(receivedMib).isBetween(900L, HUNDRED_GIGABYTES_IN_GIB * 1024L / 5);
     machines.run(
         "bob",
-        "for gib in $(seq 40 4 90); do dd if=/dev/mapper/data bs=1M count=3 iflag=direct status=none"
-            + " skip=$((gib * 1024 + 500)) | cmp -n 3M - /dev/zero || exit; done");
-    machines.awaitOn("bob", "has its usual options", "[ -z \"$(drbdadm --dry-run adjust pgsql)\" ]");
+        "for gib in $(seq 40 4 90); do dd if=/dev/mapper/data bs=1M count=3 iflag=direct"
+            + " status=none skip=$((gib * 1024 + 500)) | cmp -n 3M - /dev/zero || exit; done");
+    machines.awaitOn(
+        "bob", "has its usual options", "[ -z \"$(drbdadm --dry-run adjust pgsql)\" ]");
     inspector.awaitHealthy(LONG);
     succeeds("switchover", "--yes");
     assertThat(inspector.sqlIn("app", "SELECT count(*) FROM filler")).isEqualTo("1000000");

@@ -44,14 +44,20 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
         file,
         spec,
         Map.of(
-            "programs", Shell.quote(platform.postgresqlPrograms(spec.postgresql().version())),
-            "port", spec.postgresql().port(),
-            "version", Shell.quote(spec.postgresql().version()),
-            "superuser", Superuser.functions(),
+            "programs",
+            Shell.quote(platform.postgresqlPrograms(spec.postgresql().version())),
+            "port",
+            spec.postgresql().port(),
+            "version",
+            Shell.quote(spec.postgresql().version()),
+            "superuser",
+            Superuser.functions(),
             "deallocates",
-                spec.nodes().stream().map(spec::diskOf).noneMatch(DiskSpec.Image.class::isInstance),
-            "resyncKib", spec.drbd().resyncBytesPerSecond() >> 10,
- "full", FULL_BYTES));
+            spec.nodes().stream().map(spec::diskOf).noneMatch(DiskSpec.Image.class::isInstance),
+            "resyncKib",
+            spec.drbd().resyncBytesPerSecond() >> 10,
+            "full",
+            FULL_BYTES));
   }
 
   /// Calls the installed program. A node without it reports the failure `not-installed`.
