@@ -30,7 +30,7 @@ public final class ManualHtml {
   /// By the path of a page or of its translation.
   private final Map<String, List<String>> anchors = new HashMap<>();
 
-  private final Map<Node, String> ids = new IdentityHashMap<>();
+  private final IdentityHashMap<Node, String> ids = new IdentityHashMap<>();
 
   private ManualHtml(List<String> paths, Locale language) {
     for (String path : paths) {
