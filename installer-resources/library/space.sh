@@ -55,7 +55,7 @@ growth_bytes() {
   local device total sectors
   is_growing "$1" || { echo 0 && return; }
   device=$(mountpoint -d "$1") && read -r sectors <"/sys/dev/block/$device/size" && total=$(total_bytes "$1") || return
-  echo $(((sectors * 512 - total) / 10 * 9))
+  echo $(((sectors * 512 - total) * 9 / 10))
 }
 
 # await_growth MOUNT BYTES: returns when there is that much room, or when the file system has stopped growing.

@@ -161,8 +161,9 @@ class LargeDiskLabTest {
   /// The size of the data file system, or 0 if that node has not mounted it.
   private long sizeGib(String node) throws Exception {
     String command =
-        "mountpoint -q %1$s && echo $(($(stat -f -c '%%b * %%S' %1$s) >> 30)) || echo 0";
-    return Long.parseLong(cluster.on(node, command.formatted(MOUNT)));
+        "mountpoint -q %1$s && echo $(($(stat -f -c '%%b * %%S' %1$s) >> 30)) || echo 0"
+            .formatted(MOUNT);
+    return Long.parseLong(cluster.on(node, command));
   }
 
   private boolean isGrowing(String node) throws Exception {
