@@ -56,6 +56,7 @@ class AlertProgramTest {
             Act today: Power on bob, or repair its network. It then rejoins automatically.
 
             The database is running on alice.
+            alice cannot tell whether bob is off or is running the database too. Check bob before you reconnect it.
             Open the cluster in Futago for its current state, and for the buttons named here.
 
             Sent by alice in cluster pgha at 2027-01-15 08:01:20 UTC.\
