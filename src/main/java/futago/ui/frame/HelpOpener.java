@@ -29,7 +29,7 @@ record HelpOpener(WindowContext context, Dialogs dialogs) {
       context.files().show(new Manual(folders, language.locale().get()).entrance(section));
     } catch (IOException e) {
       dialogs.showMessage(
-          language.format("manual.title"),
+          "manual.title",
           language.format("manual.unwritable", folders.cache().toString(), FileErrors.reason(e)));
     }
   }
