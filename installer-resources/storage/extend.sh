@@ -7,10 +7,11 @@
 
 # A whole flex group. Some kernels crash if an extension begins inside one.
 UNIT_BYTES=$((2 << 30))
-SMALLEST_PIECE=$((4 << 20)) LARGEST_PIECE=$((8 << 30))
+SMALLEST_PIECE=$((16 << 20)) LARGEST_PIECE=$((8 << 30))
 # The peer might return at any moment, and its disk might be much slower.
 LONE_PIECE=$((64 << 20))
-# A commit might wait for a piece, and so does a switchover.
+# A commit might wait for a piece, and so does a switchover. On a slow node, a piece can take twice as long as the
+# checks before it, or there would be hardly any progress.
 PIECE_MILLIS=200
 # The file system is extended after this time or this amount, whichever comes first.
 STEP_MILLIS=20000 LARGEST_STEP=$((64 << 30))
@@ -38,18 +39,19 @@ is_unchanged() {
 }
 
 # Each disk zeroes itself if it can guarantee the result, and Linux writes the zeros otherwise. Clients then get the
-# disks for as long as that took. Arguments: the offset, the length.
+# disks for as long as that took. Arguments: the offset, the length, and when its checks began.
 zero_piece() {
-  local began ended millis
+  local began ended millis allowed
   read_precise_uptime began
   # DRBD 8.4 punches no holes until it has met its peer.
   { $MAY_DEALLOCATE && fallocate --punch-hole --offset "$1" --length "$2" "$DEVICE" 2>/dev/null; } ||
     fallocate --zero-range --offset "$1" --length "$2" "$DEVICE" || return
   read_precise_uptime ended
-  millis=$((ended - began))
-  if ((millis > PIECE_MILLIS && piece > SMALLEST_PIECE)); then
+  millis=$((ended - began)) allowed=$((2 * (began - $3)))
+  ((allowed >= PIECE_MILLIS)) || allowed=$PIECE_MILLIS
+  if ((millis > allowed && piece > SMALLEST_PIECE)); then
     piece=$((piece / 2))
-  elif ((millis < PIECE_MILLIS / 2 && piece < LARGEST_PIECE)); then
+  elif ((millis < allowed / 2 && piece < LARGEST_PIECE)); then
     piece=$((piece * 2))
   fi
   printf -v millis '%d.%03d' $((millis / 1000)) $((millis % 1000))
@@ -65,7 +67,7 @@ extend_once() {
     ((now - began < STEP_MILLIS || zeroed - $1 < UNIT_BYTES)) || break
     may_extend || return
     length=$((piece < limit - zeroed ? piece : limit - zeroed))
-    is_unchanged "$2" && zero_piece "$zeroed" "$length" || return
+    is_unchanged "$2" && zero_piece "$zeroed" "$length" "$now" || return
     zeroed=$((zeroed + length))
   done
   ((zeroed == $3)) || zeroed=$((zeroed / UNIT_BYTES * UNIT_BYTES))

@@ -130,7 +130,9 @@ class LargeDiskLabTest {
     lab.up();
     machines = new LabMachines(lab);
     inspector = new LabInspector(cluster);
-    var json = (ObjectNode) JsonMapper.shared().readTree(Files.readString(lab.addServices()));
+    var json =
+        (ObjectNode)
+            JsonMapper.shared().readTree(lab.addServices().resolveSibling("recommended.json"));
     json.withObject("/drbd")
         .put("resyncRate", "400M")
         .putObject("disk")

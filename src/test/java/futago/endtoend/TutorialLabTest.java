@@ -46,7 +46,8 @@ class TutorialLabTest {
 
   /// Edits what the tutorial's table lists, and nothing else.
   private static void enterTheMachines(Path file) throws Exception {
-    JsonNode lab = JsonMapper.shared().readTree(LAB.lab().addServices());
+    JsonNode lab =
+        JsonMapper.shared().readTree(LAB.lab().addServices().resolveSibling("recommended.json"));
     var spec = (ObjectNode) JsonMapper.shared().readTree(file);
     for (String field : List.of("nodes", "virtualIp", "witness", "alerts")) {
       spec.set(field, lab.get(field));
