@@ -2,7 +2,7 @@
 # Gives a fresh lab node a data disk /dev/mapper/data that begins with random bytes, across reboots.
 # Arguments: its size in GiB, how many GiB are random, and whether it can zero itself (true or false).
 set -eu
-command -v dmsetup >/dev/null || { apt-get -q update && apt-get -q -y install dmsetup; }
+apt-get -q update && apt-get -q -y --no-install-recommends install dmsetup e2fsprogs
 
 cat >/usr/local/sbin/used-disk <<SCRIPT
 #!/bin/sh -e
