@@ -19,6 +19,7 @@ read_resync() {
 
 supports_discards() {
   local bytes
+  read_drbd_state
   bytes=$(lsblk --nodeps --noheadings --bytes --output DISC-MAX "$(backing_disk)") && ((bytes >= ZERO_BLOCK_BYTES))
 }
 
