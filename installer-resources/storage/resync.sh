@@ -7,8 +7,9 @@
 
 LONG_RESYNC_KIB=$((2 << 20))
 ZERO_BLOCK_BYTES=$((1 << 20))
-# DRBD requests half of its buffers ten times per second. Commits wait for those that turn out to hold data.
-KIB_PER_BUFFER=20 FEWEST_BUFFERS=8000 FASTEST_KIB=$((1280 << 10))
+# DRBD requests at most half of its "max-buffers" ten times per second, which usually comes to 156 MiB. More buffers
+# would make the peer run out of memory, and drop the connection.
+FASTEST_KIB=$((160 << 10))
 
 # Sets received_kib and remaining_kib. Fails unless this node is receiving.
 read_resync() {
@@ -23,27 +24,18 @@ supports_discards() {
   bytes=$(lsblk --nodeps --noheadings --bytes --output DISC-MAX "$(backing_disk)") && ((bytes >= ZERO_BLOCK_BYTES))
 }
 
-# Argument: the rate in KiB per second.
-set_thin_options() {
-  local buffers=$(($1 / KIB_PER_BUFFER))
-  drbdadm disk-options "--resync-rate=$1K" "--rs-discard-granularity=$ZERO_BLOCK_BYTES" "$RESOURCE" &&
-    drbdadm net-options "--max-buffers=$((buffers > FEWEST_BUFFERS ? buffers : FEWEST_BUFFERS))" "$RESOURCE"
-}
-
 # A failed command would print the shared secret.
 do_thin_resync() {
   local rate=$RESYNC_KIB arrived synchronized
   read_resync && ((remaining_kib > LONG_RESYNC_KIB)) && supports_discards || return 0
-  trap '{ drbdadm disk-options "$RESOURCE"; drbdadm net-options "$RESOURCE"; } >/dev/null 2>&1' EXIT
-  while set_thin_options "$rate" >/dev/null 2>&1 && read_resync; do
+  trap 'drbdadm disk-options "$RESOURCE" >/dev/null 2>&1' EXIT
+  while drbdadm disk-options "--resync-rate=${rate}K" "--rs-discard-granularity=$ZERO_BLOCK_BYTES" "$RESOURCE" \
+    >/dev/null 2>&1 && read_resync; do
     arrived=$received_kib synchronized=$remaining_kib
     pause 1
     read_resync || break
     arrived=$((received_kib - arrived)) synchronized=$((synchronized - remaining_kib))
-    if ((arrived > RESYNC_KIB / 2 || 4 * arrived > synchronized)); then
-      rate=$RESYNC_KIB
-    elif ((rate < FASTEST_KIB)); then
-      rate=$((rate * 2))
-    fi
+    rate=$RESYNC_KIB
+    ((4 * arrived >= synchronized || rate > FASTEST_KIB)) || rate=$FASTEST_KIB
   done
 }
