@@ -24,13 +24,17 @@ supports_discards() {
   bytes=$(lsblk --nodeps --noheadings --bytes --output DISC-MAX "$(backing_disk)") && ((bytes >= ZERO_BLOCK_BYTES))
 }
 
-# A failed command would print the shared secret.
+# DRBD writes to the kernel log at each change. A failed command would print the shared secret.
 do_thin_resync() {
-  local rate=$RESYNC_KIB arrived synchronized
+  local rate=$RESYNC_KIB applied='' arrived synchronized
   read_resync && ((remaining_kib > LONG_RESYNC_KIB)) && supports_discards || return 0
   trap 'drbdadm disk-options "$RESOURCE" >/dev/null 2>&1' EXIT
-  while drbdadm disk-options "--resync-rate=${rate}K" "--rs-discard-granularity=$ZERO_BLOCK_BYTES" "$RESOURCE" \
-    >/dev/null 2>&1 && read_resync; do
+  while read_resync; do
+    # "drbdadm adjust" resets the options.
+    if [[ $rate != "$applied" || $(drbdsetup show "$RESOURCE") != *rs-discard-granularity* ]]; then
+      drbdadm disk-options "--resync-rate=${rate}K" "--rs-discard-granularity=$ZERO_BLOCK_BYTES" "$RESOURCE" \
+        >/dev/null 2>&1 && applied=$rate || return
+    fi
     arrived=$received_kib synchronized=$remaining_kib
     pause 1
     read_resync || break

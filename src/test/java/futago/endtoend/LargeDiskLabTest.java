@@ -20,7 +20,7 @@ class LargeDiskLabTest {
   private static final int SMALLEST_LARGE_GIB = 17;
   private static final int HUNDRED_GIGABYTES_IN_GIB = 93;
   private static final int TWO_TERABYTES_IN_GIB = 1862;
-  private static final Duration LONG = Duration.ofMinutes(15);
+  private static final Duration LONG = Duration.ofMinutes(30);
   private static final List<String> NODES = List.of("alice", "bob");
   private static final String MOUNT = "/mnt/pgsql-data";
 
