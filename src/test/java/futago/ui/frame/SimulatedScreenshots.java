@@ -84,7 +84,7 @@ class SimulatedScreenshots extends WindowFixture {
     new WorkshopSteps(window, LONG, _ -> {}).add("#add-witness");
     window.await(LONG, () -> window.has("#power-witness"));
     window.fire("#power-witness");
-    window.await(LONG, () -> window.says("#now", "192.168.137.9"));
+    window.await(LONG, () -> window.says("#now", "witness is powered off"));
     inAllLooks("long-names");
   }
 
