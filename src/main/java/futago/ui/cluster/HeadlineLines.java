@@ -8,7 +8,7 @@ import javafx.scene.layout.Region;
 final class HeadlineLines extends Region {
   /// The room that a long headline and its remedy need, as the total width of their lines in line
   /// heights.
-  private static final double TEXT_LENGTH = 130;
+  private static final double TEXT_LENGTH = 110;
 
   private static final int FEWEST_LINES = 3;
   private static final int MOST_LINES = 6;
