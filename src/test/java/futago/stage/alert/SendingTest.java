@@ -276,7 +276,7 @@ class SendingTest {
     alice.write("name", name);
     alice.run(
         """
-        own_check='' access=unknown
+        own_check='' access=unknown story_lines=()
         load_findings < <(report_since cluster:management "$TODAY" $((now - 60)) cluster.finding.blocked "$(<"$here/name")")
         track_problems
         post_message
