@@ -145,7 +145,7 @@ class WorkshopTest extends WindowFixture {
 
     window.fire("#power-alice");
     window.await(() -> window.has("#writes-blocked") && window.says("#node-alice", "Powered off"));
-    assertThat(window.text("#outage-words")).startsWith("Down for");
+    assertThat(window.text("#outage-words")).isEqualTo("Clients cannot write");
     steps.picture().accept("both-off");
 
     participant.finish();
