@@ -91,8 +91,3 @@ do_extend() {
   done
   finish_extension
 }
-
-keep_extending() {
-  ! is_growing "$MOUNT" || systemctl is-active --quiet futago-extend.service ||
-    systemd-run --quiet --collect --unit futago-extend /usr/local/sbin/futago-storage extend
-}

@@ -6,3 +6,4 @@ PG_PORT={{port}}
 FULL_BYTES={{full}}
 # A disk image must keep the space that it has taken.
 MAY_DEALLOCATE={{deallocates}}
+RESYNC_KIB={{resyncKib}}

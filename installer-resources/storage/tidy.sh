@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# Deletes the temporary copies that a failover or a power loss has left, and limits the size of the cluster's log.
+# Deletes the temporary copies that a failover or a power loss has left, limits the size of the cluster's log, and
+# starts the background jobs.
 
 # Between two commands of an import, no process works in its directory.
 ABANDONED_MINUTES=2
@@ -49,9 +50,16 @@ limit_log() {
   systemctl start --no-block logrotate.service 2>/dev/null || logrotate /etc/logrotate.conf
 }
 
+# Runs a verb of this program as a unit of its own, unless that is running.
+start_job() {
+  systemctl is-active --quiet "futago-$1.service" ||
+    systemd-run --quiet --collect --unit "futago-$1" /usr/local/sbin/futago-storage "$1"
+}
+
 # Called by the timer every minute.
 do_tidy() {
-  keep_extending
+  ! is_growing "$MOUNT" || start_job extend
+  ! read_resync || start_job thin-resync
   limit_log
   if data_is_mounted && is_wal_size_raised "$MOUNT/data" && ! is_importing; then
     as_postgres /usr/local/sbin/futago-storage reset-wal-size

@@ -18,6 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("lifecycle")
 class LargeDiskLabTest {
   private static final int SMALLEST_LARGE_GIB = 17;
+  private static final int HUNDRED_GIGABYTES_IN_GIB = 93;
   private static final int TWO_TERABYTES_IN_GIB = 1862;
   private static final Duration LONG = Duration.ofMinutes(30);
   private static final List<String> NODES = List.of("alice", "bob");
@@ -75,6 +76,41 @@ class LargeDiskLabTest {
   }
 
   @Test
+  void aFullResynchronizationSendsOnlyWhatIsNotZero() throws Exception {
+    start(HUNDRED_GIGABYTES_IN_GIB, 1, true);
+    build();
+    LabCluster.await("the file system is complete", LONG, () -> !isGrowing("alice"));
+    inspector.sqlIn(
+        "app",
+        "CREATE TABLE filler AS SELECT repeat(md5(n::text), 30) FROM generate_series(1, 1000000) n;"
+            + " CHECKPOINT");
+    machines.run(
+        "bob",
+        "for gib in $(seq 40 4 90); do dd if=/dev/urandom of=/dev/mapper/data bs=1M count=3"
+            + " seek=$((gib * 1024 + 500)) oflag=direct status=none; done");
+    long before = receivedKib("bob");
+
+    machines.run("bob", "drbdadm invalidate pgsql && sleep 2 && systemctl start futago-reserve");
+    LabCluster.await(
+        "the disks are synchronized",
+        LONG,
+        () -> machines.run("bob", "cat /proc/drbd").contains("UpToDate/UpToDate"));
+
+    long receivedMib = (receivedKib("bob") - before) >> 10;
+    LabCluster.log("received " + receivedMib + " MiB");
+    assertThat(receivedMib).isBetween(900L, HUNDRED_GIGABYTES_IN_GIB * 1024L / 5);
+    machines.run(
+        "bob",
+        "for gib in $(seq 40 4 90); do dd if=/dev/mapper/data bs=1M count=3 iflag=direct"
+            + " status=none skip=$((gib * 1024 + 500)) | cmp -n 3M - /dev/zero || exit; done");
+    machines.awaitOn(
+        "bob", "has its usual options", "[ -z \"$(drbdadm --dry-run adjust pgsql)\" ]");
+    inspector.awaitHealthy(LONG);
+    succeeds("switchover", "--yes");
+    assertThat(inspector.sqlIn("app", "SELECT count(*) FROM filler")).isEqualTo("1000000");
+  }
+
+  @Test
   void twoTerabytesAreProtectedWhenTheBuildEnds() throws Exception {
     start(TWO_TERABYTES_IN_GIB, 1, true);
     build();
@@ -97,10 +133,7 @@ class LargeDiskLabTest {
     var json =
         (ObjectNode)
             JsonMapper.shared().readTree(lab.addServices().resolveSibling("recommended.json"));
-    json.withObject("/drbd")
-        .put("resyncRate", "400M")
-        .putObject("disk")
-        .put("device", "/dev/mapper/data");
+    json.withObject("/drbd").putObject("disk").put("device", "/dev/mapper/data");
     spec = Files.writeString(lab.files().directory().resolve("large.json"), json.toString());
     LabMachines.inParallel(
         NODES,
@@ -118,6 +151,10 @@ class LargeDiskLabTest {
   private void assertDisksAreEqual() throws Exception {
     succeeds("verify-disks", "--yes");
     assertThat(machines.run("alice", "cat /proc/drbd")).contains("UpToDate/UpToDate", "oos:0");
+  }
+
+  private long receivedKib(String node) throws Exception {
+    return Long.parseLong(machines.run(node, "grep -oP ' nr:\\K[0-9]+' /proc/drbd"));
   }
 
   /// The size of the data file system, or 0 if that node has not mounted it.

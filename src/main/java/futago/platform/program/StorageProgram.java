@@ -28,7 +28,7 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
   /// the parts that are being replaced might still need its earlier functions.
   public static final List<String> PARTS =
       Stream.of(
-              "cluster clock uptime drbd space scratch job wal-size settings reserve extend tidy interrupted room usage state verify checksums repair metadata common"
+              "cluster clock uptime drbd space scratch job wal-size settings reserve extend resync tidy interrupted room usage state verify checksums repair metadata common"
                   .split(" "))
           .map(part -> part + ".sh")
           .toList();
@@ -54,6 +54,8 @@ public record StorageProgram(ClusterSpec spec, Platform platform) {
             Superuser.functions(),
             "deallocates",
             spec.nodes().stream().map(spec::diskOf).noneMatch(DiskSpec.Image.class::isInstance),
+            "resyncKib",
+            spec.drbd().resyncBytesPerSecond() >> 10,
             "full",
             FULL_BYTES));
   }

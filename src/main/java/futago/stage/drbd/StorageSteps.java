@@ -82,8 +82,10 @@ record StorageSteps(PlanInput input) {
             units().toList()));
     actions.add(
         Run.script(
-            "! systemctl is-active --quiet \"$1\" || systemctl stop \"$1\"",
-            "futago-extend.service"));
+            "for unit in \"$@\"; do ! systemctl is-active --quiet \"$unit\" || systemctl stop"
+                + " \"$unit\" || exit; done",
+            "futago-extend.service",
+            "futago-thin-resync.service"));
     files().reversed().forEach(file -> actions.add(FileScripts.restore(file.path())));
     String minor = Integer.toString(input.spec().drbd().minor());
     actions.add(Run.asRoot("rm", "-f", "/var/lib/drbd/futago-minor-" + minor + ".verified-size"));
