@@ -18,12 +18,21 @@ has() {
   [[ $1 == *[[:space:]]"$2=\"$3\""* ]]
 }
 
+# Sets tags. Argument: XML. Bash would read a here-string with one system call for each character.
+split_tags() {
+  local - IFS='>'
+  set -f
+  # shellcheck disable=SC2206 # The splitting is the purpose.
+  tags=($1)
+}
+
 # Reads the tags of crm_mon's XML in order. A tag's meaning depends on the node or resource that contains it.
 parse_status() {
-  local tag node='' resource='' history_of='' value
+  local tags tag node='' resource='' history_of='' value
   controller='' has_quorum=false maintenance=false active_node='' blocked='' unmanaged='' has_history=false
   failures=() fence_events=()
-  while IFS= read -r -d '>' tag; do
+  split_tags "$1"
+  for tag in "${tags[@]}"; do
     tag=${tag#*<}
     case ${tag%%[[:space:]]*} in
       current_dc)
@@ -62,7 +71,7 @@ parse_status() {
       failure) failures+=("$tag") ;;
       fence_event) fence_events+=("$tag") ;;
     esac
-  done <<<"$1"
+  done
   [ -z "$active_node" ] || node_has "$active_node" online true || active_node=
 }
 

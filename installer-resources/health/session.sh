@@ -92,7 +92,7 @@ await_answer() {
   while true; do
     read_part
     status=$?
-    observe_node
+    read_uptime
     # The wait can end in the middle of a line.
     pending_line+=$part
     if ((status <= 128)); then
@@ -105,6 +105,7 @@ await_answer() {
       ((status == 0)) || return "$FAILED"
       continue
     fi
+    observe_node
     [ "$active" = "$was_active" ] || return "$ROLE_CHANGED"
     ((uptime < deadline)) || return "$TIMED_OUT"
     publish_status
