@@ -46,6 +46,8 @@ do_serve() {
     "config_file=$directory/postgresql.conf" "data_directory=$directory/data" "hba_file=$directory/hba" ident_file=/dev/null \
     "archive_mode=$2" hot_standby=off default_transaction_read_only=on max_wal_size=128MB log_timezone=UTC \
     $(recorded_settings "$directory/data"))"
+  # A copy on the system disk is never started again. On the data disk, unwritten pages would delay a switchover.
+  [[ $directory == "$mount"/* ]] || options+=(-c fsync=off -c full_page_writes=off)
   # A drill yields to the clients. A restore is urgent, and on a busy node it would take many times as long.
   [ "${directory##*/}" != drill ] || renice -n 10 $$ >/dev/null
   # Nothing waits for the server here, because the caller must answer WAL requests during the start.

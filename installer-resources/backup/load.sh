@@ -134,7 +134,7 @@ stop_load() {
 # watch_free_space PID: while that process runs, ends the load as soon as a file system reaches its floor.
 watch_free_space() {
   local -A floors=()
-  local directory lowest
+  local directory lowest free
   for directory in "$data" "$data/pg_wal/" "$data"/pg_tblspc/*/; do
     floors[$directory]=$(floor_bytes "$directory")
     # A tablespace that is already below its floor stops the load only if it keeps shrinking.
@@ -142,12 +142,12 @@ watch_free_space() {
     ((floors[$directory] <= lowest)) || floors[$directory]=$lowest
   done
   while kill -0 "$1" 2>/dev/null; do
-    for directory in "${!floors[@]}"; do
-      (($(free_bytes "$directory") < floors[$directory])) || continue
+    while read -r free directory; do
+      ((free < floors[$directory])) || continue
       echo "$directory" >"$own/copy/floor-reached"
       stop_load
-    done
-    sleep 0.1
+    done < <(exec stat -f -c '%a*%S %n' "${!floors[@]}")
+    pause 0.1
   done
 }
 

@@ -37,21 +37,42 @@ stage() {
     SET session_replication_role = replica; CREATE TEMPORARY VIEW returning_tables AS $(returning_tables); $1" -v "suffix=$suffix"
 }
 
+# SQL for the columns of a rows-only table, given the original's row of pg_class. A column whose type is gone becomes text.
+beside_columns() {
+  echo "(SELECT string_agg(format('%I%s', attname, CASE WHEN atttypid::regtype::text <> ALL (:'types') THEN '::text' END),
+    ', ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = pg_class.oid AND attnum > 0 AND NOT attisdropped)"
+}
+
 # A rows-only table has no keys or triggers, which would tie it to tables in use. Only its owner can read it, because
-# it has no row-level security either. A column whose type is gone becomes text. RestoredTable finds the table by its
-# comment. Prints the new tables' OIDs.
+# it has no row-level security either. RestoredTable finds the table by its comment. In the copy, it stays empty.
+# Prints the new tables' OIDs.
 stage_beside_tables() {
-  stage "CREATE TEMPORARY TABLE beside AS
-      SELECT oid, relowner, relname, $(beside_name) AS name FROM pg_class WHERE oid = ANY ($(oid_array "${beside_tables[@]}"));
+  stage "CREATE TEMPORARY TABLE beside AS SELECT oid, relowner, relname, $(beside_name) AS name, $(beside_columns) AS columns
+      FROM pg_class WHERE oid = ANY ($(oid_array "${beside_tables[@]}"));
     SELECT format('DROP TABLE IF EXISTS %s CASCADE', name),
-      format('CREATE TABLE %s AS SELECT %s FROM %s', name, (
-        SELECT string_agg(format('%I%s', attname, CASE WHEN atttypid::regtype::text <> ALL (:'types') THEN '::text' END),
-          ', ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = oid AND attnum > 0 AND NOT attisdropped), oid::regclass),
+      format('CREATE TABLE %s AS SELECT %s FROM %s WITH NO DATA', name, columns, oid::regclass),
       format('COMMENT ON TABLE %s IS %L', name, 'Rows that Futago restored from table ' || relname),
       CASE WHEN relowner::regrole::text = ANY (:'roles') THEN format('ALTER TABLE %s OWNER TO %s', name, relowner::regrole) END
     FROM beside \\gexec
     UPDATE pg_class SET relacl = NULL WHERE oid IN (SELECT name::regclass FROM beside);
     SELECT name::regclass::oid FROM beside"
+}
+
+# Prints, as JSON, the tables whose rows go into each rows-only table. This must precede the detaching of partitions.
+list_row_sources() {
+  stage "WITH RECURSIVE sources (target, columns, source) AS (
+      SELECT $(beside_name), $(beside_columns), oid FROM pg_class WHERE oid = ANY ($(oid_array "${beside_tables[@]}"))
+      UNION SELECT target, columns, inhrelid FROM pg_inherits JOIN sources ON inhparent = source)
+    SELECT array_to_json(ARRAY(SELECT sources FROM sources JOIN pg_class ON oid = source
+      WHERE relkind <> 'p' AND relpersistence <> 't'))"
+}
+
+# query_row_sources STATEMENTS: runs them in the copy. They can use the table "sources", which has that list.
+query_row_sources() {
+  in_copy sql "$(variable sources "$(<"$own/copy/sources")")
+    SET session_replication_role = replica;
+    CREATE TEMPORARY TABLE sources AS SELECT target::regclass, columns, source::regclass
+      FROM json_to_recordset(:'sources') AS (target text, columns text, source oid); $1"
 }
 
 # Prints the statements that create the missing schemas of single tables, with their owner and privileges.
@@ -145,6 +166,7 @@ stage_selection() {
     stage_functions &&
     forget_dropped_roles &&
     tables_to_lock >"$directory/locks" &&
+    list_row_sources >"$directory/sources" &&
     created=$(stage_beside_tables) &&
     stage_name_conflicts &&
     stage_partitions >"$directory/attach.sql" &&

@@ -58,6 +58,15 @@ print_rows() {
   done
 }
 
+# The rows-only tables get their rows straight from the originals, in the formats that pg_dump would use.
+print_beside_rows() {
+  query_row_sources "SET DateStyle = ISO; SET IntervalStyle = postgres; SET extra_float_digits = 3;
+    SELECT format('SELECT %L', format('COPY %s FROM stdin (ENCODING %L);', target, getdatabaseencoding())),
+      format('COPY (SELECT %s FROM ONLY %s) TO STDOUT (ENCODING %L)', columns, source, getdatabaseencoding()),
+      format('SELECT %L', '\\.')
+    FROM sources \\gexec"
+}
+
 # Writers queue behind a lock request, so each attempt is short and is followed by a pause.
 print_locking() {
   echo "SELECT set_config('futago.locks', $(<"$own/copy/locks"), true) \\g /dev/null
@@ -83,10 +92,12 @@ print_row_checks() {
       IF source <> restored THEN RAISE '% would have % rows instead of %', name, restored, source; END IF;
       RETURN format('rows %s %s %s', source, restored, translate(name, E'\\n\\r', '??'));
     END \$\$ LANGUAGE plpgsql;"
-  in_copy sql "SELECT format('SELECT format(%L, %L, count(*), %L) FROM ONLY %s',
-      'SELECT pg_temp.compare(%L, %s, count(*)) FROM ONLY %s;', oid::regclass, oid::regclass, oid::regclass)
-    FROM pg_class WHERE relkind = 'r' AND (oid IN ($(returning_tables)) OR oid = ANY ($(oid_array "${staged_tables[@]}")))
-    ORDER BY relname \\gexec"
+  query_row_sources "SELECT format('SELECT format(%L, %L, sum(n), %L) FROM (VALUES %s) counts (n)',
+      'SELECT pg_temp.compare(%L, %s, count(*)) FROM ONLY %s;', oid::regclass, oid::regclass,
+      string_agg(format('((SELECT count(*) FROM ONLY %s))', coalesce(source, oid::regclass)), ', '))
+    FROM pg_class LEFT JOIN sources ON target = oid
+    WHERE relkind = 'r' AND (oid IN ($(returning_tables)) OR oid = ANY ($(oid_array "${staged_tables[@]}")))
+    GROUP BY oid, relname ORDER BY relname \\gexec"
 }
 
 # COMMIT is printed only if everything before it was. The objects are created by a role that exists only in this
@@ -105,6 +116,7 @@ print_transaction() {
     echo "RESET ROLE;" &&
     print_confinement all &&
     print_rows &&
+    print_beside_rows &&
     print_row_checks &&
     print_definitions first --section=post-data &&
     print_locking &&

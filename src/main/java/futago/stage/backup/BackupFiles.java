@@ -42,6 +42,7 @@ record BackupFiles(ClusterSpec spec) {
   /// during an update.
   private static final List<String> PART_FILES =
       Stream.of(
+              "clock",
               "uptime",
               "ages",
               "time-index",
