@@ -45,8 +45,9 @@ public record FailureTimeouts(int pauseSeconds) {
   }
 
   /// A node gives the witness up after 1 to 2 heartbeats, and the witness a node after 0.5 to 1.5.
+  /// A failover waits for that, so the longest wait ends with the pause, to the nearest second.
   public int witnessHeartbeatSeconds() {
-    return Math.ceilDiv(pauseSeconds * 4, 5);
+    return Math.round(pauseSeconds / 1.5f);
   }
 
   /// SBD's watchdog timeout, which must outlast a tolerated pause and the election that follows a

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailureTimeoutsTest {
   static Stream<FailureTimeouts> longPauses() {
@@ -22,9 +23,15 @@ class FailureTimeoutsTest {
             List.of(
                 timeouts.tokenMillis(),
                 timeouts.drbdPingSeconds(),
-                timeouts.drbdTimeoutTenths(),
-                timeouts.witnessHeartbeatSeconds()))
-        .containsExactly(2500, 3, 25, 3);
+                timeouts.drbdTimeoutTenths()))
+        .containsExactly(2500, 3, 25);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 5, 10, 30})
+  void theWitnessGivesUpANodeWhenThePauseEnds(int pauseSeconds) {
+    assertThat(1.5 * new FailureTimeouts(pauseSeconds).witnessHeartbeatSeconds())
+        .isBetween(pauseSeconds - 0.5, pauseSeconds + 0.5);
   }
 
   @ParameterizedTest
