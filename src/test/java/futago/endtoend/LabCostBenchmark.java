@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,27 +16,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Measures `apply` in the lab: a new cluster with backups and alerts, three runs with nothing to
 /// change, and one that adds fencing. `-Dfutago.lab.builtBy=COMMAND` also measures that release,
-/// `-Dfutago.idle=true` the CPU time of the idle nodes, and `-Dfutago.powerCuts=N` that many
-/// failovers.
+/// and `-Dfutago.powerCuts=N` that many failovers.
 @Tag("benchmark")
 class LabCostBenchmark {
   private static final int UNCHANGED_RUNS = 3;
   private static final int POWER_CUTS = Integer.getInteger("futago.powerCuts", 0);
-
-  /// The alert service checks more often for two minutes after its start.
-  private static final Duration SETTLING = Duration.ofSeconds(130);
-
-  /// Includes one run of the rarest regular check.
-  private static final Duration IDLE = Duration.ofMinutes(5);
-
-  /// Counts everything in /proc/stat except the idle and I/O wait times, in ticks of 10 ms.
-  private static final String IDLE_COST =
-      """
-      count() { awk '/^cpu / { printf "%%d ", $2 + $3 + $4 + $7 + $8 + $9 } /^processes/ { print $2 }' /proc/stat; }
-      echo $(count; sleep %1$d; count) |
-        awk '{ printf "%%.1f%%%% CPU, %%.1f process starts per second", ($3 - $1) / %1$d, ($4 - $2) / %1$d }'
-      """
-          .formatted(IDLE.toSeconds());
 
   @Test
   void applyAndIdleNodes() throws Exception {
@@ -62,9 +44,6 @@ class LabCostBenchmark {
     apply(cluster, program, spec, "a new cluster");
     for (int run = 0; run < UNCHANGED_RUNS; run++) {
       assertThat(apply(cluster, program, spec, "nothing to change")).contains("Nothing to do");
-    }
-    if (Boolean.getBoolean("futago.idle")) {
-      measureIdleNodes(cluster, program);
     }
     cluster.protect(List.of(LabProtection.FENCING));
     var fenced = (ObjectNode) JsonMapper.shared().readTree(cluster.spec());
@@ -106,19 +85,5 @@ class LabCostBenchmark {
     assertThat(result.status()).as(result.output()).isZero();
     log("measured: %s: %s took %d s".formatted(program, task, result.duration().toSeconds()));
     return result.output();
-  }
-
-  private static void measureIdleNodes(LabCluster cluster, Path program) throws Exception {
-    String active = new LabInspector(cluster).active();
-    TimeUnit.SECONDS.sleep(SETTLING.toSeconds());
-    LabMachines.inParallel(
-        List.of(active, TwoHosts.peerOf(active)),
-        node ->
-            log(
-                "measured: %s: idle %s node: %s"
-                    .formatted(
-                        program,
-                        node.equals(active) ? "active" : "standby",
-                        cluster.on(node, IDLE_COST))));
   }
 }

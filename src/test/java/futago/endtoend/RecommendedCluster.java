@@ -223,7 +223,7 @@ final class RecommendedCluster extends LabFixture {
     return spec;
   }
 
-  private Path specFile() throws Exception {
+  Path specFile() throws Exception {
     return write(spec, lab());
   }
 
