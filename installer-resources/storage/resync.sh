@@ -6,7 +6,7 @@
 # the resource file: DRBD drops them for other disks, and "drbdadm adjust" would never be satisfied.
 
 LONG_RESYNC_KIB=$((2 << 20))
-ZERO_BLOCK_BYTES=$((1 << 20))
+LARGEST_BLOCK_BYTES=$((1 << 20))
 # DRBD requests at most half of its "max-buffers" ten times per second, which usually comes to 156 MiB. Recent kernels
 # drop the connection if these requests exceed their reserve of 32 MiB while memory is short, so the buffers stay.
 FASTEST_KIB=$((160 << 10))
@@ -18,28 +18,45 @@ read_resync() {
   [[ ${text:-} =~ $pattern ]] && received_kib=${BASH_REMATCH[1]} remaining_kib=${BASH_REMATCH[2]}
 }
 
-supports_discards() {
-  local bytes
+# Sets block_bytes. DRBD recognizes zeros only in requests of exactly that size. Fails if the disk cannot take them.
+choose_block_size() {
+  local request_kib discard_bytes
   read_drbd_state
-  bytes=$(lsblk --nodeps --noheadings --bytes --output DISC-MAX "$(backing_disk)") && ((bytes >= ZERO_BLOCK_BYTES))
+  read -r request_kib <"/sys/block/drbd$MINOR/queue/max_hw_sectors_kb" &&
+    discard_bytes=$(lsblk --nodeps --noheadings --bytes --output DISC-MAX "$(backing_disk)") || return
+  block_bytes=$LARGEST_BLOCK_BYTES
+  while ((block_bytes > request_kib << 10)); do block_bytes=$((block_bytes / 2)); done
+  ((discard_bytes >= block_bytes))
 }
 
-# DRBD writes to the kernel log at each change. A failed command would print the shared secret.
+# DRBD writes to the kernel log at each change. A failed command would print the shared secret. A disk can keep its old
+# contents after a discard, and an older resource file does not say so. Arguments: the rate in KiB, the block size.
+set_resync_options() {
+  drbdadm disk-options "--resync-rate=$1K" "--rs-discard-granularity=$2" --discard-zeroes-if-aligned=no "$RESOURCE" \
+    >/dev/null 2>&1
+}
+
 do_thin_resync() {
-  local rate=$RESYNC_KIB applied='' arrived synchronized
-  read_resync && ((remaining_kib > LONG_RESYNC_KIB)) && supports_discards || return 0
-  trap 'drbdadm disk-options "$RESOURCE" >/dev/null 2>&1' EXIT
+  local rate=$RESYNC_KIB applied='' block_bytes arrived synchronized
+  $MAY_DEALLOCATE && read_resync && ((remaining_kib > LONG_RESYNC_KIB)) && choose_block_size || return 0
+  trap 'set_resync_options "$RESYNC_KIB" 0' EXIT
   while read_resync; do
     # "drbdadm adjust" resets the options.
     if [[ $rate != "$applied" || $(drbdsetup show "$RESOURCE") != *rs-discard-granularity* ]]; then
-      drbdadm disk-options "--resync-rate=${rate}K" "--rs-discard-granularity=$ZERO_BLOCK_BYTES" "$RESOURCE" \
-        >/dev/null 2>&1 && applied=$rate || return
+      set_resync_options "$rate" "$block_bytes" && applied=$rate || return
     fi
     arrived=$received_kib synchronized=$remaining_kib
     pause 1
     read_resync || break
     arrived=$((received_kib - arrived)) synchronized=$((synchronized - remaining_kib))
     rate=$RESYNC_KIB
-    ((4 * arrived >= synchronized || rate > FASTEST_KIB)) || rate=$FASTEST_KIB
+    ((rate >= FASTEST_KIB || arrived * FASTEST_KIB >= synchronized * RESYNC_KIB)) || rate=$FASTEST_KIB
   done
+}
+
+# The peer adopts each rate, and keeps the raised one if this node fails.
+restore_resync_rate() {
+  ((RESYNC_KIB < FASTEST_KIB)) && read_proc_drbd && [[ $replication =~ ^(Off|Established)$ ]] &&
+    [[ $(drbdsetup show "$RESOURCE") =~ resync-rate[[:space:]]+${FASTEST_KIB}k ]] || return 0
+  set_resync_options "$RESYNC_KIB" 0
 }

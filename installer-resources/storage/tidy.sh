@@ -59,7 +59,7 @@ start_job() {
 # Called by the timer every minute.
 do_tidy() {
   ! is_growing "$MOUNT" || start_job extend
-  ! read_resync || start_job thin-resync
+  if read_resync; then start_job thin-resync; else restore_resync_rate; fi
   limit_log
   if data_is_mounted && is_wal_size_raised "$MOUNT/data" && ! is_importing; then
     as_postgres /usr/local/sbin/futago-storage reset-wal-size
