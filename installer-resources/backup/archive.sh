@@ -84,8 +84,8 @@ do_flush() {
     [ ! -s "$notes/archived" ] || read -r _ _ last <"$notes/archived"
     [[ $last < $piece ]] || return 0
     [ "$last" = "$before" ] || before=$last end=$((SECONDS + 150))
-    [ ! "$notes/trouble-archive" -nt "$notes/.flush" ] || end=$((end - 3))
-    pause 0.1
+    [ ! "$notes/trouble-archive" -nt "$notes/.flush" ] || end=$((end - 6))
+    sleep 0.2
   done
   need_database
   [ ! -s "$notes/trouble-archive" ] || read -r _ _ _ said <"$notes/trouble-archive"

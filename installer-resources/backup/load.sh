@@ -147,7 +147,7 @@ watch_free_space() {
       echo "$directory" >"$own/copy/floor-reached"
       stop_load
     done < <(exec stat -f -c '%a*%S %n' "${!floors[@]}")
-    pause 0.1
+    sleep 0.1
   done
 }
 

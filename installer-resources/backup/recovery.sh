@@ -18,7 +18,7 @@ get_wal() {
 await_wal_request() {
   for _ in 1 2 3 4; do
     ! read -r -t 0 -u 5 || return 0
-    pause 0.05
+    sleep 0.05
   done
   return 1
 }

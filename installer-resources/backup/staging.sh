@@ -62,7 +62,8 @@ stage_beside_tables() {
 list_row_sources() {
   stage "WITH RECURSIVE sources (target, columns, source) AS (
       SELECT $(beside_name), $(beside_columns), oid FROM pg_class WHERE oid = ANY ($(oid_array "${beside_tables[@]}"))
-      UNION SELECT target, columns, inhrelid FROM pg_inherits JOIN sources ON inhparent = source)
+      UNION SELECT target, columns, inhrelid FROM pg_inherits JOIN sources ON inhparent = source
+        WHERE NOT to_jsonb(pg_inherits) @> '{\"inhdetachpending\": true}')
     SELECT array_to_json(ARRAY(SELECT sources FROM sources JOIN pg_class ON oid = source
       WHERE relkind <> 'p' AND relpersistence <> 't'))"
 }

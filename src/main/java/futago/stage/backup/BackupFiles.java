@@ -42,7 +42,6 @@ record BackupFiles(ClusterSpec spec) {
   /// during an update.
   private static final List<String> PART_FILES =
       Stream.of(
-              "clock",
               "uptime",
               "ages",
               "time-index",
@@ -88,11 +87,11 @@ record BackupFiles(ClusterSpec spec) {
               "sandbox",
               "recovery",
               "selection",
+              "take",
               "staging",
               "database",
               "drill",
               "copy",
-              "take",
               "replace",
               "archive",
               "backups",
