@@ -149,6 +149,35 @@ class RestoreSchemasTest {
   }
 
   @Test
+  void rowsBesideATableAreExactAndIncludeAPartitionThatComesBackToo() throws Exception {
+    sql(
+        """
+        ALTER DATABASE postgres SET DateStyle = 'SQL, DMY'; ALTER DATABASE postgres SET extra_float_digits = -5;
+        ALTER DATABASE postgres SET IntervalStyle = sql_standard;
+        CREATE TABLE sale (year int, "it's
+        odd" text, day date, span interval, price float8) PARTITION BY LIST (year);
+        CREATE TABLE sale_1 (price float8, span interval, day date, "it's
+        odd" text, year int);
+        ALTER TABLE sale ATTACH PARTITION sale_1 FOR VALUES IN (1);
+        CREATE TABLE sale_2 PARTITION OF sale FOR VALUES IN (2);
+        CREATE TABLE nothing (n int) PARTITION BY LIST (n);
+        INSERT INTO sale VALUES (1, chr(92) || '.', '2027-02-03', '-1 day +2 hours', 1 / 3.0),
+          (2, concat(chr(10), chr(92), '.', chr(10), 'COMMIT;'), NULL, NULL, 1e-300);
+        CREATE TABLE expected AS TABLE sale\
+        """);
+    String moment = here.moment();
+    sql("DROP TABLE sale_2");
+
+    assertThat(here.restore(moment, "tables _x postgres sale sale_2 nothing"))
+        .contains("rows\tpublic.sale_x\t2\t2", "rows\tpublic.nothing_x\t0\t0");
+
+    for (String table : List.of("sale", "sale_x")) {
+      assertThat(sql("SELECT count(*) FROM (TABLE %s INTERSECT TABLE expected) t".formatted(table)))
+          .isEqualTo("2");
+    }
+  }
+
+  @Test
   void otherEncodingsLongNamesAndEventTriggersChangeNothing() throws Exception {
     String stem = "顧客別月次売上集計明細データ履歴顧客別月次売上集計_";
     sql("CREATE DATABASE legacy ENCODING 'EUC_JP' TEMPLATE template0");
