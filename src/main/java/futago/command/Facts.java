@@ -1,5 +1,6 @@
 package futago.command;
 
+import java.util.HashMap;
 import java.util.Map;
 
 /// The results of the {@link Probe}s that ran on one node.
@@ -38,6 +39,13 @@ public record Facts(String node, Map<String, Answer> answers) {
       throw new IllegalStateException("probe " + probe.name() + " was not asked on " + node);
     }
     return answer;
+  }
+
+  /// Returns these answers together with later ones from the same node.
+  public Facts with(Facts later) {
+    var all = new HashMap<>(answers);
+    all.putAll(later.answers);
+    return new Facts(node, all);
   }
 
   /// Whether the probe answered yes.

@@ -29,7 +29,7 @@ class ReleaseComparisonBenchmark {
   @BeforeAll
   static void backUpALargeTable() throws Exception {
     CLUSTER.application().close();
-    spec = LabCluster.withoutNewerFields(CLUSTER.specFile());
+    spec = CLUSTER.specFile();
     CLUSTER.asSuperuser("DROP DATABASE IF EXISTS bulk");
     CLUSTER.asSuperuser("CREATE DATABASE bulk");
     sql(

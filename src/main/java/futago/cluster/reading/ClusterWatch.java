@@ -110,7 +110,10 @@ public final class ClusterWatch implements AutoCloseable {
       asOf = lastTaken;
     } else {
       watched.forEach(Watched::ask);
-      awaitFirstAnswer();
+      Optional<NodeAnswer> first = awaitFirstAnswer();
+      if (first.isPresent() && lastTaken.equals(Instant.MIN)) {
+        evidence.anticipate(first.get());
+      }
     }
     lastTaken = taken;
     long now = System.nanoTime();
@@ -149,22 +152,22 @@ public final class ClusterWatch implements AutoCloseable {
   }
 
   /// Waits until one node has answered, or all queries have failed.
-  private void awaitFirstAnswer() throws InterruptedException {
-    var enough = new CompletableFuture<Void>();
+  private Optional<NodeAnswer> awaitFirstAnswer() throws InterruptedException {
+    var enough = new CompletableFuture<Optional<NodeAnswer>>();
     for (Watched each : watched) {
       CompletableFuture<?> _ =
           each.asked.thenAccept(answer -> {
             if (answer.report().answered()) {
-              enough.complete(null);
+              enough.complete(Optional.of(answer));
             }
           });
     }
     CompletableFuture<?> _ =
         CompletableFuture.allOf(
                 watched.stream().map(each -> each.asked).toArray(CompletableFuture<?>[]::new))
-            .whenComplete((_, _) -> enough.complete(null));
+            .whenComplete((_, _) -> enough.complete(Optional.empty()));
     try {
-      enough.get();
+      return enough.get();
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
     }

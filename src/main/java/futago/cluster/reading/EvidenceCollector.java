@@ -2,11 +2,13 @@ package futago.cluster.reading;
 
 import futago.cluster.model.ClientCheck;
 import futago.cluster.model.ClusterStatus;
+import futago.cluster.model.DrbdDevice;
 import futago.cluster.model.Evidence;
 import futago.cluster.model.HealthReport;
 import futago.cluster.model.NodeReport;
 import futago.cluster.model.NodeState;
 import futago.cluster.model.PacemakerService;
+import futago.cluster.model.PacemakerView;
 import futago.cluster.model.Takeover;
 import futago.command.Facts;
 import futago.command.Probe;
@@ -57,6 +59,21 @@ final class EvidenceCollector implements AutoCloseable {
               clock,
               check -> check.map(each -> each.result() == ClientCheck.Result.OK).orElse(true),
               CLIENT_LIFETIME));
+    }
+  }
+
+  /// Starts the simulation if the standby has answered first, which it usually does. The result
+  /// counts only if the complete status raises the same question.
+  void anticipate(NodeAnswer first) throws InterruptedException {
+    String standby = first.report().node();
+    Optional<PacemakerView> view = first.view().filter(EvidenceCollector::isSettled);
+    Optional<String> active = view.flatMap(own -> own.whereRuns(own.service().database()));
+    boolean isMirroring = first.report().drbd().filter(DrbdDevice::isSameOnBoth).isPresent();
+    if (isMirroring && active.isPresent() && !active.get().equals(standby)) {
+      var question =
+          new FailoverQuery(
+              view.orElseThrow().service(), active.get(), standby, canSimulate(first.platform()));
+      takeover.renew(question, () -> ask(question));
     }
   }
 
@@ -156,11 +173,7 @@ final class EvidenceCollector implements AutoCloseable {
   private static Optional<FailoverQuery> failoverQuery(ClusterStatus status) {
     boolean settled =
         status.hasFullRedundancy()
-            && status
-                .currentView()
-                .filter(view ->
-                    !view.maintenanceMode() && !view.isUnderWay() && view.leftBehind().isEmpty())
-                .isPresent();
+            && status.currentView().filter(EvidenceCollector::isSettled).isPresent();
     List<String> names = status.nodes().stream().map(NodeReport::node).toList();
     return status
         .groupOn()
@@ -170,12 +183,25 @@ final class EvidenceCollector implements AutoCloseable {
                 status.service(),
                 active,
                 names.get(1 - names.indexOf(active)),
-                !status.platform().equals(Optional.of(PlatformName.EL6_HEARTBEAT))));
+                canSimulate(status.platform())));
+  }
+
+  private static boolean isSettled(PacemakerView view) {
+    return !view.maintenanceMode() && !view.isUnderWay() && view.leftBehind().isEmpty();
+  }
+
+  private static boolean canSimulate(Optional<PlatformName> platform) {
+    return !platform.equals(Optional.of(PlatformName.EL6_HEARTBEAT));
   }
 
   /// Runs the simulation on the standby, which has less load.
   private Takeover ask(FailoverQuery question) throws InterruptedException {
-    return ask(question.standby(), question.probes(), TAKEOVER_LIFETIME.dividedBy(2))
+    Duration deadline = TAKEOVER_LIFETIME.dividedBy(2);
+    Optional<Facts> facts = ask(question.standby(), question.probes(), deadline);
+    if (facts.filter(question::needsDetails).isPresent()) {
+      facts = ask(question.standby(), FailoverQuery.DETAILS, deadline).map(facts.get()::with);
+    }
+    return facts
         .map(question::parse)
         .orElseGet(() ->
             new Takeover(

@@ -32,10 +32,16 @@ record FailoverQuery(Service service, String active, String standby, boolean can
   /// A monitor from before one of these operations has been canceled.
   private static final Set<String> ROLE_CHANGES = Set.of("start", "stop", "promote", "demote");
 
+  /// The probes for any answer other than a plain yes.
+  static final List<Probe> DETAILS = List.of(CONSTRAINTS, PROPERTIES);
+
   List<Probe> probes() {
-    return canSimulate
-        ? List.of(simulation(), CONSTRAINTS, OPERATIONS, PROPERTIES)
-        : List.of(CONSTRAINTS);
+    return canSimulate ? List.of(simulation(), OPERATIONS) : List.of(CONSTRAINTS);
+  }
+
+  /// Whether the answers to [#probes] are inconclusive without those to [#DETAILS].
+  boolean needsDetails(Facts facts) {
+    return canSimulate && (placement(facts) != Takeover.Answer.YES || needsWatchdog(facts));
   }
 
   /// The simulation works on a temporary copy of the CIB, which is kept in `/run` in case the
@@ -60,11 +66,19 @@ record FailoverQuery(Service service, String active, String standby, boolean can
         active,
         standby,
         canSimulate ? scheduler(facts) : Takeover.Answer.UNSUPPORTED,
-        bans(facts.of(CONSTRAINTS).output()),
+        canSimulate && !needsDetails(facts) ? List.of() : bans(facts.of(CONSTRAINTS).output()),
         canSimulate ? unmonitored(facts.of(OPERATIONS).output()) : List.of());
   }
 
+  /// The simulation assumes a clean shutdown. After a real failure, fencing must succeed first.
   private Takeover.Answer scheduler(Facts facts) {
+    Takeover.Answer placement = placement(facts);
+    boolean cannotFence =
+        needsWatchdog(facts) && !HAS_WATCHDOG.matcher(facts.of(PROPERTIES).output()).find();
+    return placement == Takeover.Answer.YES && cannotFence ? Takeover.Answer.NO : placement;
+  }
+
+  private Takeover.Answer placement(Facts facts) {
     Matcher revised = REVISED.matcher(facts.of(simulation()).output());
     if (!revised.matches()) {
       return Takeover.Answer.UNKNOWN;
@@ -72,7 +86,7 @@ record FailoverQuery(Service service, String active, String standby, boolean can
     boolean placed =
         Stream.concat(Stream.of(service.database()), service.members().stream())
             .allMatch(resource -> isOnStandby(resource, revised.group(1)));
-    return placed && canFence(facts) ? Takeover.Answer.YES : Takeover.Answer.NO;
+    return placed ? Takeover.Answer.YES : Takeover.Answer.NO;
   }
 
   private boolean isOnStandby(String resource, String status) {
@@ -83,12 +97,9 @@ record FailoverQuery(Service service, String active, String standby, boolean can
         .find();
   }
 
-  /// The simulation assumes a clean shutdown. After a real failure, fencing must succeed first.
-  private static boolean canFence(Facts facts) {
+  private static boolean needsWatchdog(Facts facts) {
     String status = facts.of(OPERATIONS).output();
-    return !status.contains("stonith-enabled=\"true\"")
-        || FENCE_DEVICE_RUNS.matcher(status).find()
-        || HAS_WATCHDOG.matcher(facts.of(PROPERTIES).output()).find();
+    return status.contains("stonith-enabled=\"true\"") && !FENCE_DEVICE_RUNS.matcher(status).find();
   }
 
   private List<String> bans(String constraints) {

@@ -111,9 +111,11 @@ public record CapturedSituation(Instant time, Map<String, Facts.Answer> answers)
       throws Exception {
     var probes = new LinkedHashMap<String, Probe>();
     String peer = NODES.get(1 - NODES.indexOf(node));
-    Stream.concat(
-            new StatusQueries(spec).allProbes().stream(),
-            new FailoverQuery(Service.OURS, peer, node, true).probes().stream())
+    Stream.of(
+            new StatusQueries(spec).allProbes(),
+            new FailoverQuery(Service.OURS, peer, node, true).probes(),
+            FailoverQuery.DETAILS)
+        .flatMap(List::stream)
         .forEach(probe -> probes.putIfAbsent(probe.name(), probe));
     if (!ask(node, FILES, access, answers)) {
       return Connection.SILENT;
