@@ -6,35 +6,40 @@ readonly CLOCK_ATTRIBUTE=futago-alert-clock
 # Pacemaker logs every change of an attribute, so a node publishes its time rarely.
 readonly CLOCK_SECONDS=$((10 * MINUTE)) PEER_SILENT_SECONDS=$((25 * MINUTE))
 readonly CLOCK_TOLERANCE_SECONDS=150
-# On average, a new time is noticed half a check interval late.
-readonly CLOCK_LATENCY_SECONDS=30
+# On average, a new time is noticed half a check interval late. After a longer wait, its age is unknown.
+readonly CLOCK_LATENCY_SECONDS=30 LONGEST_CLOCK_LATENCY_SECONDS=$((2 * MINUTE))
 
 publish_clock() {
   local published
   published=$(read_attribute_of "$NODE" "$CLOCK_ATTRIBUTE")
+  read_clock
   if [[ ! $published =~ ^[0-9]+$ ]] || ((now - published >= CLOCK_SECONDS || now < published)); then
     write_attribute "$CLOCK_ATTRIBUTE" "$now"
   fi
 }
 
-# The file "peer-clock" holds the peer's last time, the uptime at which it was new, and the difference of the clocks.
+# The file "peer-clock" holds the peer's last time, the uptime at which it was new, the difference of the clocks, and
+# the uptime of the last query.
 check_peer_clock() {
-  local time previous=- changed=$uptime difference=0 peer_online=false
+  local time previous=- changed=$uptime difference=0 asked=$uptime last_asked=$uptime peer_online=false
   [ ! -s membership ] || read -r _ _ peer_online _ <membership
   if ! $peer_online; then
     rm -f peer-clock
     return
   fi
   time=$(read_attribute_of "$PEER" "$CLOCK_ATTRIBUTE")
+  read_clock
   [[ $time =~ ^[1-9][0-9]*$ ]] || time=-
-  [ ! -s peer-clock ] || read -r previous changed difference <peer-clock
+  [ ! -s peer-clock ] || read -r previous changed difference last_asked <peer-clock
   if [ "$time" != "$previous" ]; then
     changed=$uptime
-    [[ $time == - || $previous == - ]] || difference=$((now - time - CLOCK_LATENCY_SECONDS))
+    if [[ $time != - && $previous != - ]] && ((uptime - last_asked <= LONGEST_CLOCK_LATENCY_SECONDS)); then
+      difference=$((now - time - CLOCK_LATENCY_SECONDS))
+    fi
   fi
-  write_file peer-clock "$time $changed $difference"
+  write_file peer-clock "$time $changed $difference $asked"
   if ((uptime - changed > PEER_SILENT_SECONDS)); then
-    report "monitoring:alerts-$PEER" "$TODAY" "alerts.silent" "$PEER"
+    report_cluster_timeout "monitoring:alerts-$PEER" "alerts.silent" "$PEER"
   else
     report_ok "monitoring:alerts-$PEER"
   fi

@@ -232,6 +232,19 @@ class ChecksTest {
   }
 
   @Test
+  void aTimeThatABusyNodeReadsLateIsNoWrongClock() throws Exception {
+    alice.write("run/futago-alert/membership", "member alice true\n");
+    alice.flag("../port-open", true);
+    var bob = new AlertNode(directory, "bob");
+
+    for (long written : List.of(NOW, NOW + 600, NOW + 1200)) {
+      bob.write("attribute-futago-alert-clock", "host=\"bob\" value=\"" + written + "\"\n");
+      setTime(written + 240);
+      assertThat(found("others")).isEmpty();
+    }
+  }
+
+  @Test
   void aProgramThatIsNotRunningSaysSo() throws Exception {
     assertThat(alice.run("print_state")).contains("alerts.silent\talice");
   }
