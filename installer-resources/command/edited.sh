@@ -92,6 +92,14 @@ futago_edit_unblock() {
 }
 
 futago_edit_block() {
+  lines=$3
+  case $lines in '' | *"$nl") ;; *) lines=$lines$nl ;; esac
+  lines="# futago $1 begin$nl$lines# futago $1 end"
+  # Usually the block is there already, and no program has to be started.
+  case $nl$text in
+    *"# futago $1 begin"*"# futago $1 begin"* | *"# futago $1 end"*"# futago $1 end"*) ;;
+    *"$nl$lines$nl"*) return 0 ;;
+  esac
   futago_find_mark "$1" begin
   place=$at crlf=no
   case $text in *"# futago $1 begin$cr$nl"*) crlf=yes ;; esac
@@ -100,9 +108,6 @@ futago_edit_block() {
     futago_find -E -- "$2"
     place=$at
   fi
-  lines=$3
-  case $lines in '' | *"$nl") ;; *) lines=$lines$nl ;; esac
-  lines="# futago $1 begin$nl$lines# futago $1 end"
   if [ "$crlf" = yes ]; then
     lines=$(printf '%s\n' "$lines" | sed "s/\$/$cr/") || futago_broken
   fi

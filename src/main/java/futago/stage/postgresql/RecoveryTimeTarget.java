@@ -104,13 +104,17 @@ record RecoveryTimeTarget(FailoverSpec failover, String data, Optional<Long> dis
         "wal-size-edited",
         """
         [ -e %1$s ] || exit 1
-        while read -r key equals value comment || [ -n "$key" ]; do
-          case "$key $equals $value $comment" in
-            'max_wal_size = 1GB ' | "max_wal_size = $value # Futago set $value") ;;
-            [Mm][Aa][Xx]_[Ww][Aa][Ll]_[Ss][Ii][Zz][Ee][\\ =]*) exit 0 ;;
-          esac
-        done <%1$s || exit 2
-        exit 1
+        lines=$(LC_ALL=C grep -i '^[[:blank:]]*max_wal_size[[:blank:]=]' %1$s)
+        case $?:$lines in 0:*_*) ;; 1:) exit 1 ;; *) exit 2 ;; esac
+        printf '%%s\\n' "$lines" | {
+          while read -r key equals value comment; do
+            case "$key $equals $value $comment" in
+              'max_wal_size = 1GB ' | "max_wal_size = $value # Futago set $value") ;;
+              *) exit 0 ;;
+            esac
+          done
+          exit 1
+        }
         """
             .formatted(Shell.quote(data + "/postgresql.conf")));
   }
