@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# The free-space rule: no work of Futago's takes a file system below its floor. Each function takes a directory.
+# The free-space rule: no work of Futago's takes a file system below its floor. Most functions take a directory.
 
 # Prints the bytes that postgres can still write.
 free_bytes() {
@@ -13,18 +13,24 @@ total_bytes() {
   product=$(stat -f -c '%b * %S' "$1") && echo $((product))
 }
 
-# 5 % of the file system, but from 96 MiB to 2 GiB. NodeChecks.java estimates it before the disk exists.
-floor_bytes() {
-  local bytes least=$((96 << 20)) most=$((2 << 30))
-  bytes=$(total_bytes "$1") || return
-  bytes=$((bytes / 20))
-  echo $((bytes < least ? least : bytes > most ? most : bytes))
+# set_floor BYTES: 5 % of a file system, but from 96 MiB to 2 GiB. NodeChecks.java estimates it before the disk exists.
+set_floor() {
+  local share=$(($1 / 20)) least=$((96 << 20)) most=$((2 << 30))
+  floor=$((share < least ? least : share > most ? most : share))
 }
 
-# Prints the free bytes above the floor, or 0.
+floor_bytes() {
+  local total floor
+  total=$(total_bytes "$1") && set_floor "$total" && echo "$floor"
+}
+
+# Prints the free bytes above the floor, or 0. A restore asks every second, so this starts only one program.
 room_bytes() {
-  local free floor
-  free=$(free_bytes "$1") && floor=$(floor_bytes "$1") && echo $((free > floor ? free - floor : 0))
+  local products free floor
+  products=$(stat -f -c '%a*%S %b*%S' "$1") || return
+  free=$((${products% *}))
+  set_floor $((${products#* }))
+  echo $((free > floor ? free - floor : 0))
 }
 
 is_at_floor() {
