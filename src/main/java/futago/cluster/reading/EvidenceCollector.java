@@ -68,8 +68,10 @@ final class EvidenceCollector implements AutoCloseable {
     String standby = first.report().node();
     Optional<PacemakerView> view = first.view().filter(EvidenceCollector::isSettled);
     Optional<String> active = view.flatMap(own -> own.whereRuns(own.service().database()));
-    boolean isMirroring = first.report().drbd().filter(DrbdDevice::isSameOnBoth).isPresent();
-    if (isMirroring && active.isPresent() && !active.get().equals(standby)) {
+    boolean isReady =
+        first.report().drbd().filter(DrbdDevice::isSameOnBoth).isPresent()
+            && first.report().mayClaimRecord();
+    if (isReady && active.isPresent() && !active.get().equals(standby)) {
       var question =
           new FailoverQuery(
               view.orElseThrow().service(), active.get(), standby, canSimulate(first.platform()));
