@@ -21,9 +21,7 @@ class FailureTimeoutsTest {
 
     assertThat(
             List.of(
-                timeouts.tokenMillis(),
-                timeouts.drbdPingSeconds(),
-                timeouts.drbdTimeoutTenths()))
+                timeouts.tokenMillis(), timeouts.drbdPingSeconds(), timeouts.drbdTimeoutTenths()))
         .containsExactly(2500, 3, 25);
   }
 

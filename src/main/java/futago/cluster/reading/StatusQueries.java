@@ -35,8 +35,9 @@ final class StatusQueries {
   private static final Probe XML =
       Probe.unchecked(
           "crm_mon.xml",
-          "crm_mon -1 -r --output-as=xml && futago_xml=yes || { futago_status=$?;"
-              + " case $futago_status in 1 | 64) crm_mon -1 -r --as-xml ;; *) (exit $futago_status) ;; esac; }");
+          "crm_mon -1 -r --output-as=xml && futago_xml=yes || { futago_status=$?; case"
+              + " $futago_status in 1 | 64) crm_mon -1 -r --as-xml ;; *) (exit $futago_status) ;;"
+              + " esac; }");
 
   private static final Probe TEXT = text(CrmMonText.SOURCE);
 
@@ -50,7 +51,8 @@ final class StatusQueries {
   private static final Probe MAINTENANCE =
       Probe.unchecked(
           "maintenance",
-          "[ -n \"$futago_xml\" ] || cibadmin --query -o crm_config | grep 'name=\"maintenance-mode\"'");
+          "[ -n \"$futago_xml\" ] || cibadmin --query -o crm_config | grep"
+              + " 'name=\"maintenance-mode\"'");
 
   private static final Pattern IS_ON = Pattern.compile("value=\"(?i:true|yes|on|y|1)\"");
 
