@@ -13,7 +13,8 @@ FASTEST_KIB=$((160 << 10))
 
 # Sets received_kib and remaining_kib. Fails unless this node is receiving.
 read_resync() {
-  local text pattern="[^0-9]$MINOR: cs:SyncTarget [^:]*:[^:]*:[^:]*:[0-9]+ nr:([0-9]+) [^"$'\n'"]* oos:([0-9]+)"
+  local text pattern="[^0-9]$MINOR: [^"$'\n'"]*. +ns:[0-9]+ nr:([0-9]+) [^"$'\n'"]* oos:([0-9]+)"
+  read_proc_drbd && [ "$replication" = SyncTarget ] || return
   { read -r -d '' text </proc/drbd; } 2>/dev/null
   [[ ${text:-} =~ $pattern ]] && received_kib=${BASH_REMATCH[1]} remaining_kib=${BASH_REMATCH[2]}
 }

@@ -18,7 +18,7 @@ class ThinResyncProgramTest {
   private static final String STAND_INS =
       """
       MAY_DEALLOCATE=true RESYNC_KIB=40960 received=0 remaining=$((10 << 20))
-      state=SyncTarget discard_bytes=$((1 << 30)) rate=40960 second=0 arrivals=()
+      state=SyncTarget discard_limit=$((1 << 30)) rate=40960 second=0 arrivals=()
       echo 1024 >max_hw_sectors_kb
       : >options
       show() {
@@ -33,7 +33,7 @@ class ThinResyncProgramTest {
         show
       }
       backing_disk() { echo /dev/sdb; }
-      lsblk() { echo "$discard_bytes"; }
+      lsblk() { echo "$discard_limit"; }
       drbdadm() { echo "${2#*=} ${3#*=}" >>options; }
       drbdsetup() { printf 'resync-rate \\t%sk;\\nrs-discard-granularity 4096;\\n' "$rate"; }
       """;
@@ -74,7 +74,7 @@ class ThinResyncProgramTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"MAY_DEALLOCATE=false", "discard_bytes=0", "remaining=1000", "state=SyncSource"})
+      strings = {"MAY_DEALLOCATE=false", "discard_limit=0", "remaining=1000", "state=SyncSource"})
   void otherResynchronizationsAreLeftAlone(String preparation) throws Exception {
     assertThat(optionsSetBy("do_thin_resync", preparation)).isEmpty();
   }

@@ -106,15 +106,12 @@ record RecoveryTimeTarget(FailoverSpec failover, String data, Optional<Long> dis
         [ -e %1$s ] || exit 1
         lines=$(LC_ALL=C grep -i '^[[:blank:]]*max_wal_size[[:blank:]=]' %1$s)
         case $?:$lines in 0:*_*) ;; 1:) exit 1 ;; *) exit 2 ;; esac
-        printf '%%s\\n' "$lines" | {
-          while read -r key equals value comment; do
-            case "$key $equals $value $comment" in
-              'max_wal_size = 1GB ' | "max_wal_size = $value # Futago set $value") ;;
-              *) exit 0 ;;
-            esac
-          done
-          exit 1
-        }
+        printf '%%s\\n' "$lines" | { while read -r key equals value comment; do
+          case "$key $equals $value $comment" in
+            'max_wal_size = 1GB ' | "max_wal_size = $value # Futago set $value") ;;
+            *) exit 0 ;;
+          esac
+        done; exit 1; }
         """
             .formatted(Shell.quote(data + "/postgresql.conf")));
   }
