@@ -132,7 +132,7 @@ check_offsite() {
 # The active node has the state of the archive, and the standby that of the test restore.
 check_backups() {
   local state archived=0
-  [ -x "$BACKUP_PROGRAM" ] && state=$("$BACKUP_PROGRAM" state room vault offsite) || return 0
+  [ -x "$BACKUP_PROGRAM" ] && state=$("$BACKUP_PROGRAM" state) || return 0
   [[ ! $state =~ ${LINE_START}archived\ $TIME_PATTERN ]] || archived=$((10#${BASH_REMATCH[1]}))
   check_vault "$state"
   if [[ $state == *"${LINE_START}waiting "* ]]; then

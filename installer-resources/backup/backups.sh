@@ -17,8 +17,7 @@ known_gaps() {
     $1 == "gap" && first && $3 > first { printf "%s%s %s %s", count++ ? "+" : "", $2, $3, $4 }' "$notes/list" "$notes"/gap-*
 }
 
-# state [room [vault [offsite]]]: all that is known, without contacting the repository. Earlier releases cannot read the lines
-# that the arguments add.
+# state: all that is known, without contacting the repository.
 do_state() {
   local file files=("$proof") waiting
   printf 'now %(%s)T\n' -1
@@ -35,9 +34,9 @@ do_state() {
   fi
   [ ! -d "$own/copy" ] || echo "copy $own/copy"
   for file in "${files[@]}"; do [ ! -s "$file" ] || echo "$(<"$file")"; done
-  [ "${1:-}" != room ] || print_room
-  [ "${2:-}" != vault ] || print_vault
-  [ "${3:-}" != offsite ] || print_offsite
+  print_room
+  print_vault
+  print_offsite
   echo end
 }
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// @param stages the stages, in order
 /// @param nodes both nodes, or only the active node if its peer is offline and no step needs it
 /// @param operation the name of the operation, such as `repair bob`, for the lock and the journal;
-///   empty for an installation or removal
+///   empty until the plan is run
 public record Plan(
     ClusterSpec spec,
     NodeSpec act,

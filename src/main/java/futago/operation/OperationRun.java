@@ -26,9 +26,6 @@ import java.util.Set;
 /// The run continues if its journal cannot be written, because a full disk on the control machine
 /// must not prevent a switchover or a restore.
 public final class OperationRun {
-  /// The events of these operations name no operation, and scripts can rely on that.
-  private static final Set<String> UNNAMED = Set.of("apply", "remove");
-
   private final ClusterContext cluster;
   private final String name;
   private final Optional<Path> state;
@@ -80,7 +77,7 @@ public final class OperationRun {
   private synchronized Runner createRunner(Proposal.Ready proposal, EventListener listener) {
     RunOptions options =
         proposal.options().withTexts(Texts.in(Locale.ENGLISH)::has).atPace(cluster.pace());
-    Plan plan = UNNAMED.contains(name) ? proposal.plan() : proposal.plan().named(name);
+    Plan plan = proposal.plan().named(name);
     Clock clock = cluster.clock().withZone(ZoneOffset.UTC);
     try {
       runner = Optional.of(new Runner(plan, cluster.hosts(), listener, options, clock));

@@ -101,15 +101,10 @@ public final class SpecWriter {
     }
   }
 
-  /// A single client network is written as a string, as in earlier releases.
   private static void write(PostgresqlSpec postgresql, ObjectNode json) {
     json.put("version", postgresql.version());
     json.put("port", postgresql.port());
-    if (postgresql.clients().size() == 1) {
-      json.put("clients", postgresql.clients().getFirst());
-    } else {
-      postgresql.clients().forEach(json.putArray("clients")::add);
-    }
+    postgresql.clients().forEach(json.putArray("clients")::add);
     AccessSpec access = postgresql.access();
     access.database().ifPresent(name -> json.put("database", name));
     access.owner().ifPresent(name -> json.put("owner", name));

@@ -95,7 +95,7 @@ class ChangesDuringPromptTest {
 
     TestCli.Result result =
         cli.typing("yes")
-            .run("apply", file, "--until", "install", "--erase", "alice:postgresql/15/main");
+            .run("apply", file, "--until", "install", "--confirm", "alice:postgresql/15/main");
 
     assertThat(result.status()).as(result.toString()).isEqualTo(status);
     assertThat(alice.runs().stream().anyMatch(run -> run.argv().getLast().equals("15/main")))

@@ -73,8 +73,7 @@ class ConfirmOptionTest {
   @CsvSource({
     "--yes, true",
     "--confirm 8, true",
-    "--confirm 12, false",
-    "--accept-differences 12, false"
+    "--confirm 12, false"
   })
   void onlyTheAmountAcceptsDifferences(String option, boolean isRefused) throws IOException {
     ScriptedHosts hosts = ScriptedHosts.in("healthy");

@@ -220,7 +220,8 @@ final class LabCluster {
         "--lab",
         lab.settings().name(),
         "--yes",
-        "--accept-risk");
+        "--confirm",
+        drills);
   }
 
   /// SSH has failed, so nothing is known about the command.

@@ -172,7 +172,7 @@ class StorageLabTest {
   }
 
   private static LabCluster.Result repair(String standby) throws Exception {
-    return futago("verify-disks", "--repair", "--overwrite", standby);
+    return futago("verify-disks", "--repair", "--confirm", standby);
   }
 
   private static LabCluster.Result futago(String command, String... options) throws Exception {

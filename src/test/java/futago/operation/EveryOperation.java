@@ -75,7 +75,7 @@ public record EveryOperation(
         of(
             "repair-disks",
             EveryOperation::differingDisks,
-            "verify-disks --repair --overwrite bob",
+            "verify-disks --repair --confirm bob",
             "verify-repair"),
         of("update", EveryOperation::outdated, "update --yes", "update-start"),
         of(
@@ -112,7 +112,7 @@ public record EveryOperation(
         of(
             "restore-corrupt",
             () -> ScriptedHosts.backedUp(CORRUPT),
-            restore + "--everything --accept-corruption corrupt-0a1b2c3d",
+            restore + "--everything --confirm corrupt-0a1b2c3d",
             "backup-use-corrupt"),
         of(
             "discard-copy",

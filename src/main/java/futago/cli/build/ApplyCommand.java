@@ -42,9 +42,6 @@ public final class ApplyCommand implements Callable<Integer> {
   @Option(names = "--until", paramLabel = "STEP", descriptionKey = "until")
   private Optional<String> until = Optional.empty();
 
-  @Option(names = "--erase", paramLabel = "NODE:DEVICE", hidden = true)
-  private List<String> erase = List.of();
-
   public ApplyCommand(Cli cli) {
     this.cli = cli;
   }
@@ -107,7 +104,7 @@ public final class ApplyCommand implements Callable<Integer> {
   }
 
   private RunOptions selection() {
-    RunOptions all = RunOptions.defaults().erasing(options.consent().conflictTokens(erase));
+    RunOptions all = RunOptions.defaults().erasing(options.consent().conflictTokens());
     RunOptions rest = from.map(all::from).orElse(all);
     return until.map(rest::until).orElse(rest);
   }

@@ -4,7 +4,6 @@ import futago.cli.ask.PlatformOption;
 import futago.cli.context.Cli;
 import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
-import futago.practice.workshop.VagrantRecipe;
 import futago.spec.ExampleSpec;
 import futago.spec.Networks;
 import futago.spec.PlatformName;
@@ -19,15 +18,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `futago init`: prints the recommended `cluster.json`, or writes an example with a Vagrantfile.
+/// `futago init`: prints the recommended `cluster.json`.
 @Command
 public final class InitCommand implements Callable<Integer> {
   private final Cli cli;
 
   @Mixin private final PlatformOption platform = new PlatformOption();
-
-  @Option(names = "--vagrant", paramLabel = "DIR", descriptionKey = "vagrant")
-  private Optional<Path> vagrant = Optional.empty();
 
   @Option(names = "--witness", paramLabel = "ADDRESS", descriptionKey = "witness")
   private Optional<String> witness = Optional.empty();
@@ -37,13 +33,10 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws CliFailure, IOException {
+  public Integer call() throws CliFailure {
     PlatformName wanted = platform.platform().orElse(PlatformName.DEBIAN_COROSYNC);
     if (witness.isPresent()) {
       return printRecommended(wanted, AsciiNormalizer.text(witness.get()));
-    }
-    if (vagrant.isPresent()) {
-      return writeVagrantRecipe(vagrant.get());
     }
     if (wanted.hasCorosync()) {
       return printRecommended(wanted, ExampleSpec.WITNESS);
@@ -54,7 +47,7 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private int printRecommended(PlatformName wanted, String address) throws CliFailure {
-    if (vagrant.isPresent() || !wanted.hasCorosync()) {
+    if (!wanted.hasCorosync()) {
       throw new CliFailure(ExitStatus.BAD_INPUT, "cli.init.no-witness");
     }
     if (!Networks.isAddress(address)) {
@@ -62,17 +55,5 @@ public final class InitCommand implements Callable<Integer> {
     }
     cli.context().out().print(SpecWriter.write(ExampleSpec.recommended(wanted, address)));
     return ExitStatus.DONE;
-  }
-
-  private int writeVagrantRecipe(Path directory) throws CliFailure, IOException {
-    if (platform.platform().filter(name -> name != PlatformName.DEBIAN_COROSYNC).isPresent()) {
-      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.init.vagrant-platform");
-    }
-    try {
-      cli.out(cli.texts().format(VagrantRecipe.writeTo(directory)));
-      return ExitStatus.DONE;
-    } catch (FileAlreadyExistsException e) {
-      throw new CliFailure(ExitStatus.REFUSED, "cli.init.vagrant-exists", e.getFile());
-    }
   }
 }

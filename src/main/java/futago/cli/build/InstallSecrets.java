@@ -151,8 +151,6 @@ final class InstallSecrets {
     if (problem.isPresent()) {
       throw PlanningException.invalidInput(problem.get());
     }
-    PostgresPassword.weakness(password, site, selection)
-        .ifPresent(advice -> cli.err(cli.texts().format(advice)));
     return password;
   }
 

@@ -1,6 +1,5 @@
 package futago.cli.drill;
 
-import futago.cli.ask.DifferencesOption;
 import futago.cli.ask.HostKeyOption;
 import futago.cli.ask.LockOption;
 import futago.cli.ask.PlatformOption;
@@ -68,16 +67,11 @@ public final class DrillCommand implements Callable<Integer> {
 
   @Mixin private final ConfirmOptions confirmations = new ConfirmOptions();
 
-  @Option(names = "--accept-risk", hidden = true)
-  private boolean acceptRisk;
-
-  @Mixin private final DifferencesOption differences = new DifferencesOption();
-
   @Option(names = "--stay", descriptionKey = "drill-stay")
   private boolean stay;
 
   @Option(
-      names = {"--timeout", "--patience"},
+      names = "--timeout",
       paramLabel = "TIME",
       descriptionKey = "drill-timeout",
       converter = TimeSpan.class)
@@ -114,8 +108,7 @@ public final class DrillCommand implements Callable<Integer> {
     List<Drill> drills = chosen(words.getLast(), spec);
     var settings =
         new DrillSettings(
-            confirmations.consent().with(Subject.DISK_DIFFERENCES, differences.typed()),
-            acceptRisk,
+            confirmations.consent(),
             stay,
             timeout,
             json,

@@ -144,7 +144,7 @@ final class DrillConsole {
 
   private void ask(Drill drill) throws CliFailure {
     if (drill.endangersData()) {
-      if (!settings.acceptRisk() && !settings.consent().texts().contains(drill.id())) {
+      if (!settings.consent().texts().contains(drill.id())) {
         askForDrillId(drill);
       }
     } else if (!settings.consent().yes()) {

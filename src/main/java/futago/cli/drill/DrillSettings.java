@@ -7,7 +7,6 @@ import java.time.Duration;
 /// The options of `futago drill`.
 ///
 /// @param consent what the command line has confirmed
-/// @param acceptRisk whether to skip the confirmation for a drill that puts data at risk
 /// @param stay whether to leave the database on its new node
 /// @param timeout the timeout for the cluster to recover
 /// @param json whether to print the results as JSON
@@ -15,7 +14,6 @@ import java.time.Duration;
 /// @param breakLock whether to break a stale lock
 record DrillSettings(
     ConsentOptions consent,
-    boolean acceptRisk,
     boolean stay,
     Duration timeout,
     boolean json,

@@ -1,6 +1,5 @@
 package futago.cli.operations;
 
-import futago.cli.ask.DifferencesOption;
 import futago.cli.context.Cli;
 import futago.cli.context.ExitStatus;
 import futago.cli.plan.ConsentOptions;
@@ -52,8 +51,8 @@ public final class ActionSubcommands {
   /// Returns the commands by name.
   public static Map<String, Function<Cli, Object>> all() {
     var all = new LinkedHashMap<String, Function<Cli, Object>>();
-    all.put("switchover", cli -> moving(cli, option("--to", "to"), Switchover::new));
-    all.put("standby", cli -> moving(cli, node(), node -> new Standby(node.orElseThrow())));
+    all.put("switchover", cli -> asked(cli, option("--to", "to"), Switchover::new));
+    all.put("standby", cli -> asked(cli, node(), node -> new Standby(node.orElseThrow())));
     all.put("online", cli -> asked(cli, node(), node -> new Online(node.orElseThrow())));
     all.put(
         "cleanup",
@@ -67,10 +66,10 @@ public final class ActionSubcommands {
                 wanted -> new Maintenance(wanted.equals(Optional.of("on")))));
     all.put(
         "reconnect",
-        cli -> command(cli, Optional.empty(), _ -> new Reconnect(), UnaryOperator.identity()));
+        cli -> command(cli, Optional.empty(), _ -> new Reconnect()));
     all.put(
         "make-room",
-        cli -> command(cli, Optional.empty(), _ -> new MakeRoom(), UnaryOperator.identity()));
+        cli -> command(cli, Optional.empty(), _ -> new MakeRoom()));
     all.put("repair", ActionSubcommands::repair);
     all.put(
         "serve-old-data",
@@ -125,27 +124,13 @@ public final class ActionSubcommands {
   /// Builds a command that asks for a yes/no confirmation.
   private static CommandSpec asked(
       Cli cli, ArgSpec argument, Function<Optional<String>, ActionRequest> request) {
-    return command(cli, Optional.of(argument), request, UnaryOperator.identity());
+    return command(cli, Optional.of(argument), request);
   }
 
-  /// Builds a command that is refused while the disks differ, unless the user accepts that.
-  private static CommandSpec moving(
-      Cli cli, ArgSpec argument, Function<Optional<String>, ActionRequest> request) {
-    var differences = new DifferencesOption();
-    return command(
-            cli,
-            Optional.of(argument),
-            request,
-            given -> given.with(Subject.DISK_DIFFERENCES, differences.typed()))
-        .addMixin("differences", CommandSpec.forAnnotatedObject(differences));
-  }
-
-  /// @param consent adds the command's own confirmations
   private static CommandSpec command(
       Cli cli,
       Optional<ArgSpec> argument,
-      Function<Optional<String>, ActionRequest> request,
-      UnaryOperator<ConsentOptions> consent) {
+      Function<Optional<String>, ActionRequest> request) {
     var options = new OperationOptions();
     Callable<Integer> call =
         () -> {
@@ -155,7 +140,7 @@ public final class ActionSubcommands {
             int status =
                 runner
                     .showingCommands()
-                    .run(new ActionOperation(requested), consent.apply(options.consent()));
+                    .run(new ActionOperation(requested), options.consent());
             boolean isMove = requested instanceof Switchover || requested instanceof Standby;
             if (isMove && status == ExitStatus.DONE && !options.dryRun()) {
               SwitchoverDowntime.read(runner.cluster(), start).ifPresent(runner::print);

@@ -65,7 +65,7 @@ record RehearsalRun(Cli cli, OperationOptions options, NewMachineOptions spares)
                   RestoreEverything.Purpose.REHEARSAL,
                   cli.context().home(),
                   rehearsal.obtainLogin(),
-                  options.consent().conflictTokens(List.of())),
+                  options.consent().conflictTokens()),
               consent);
       if (status == ExitStatus.DONE && !options.dryRun()) {
         cli.report(

@@ -19,9 +19,6 @@ public final class ReplaceNodeCommand implements Callable<Integer> {
 
   @Mixin private final OperationOptions options = new OperationOptions();
 
-  @Option(names = "--erase", paramLabel = "NODE:DEVICE", hidden = true)
-  private List<String> erase = List.of();
-
   public ReplaceNodeCommand(Cli cli) {
     this.cli = cli;
   }
@@ -32,7 +29,7 @@ public final class ReplaceNodeCommand implements Callable<Integer> {
         CliConnections.connectReplacingKeys(cli, options.file().read(cli), options);
     try (var runner = new OperationRunner(cli, cluster, options)) {
       return runner.run(
-          new ReplaceNode(cli.context().home(), options.consent().conflictTokens(erase)),
+          new ReplaceNode(cli.context().home(), options.consent().conflictTokens()),
           options.consent());
     }
   }

@@ -81,9 +81,6 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(names = "--erase-replaced", descriptionKey = "restore-erase")
   private boolean erase;
 
-  @Option(names = "--accept-corruption", paramLabel = "TOKEN", hidden = true)
-  private Optional<String> corruptionToken = Optional.empty();
-
   public RestoreCommand(Cli cli) {
     this.cli = cli;
   }
@@ -99,7 +96,7 @@ public final class RestoreCommand implements Callable<Integer> {
       Consent.requireTerminal(cli);
     }
     Consent consent =
-        options.consent().withoutQuestion().with(Subject.CORRUPT_COPY, corruptionToken);
+        options.consent().withoutQuestion();
     // A file with a witness or fence devices is production's, or would reach production's.
     if (rehearse && (spares.areGiven() || spec.hasFenceDevices() || spec.witness().isPresent())) {
       return new RehearsalRun(cli, options, spares).run(spec, target, consent);
@@ -118,7 +115,7 @@ public final class RestoreCommand implements Callable<Integer> {
           purpose(),
           cli.context().home(),
           Map.of(),
-          options.consent().conflictTokens(List.of()));
+          options.consent().conflictTokens());
     }
     if (discard) {
       return new DiscardCopy();
@@ -207,9 +204,6 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     if (spares.areGiven() && !rehearse) {
       problems.add(Message.of("cli.recover.needs-rehearse"));
-    }
-    if (corruptionToken.isPresent() && !everything) {
-      problems.add(Message.of("backups.corrupt-copy.needs-everything"));
     }
     if (rowsOnly && relations().isEmpty()) {
       problems.add(Message.of("cli.restore.rows-of-what"));

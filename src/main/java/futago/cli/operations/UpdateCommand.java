@@ -1,6 +1,5 @@
 package futago.cli.operations;
 
-import futago.cli.ask.DifferencesOption;
 import futago.cli.context.Cli;
 import futago.cli.context.CliError;
 import futago.cli.context.CliFailure;
@@ -31,7 +30,6 @@ public final class UpdateCommand implements Callable<Integer> {
   private final Cli cli;
 
   @Mixin private final OperationOptions options = new OperationOptions();
-  @Mixin private final DifferencesOption differences = new DifferencesOption();
 
   @Option(names = "--check", descriptionKey = "update-check")
   private boolean check;
@@ -47,7 +45,7 @@ public final class UpdateCommand implements Callable<Integer> {
           ? list(runner.cluster())
           : runner.run(
               new RollingUpdate(),
-              options.consent().with(Subject.DISK_DIFFERENCES, differences.typed()));
+              options.consent());
     }
   }
 

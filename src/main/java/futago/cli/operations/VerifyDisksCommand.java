@@ -24,19 +24,13 @@ public final class VerifyDisksCommand implements Callable<Integer> {
   @Option(names = "--repair", descriptionKey = "verify-repair")
   private boolean repair;
 
-  @Option(names = "--overwrite", paramLabel = "NODE", hidden = true)
-  private Optional<String> overwrite = Optional.empty();
-
   public VerifyDisksCommand(Cli cli) {
     this.cli = cli;
   }
 
   @Override
   public Integer call() throws Exception {
-    if (overwrite.isPresent() && !repair) {
-      throw new CliFailure(ExitStatus.BAD_INPUT, "cli.verify.overwrite-alone");
-    }
-    ConsentOptions consent = options.consent().with(Subject.NODE, overwrite);
+    ConsentOptions consent = options.consent();
     Optional<String> standby = consent.answersFor(Subject.NODE).stream().findFirst();
     try (var runner = new OperationRunner(cli, options)) {
       return runner.showingCommands().run(new VerifyDisks(repair, standby), consent);

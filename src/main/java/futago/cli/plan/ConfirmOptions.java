@@ -18,6 +18,6 @@ public final class ConfirmOptions {
   /// Returns what the options confirm.
   public ConsentOptions consent() {
     return new ConsentOptions(
-        yes, texts.stream().map(text -> AsciiNormalizer.text(text).strip()).toList(), Map.of());
+        yes, texts.stream().map(text -> AsciiNormalizer.text(text).strip()).toList());
   }
 }

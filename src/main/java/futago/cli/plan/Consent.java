@@ -28,7 +28,7 @@ public interface Consent {
   /// The consent for an operation that has been confirmed already, or needs no question. It does
   /// not cover typed confirmations.
   static ConsentOptions given() {
-    return new ConsentOptions(true, List.of(), Map.of());
+    return new ConsentOptions(true, List.of());
   }
 
   /// Refuses an operation that would need a yes/no question, if there is no terminal to ask on.

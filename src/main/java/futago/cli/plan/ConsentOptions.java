@@ -18,34 +18,20 @@ import java.util.stream.Stream;
 ///
 /// @param yes whether to skip the yes/no question
 /// @param texts the values of `--confirm`
-/// @param answers the values of the older options, each of which confirms one subject
-public record ConsentOptions(boolean yes, List<String> texts, Map<Subject, String> answers)
-    implements Consent {
-  /// Adds the value of the option that confirms a subject, if it was given.
-  public ConsentOptions with(Subject subject, Optional<String> value) {
-    var all = new HashMap<>(answers);
-    value.ifPresent(text -> all.put(subject, text));
-    return new ConsentOptions(yes, texts, Map.copyOf(all));
-  }
-
+public record ConsentOptions(boolean yes, List<String> texts) implements Consent {
   /// Returns the consent of a command that asks only for typed confirmations.
   public ConsentOptions withoutQuestion() {
-    return new ConsentOptions(true, texts, answers);
+    return new ConsentOptions(true, texts);
   }
 
   /// Returns the values that are meant for a subject, whether or not they are correct.
   public List<String> answersFor(Subject subject) {
-    return answers.containsKey(subject)
-        ? List.of(answers.get(subject))
-        : texts.stream().filter(subject::fits).toList();
+    return texts.stream().filter(subject::fits).toList();
   }
 
   /// Returns the confirmed conflicts.
-  ///
-  /// @param erased the values of `--erase`
-  public Set<String> conflictTokens(List<String> erased) {
-    return Stream.concat(erased.stream(), answersFor(Subject.CONFLICT).stream())
-        .collect(Collectors.toSet());
+  public Set<String> conflictTokens() {
+    return Set.copyOf(answersFor(Subject.CONFLICT));
   }
 
   @Override

@@ -42,7 +42,7 @@ public record Backups(
     String to,
     List<String> lacking,
     Map<String, Instant> clocks,
-    @JsonProperty("toldBy") Optional<String> activeNode,
+    Optional<String> activeNode,
     List<Backup> made,
     Optional<Instant> archived,
     Optional<Instant> waitingSince,

@@ -29,7 +29,7 @@ public final class BackupStatusQuery {
   private static final Probe PROBE =
       Probe.unchecked(
           "backups",
-          "if [ -e %1$s ]; then %1$s state room vault offsite; else echo %2$s; fi"
+          "if [ -e %1$s ]; then %1$s state; else echo %2$s; fi"
               .formatted(BackupProgram.PATH, ABSENT));
 
   /// Matches every line that `futago-backup state` can print; `#` stands for a timestamp.

@@ -57,18 +57,10 @@ public final class PostgresPassword {
         : Optional.empty();
   }
 
-  /// Validates the password for this site, and also rejects a weak owner password. A weak superuser
-  /// password stays allowed, so that existing scripts keep working.
+  /// Validates the password for this site. One that still has to be set must not be too short.
   public static Optional<Message> validate(Secret password, Site site, RunOptions options) {
-    boolean owned = site.survey().spec().postgresql().access().owner().isPresent();
-    Optional<Message> weakness = owned ? weakness(password, site, options) : Optional.empty();
-    return validate(password).or(() -> weakness);
-  }
-
-  /// Returns a message if the password is too short and still has to be set. Empty if it is long
-  /// enough or the role already has a password.
-  public static Optional<Message> weakness(Secret password, Site site, RunOptions options) {
-    return tooShort(password, role(site)).filter(_ -> isNeeded(site, options));
+    return validate(password)
+        .or(() -> tooShort(password, role(site)).filter(_ -> isNeeded(site, options)));
   }
 
   /// Returns a message if the password is too short for a role that can log in over the network.

@@ -5,13 +5,12 @@ import futago.command.Probe;
 
 /// Detects a virtual machine, which its hypervisor can pause. The result is only used for advice.
 final class Virtualization {
-  /// Machines of the practice lab and of Vagrant are for practice, where a quick failover matters
-  /// more.
+  /// In the practice lab, a quick failover matters more.
   static final Probe PROBE =
       Probe.unchecked(
           "virtualization",
           """
-          [ ! -e /etc/systemd/system/futago-lab-first-boot.service ] && [ ! -d /home/vagrant ] &&
+          [ ! -e /etc/systemd/system/futago-lab-first-boot.service ] &&
             [ -e /usr/bin/systemd-detect-virt ] && systemd-detect-virt --vm --quiet && echo virtual\
           """);
 

@@ -38,12 +38,13 @@ final class RecentRuns {
                 && step.equals(INITDB));
   }
 
-  /// Only `apply` and `remove` name no operation, and the others need a complete cluster.
+  /// All operations but `apply` and `remove` need a complete cluster. The journals of earlier
+  /// releases do not name those two.
   private static boolean hadDatabase(List<RunEvent> run) {
     return run.stream()
         .anyMatch(event ->
             switch (event) {
-              case RunEvent.RunStarted started -> started.operation().isPresent();
+              case RunEvent.RunStarted started -> started.operation().filter(name -> !name.matches("apply|remove")).isPresent();
               case RunEvent.Finished step when step.step().equals(INITDB) ->
                   step.outcome() == StepOutcome.APPLIED || step.outcome() == StepOutcome.SATISFIED;
               default -> false;

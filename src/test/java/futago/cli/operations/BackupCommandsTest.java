@@ -192,7 +192,7 @@ class BackupCommandsTest {
     assertThat(failed.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(failed.err()).contains("app.public.t: invalid page", "--confirm " + TOKEN);
     assertThat(
-            restoreEverything("--confirm", "pgha", "--accept-corruption", "corrupt-00000000")
+            restoreEverything("--confirm", "pgha", "--confirm", "corrupt-00000000")
                 .status())
         .isEqualTo(ExitStatus.FAILED);
     assertThat(backupCalls()).containsExactly("prepare", "inspect");

@@ -89,8 +89,8 @@ class PlannedMoveTest {
   @ValueSource(strings = {"switchover", "standby alice"})
   void theOptionOverridesTheRefusal(String command) throws IOException {
     disksDifferBy(9644);
-    assertRefused(run(command + " --accept-differences 9644"), "add --yes");
-    run(command + " --yes --accept-differences 9644");
+    assertRefused(run(command + " --confirm 9644"), "add --yes");
+    run(command + " --yes --confirm 9644");
     assertThat(ran(MOVE)).isTrue();
   }
 
@@ -107,7 +107,7 @@ class PlannedMoveTest {
   @ValueSource(strings = {"switchover", "drill switchover"})
   void neitherYesNorAnEarlierAmountIsAnOverride(String command) throws IOException {
     disksDifferBy(9644);
-    assertRefused(run(command + " --yes --accept-differences 8"), "9644");
+    assertRefused(run(command + " --yes --confirm 8"), "9644");
     cli.typing("yes");
     assertRefused(run(command), "9644");
   }

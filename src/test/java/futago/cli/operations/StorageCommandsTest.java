@@ -107,7 +107,7 @@ class StorageCommandsTest {
   @Test
   void nothingIsOverwrittenIfTheKernelLogIsUnreadable() throws IOException {
     disks("checksums\tgood\n", "verified\t1790000000\t8\nranges-unknown\n");
-    assertThat(run("verify-disks", "--repair", "--overwrite", "bob").status()).isEqualTo(1);
+    assertThat(run("verify-disks", "--repair", "--confirm", "bob").status()).isEqualTo(1);
     assertThat(changes).isEmpty();
   }
 
@@ -154,7 +154,7 @@ class StorageCommandsTest {
     disks("checksums\tgood\n", DIFFERS);
     bob.gives("futago-storage save-blocks", printed(""));
 
-    assertThat(run("verify-disks", "--repair", "--overwrite", "bob").status()).isEqualTo(1);
+    assertThat(run("verify-disks", "--repair", "--confirm", "bob").status()).isEqualTo(1);
     assertThat(changes).isEmpty();
   }
 
@@ -169,7 +169,7 @@ class StorageCommandsTest {
         };
     alice.takes("futago-storage resync", () -> handler.get().run());
 
-    assertThat(run("verify-disks", "--repair", "--overwrite", "bob").status()).isEqualTo(130);
+    assertThat(run("verify-disks", "--repair", "--confirm", "bob").status()).isEqualTo(130);
     assertThat(alice.ran()).filteredOn(line -> line.endsWith("futago-storage verify")).hasSize(1);
   }
 
@@ -191,7 +191,7 @@ class StorageCommandsTest {
   void aFailedCopyIsExplainedAndJournaled() throws IOException {
     disks("checksums\tgood\n", DIFFERS);
     alice.gives("futago-storage resync", printed("failed\tnot-resynced\tSyncSource\n"));
-    TestCli.Result result = run("verify-disks", "--repair", "--overwrite", "bob");
+    TestCli.Result result = run("verify-disks", "--repair", "--confirm", "bob");
     assertThat(result.status()).isEqualTo(1);
     assertThat(result.err()).contains("SyncSource").doesNotContain("not-resynced");
     assertThat(run("report", "--out", home.resolve("report.html").toString()).status()).isZero();
@@ -201,7 +201,7 @@ class StorageCommandsTest {
   @Test
   void aRepairFailsIfDifferencesRemain() throws IOException {
     disks("checksums\tgood\n", DIFFERS, DIFFERS);
-    TestCli.Result result = run("verify-disks", "--repair", "--overwrite", "bob");
+    TestCli.Result result = run("verify-disks", "--repair", "--confirm", "bob");
     assertThat(result.status()).isEqualTo(1);
     assertThat(result.err()).contains("still differ");
   }
@@ -209,7 +209,7 @@ class StorageCommandsTest {
   @Test
   void aDamagedActiveCopyIsNeverCopied() throws IOException {
     disks("checksums\tbad\t1\tbase/5/16384 block 0\n", DIFFERS);
-    TestCli.Result result = run("verify-disks", "--repair", "--overwrite", "bob");
+    TestCli.Result result = run("verify-disks", "--repair", "--confirm", "bob");
     assertThat(result.status()).isEqualTo(3);
     assertThat(result.err()).contains("Switch over to bob first");
     assertThat(changes).isEmpty();
@@ -218,7 +218,7 @@ class StorageCommandsTest {
   @Test
   void aCheckThatFailsStopsTheRepair() throws IOException {
     disks("failed\tnot-checked\tinitdb\n", DIFFERS);
-    assertThat(run("verify-disks", "--repair", "--overwrite", "bob").status()).isEqualTo(1);
+    assertThat(run("verify-disks", "--repair", "--confirm", "bob").status()).isEqualTo(1);
     assertThat(changes).isEmpty();
   }
 
