@@ -91,7 +91,7 @@ main() {
     test) test_channels ;;
     look) run_check "${2:?name the check}" ;;
     secrets) store_secrets ;;
-    hush) withdraw_from_peer ;;
+    withdraw) withdraw_from_peer ;;
     *)
       echo "futago-alert: unknown command: $1" >&2
       return 2

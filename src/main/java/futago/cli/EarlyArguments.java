@@ -44,7 +44,7 @@ record EarlyArguments(List<String> arguments) {
             && !arguments.contains(NO_COLOR)
             && context.environment().getOrDefault("NO_COLOR", "").isEmpty()
             && !context.isDumb();
-    return wanted ? Style.COLOURED : Style.PLAIN;
+    return wanted ? Style.COLORED : Style.PLAIN;
   }
 
   /// The cluster file, if it is the only argument apart from global options, as after a double

@@ -213,7 +213,7 @@ public final class FutagoCommand implements Callable<Integer> {
     root.setOut(writer(cli.context().out()));
     root.setErr(writer(cli.context().err()));
     root.setColorScheme(
-        CommandLine.Help.defaultColorScheme(cli.style() == Style.COLOURED ? Ansi.ON : Ansi.OFF));
+        CommandLine.Help.defaultColorScheme(cli.style() == Style.COLORED ? Ansi.ON : Ansi.OFF));
     root.setResourceBundle(new HelpTexts(root, cli.texts()));
     root.setUsageHelpWidth(90);
     var failures = new CommandFailures(cli);

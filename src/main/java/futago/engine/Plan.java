@@ -40,7 +40,7 @@ public record Plan(
 
   /// Creates a plan whose active node is the one that the spec designates.
   public Plan(ClusterSpec spec, List<Stage> stages) {
-    this(spec, spec.act(), stages);
+    this(spec, spec.firstNode(), stages);
   }
 
   /// Returns the standby node (SBY).

@@ -18,7 +18,7 @@ public final class ResourceAgent {
   /// While a process locks this file, the agent accepts that the server is stopped.
   public static final String HOLD = RUN_DIRECTORY + "/hold";
 
-  /// The wrappers around `ocf:heartbeat:pgsql` that releases up to 147d0327 installed.
+  /// The wrappers around `ocf:heartbeat:pgsql` that Futago 0.1.0 installed.
   public static final List<String> OBSOLETE_WRAPPERS =
       Stream.of("pg_ctl", "psql", "postgres-processes.sh")
           .map(name -> DrbdTools.FUTAGO_HANDLERS + "/" + name)

@@ -19,7 +19,7 @@ import java.util.Locale;
 record ClusterDrawing(
     ClusterSpec spec, ClusterStatus status, ClusterHealth health, ReportTexts texts) {
   Markup markup() {
-    return Markup.of("div", "cluster").add(node(spec.act()), link(), node(spec.sby()));
+    return Markup.of("div", "cluster").add(node(spec.firstNode()), link(), node(spec.secondNode()));
   }
 
   private Markup node(NodeSpec spec) {

@@ -22,8 +22,8 @@ final class ClusterSection {
     var blocks = new ArrayList<ReportBlock>();
     blocks.add(new Facts(shared(source, texts)));
     for (NodeSpec node : spec.nodes()) {
-      boolean act = node.equals(spec.act());
-      blocks.add(new Heading(texts.of(act ? "report.spec.act" : "report.spec.sby", node.name())));
+      boolean act = node.equals(spec.firstNode());
+      blocks.add(new Heading(texts.of(act ? "report.spec.firstNode" : "report.spec.secondNode", node.name())));
       blocks.add(new Facts(node(spec, node, texts)));
     }
     return new Section("cluster", texts.of("report.spec"), texts.of("report.spec.lead"), blocks);

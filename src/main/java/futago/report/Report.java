@@ -40,8 +40,8 @@ public final class Report {
             reportTexts.of("report.title", source.spec().name()),
             reportTexts.of(
                 "report.subtitle",
-                source.spec().act().name(),
-                source.spec().sby().name(),
+                source.spec().firstNode().name(),
+                source.spec().secondNode().name(),
                 source.platform().title(),
                 reportTexts.timeWithZone(source.createdAt())),
             verdict(source, reportTexts),

@@ -21,8 +21,8 @@ final class Risks {
 
   static List<Risk> of(ClusterSpec spec, PlatformName platform, WatchdogUse watchdog) {
     var risks = new ArrayList<Risk>();
-    String act = spec.act().name();
-    String sby = spec.sby().name();
+    String act = spec.firstNode().name();
+    String sby = spec.secondNode().name();
     Advice advice = Advice.of(spec, platform, watchdog);
     risks.add(
         new Risk(

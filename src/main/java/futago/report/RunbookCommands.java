@@ -30,7 +30,7 @@ record RunbookCommands(ClusterSpec spec, Platform platform) {
       case COROSYNC -> "corosync-cfgtool -s; corosync-quorumtool";
       case HEARTBEAT ->
           "cl_status nodestatus %s; cl_status nodestatus %s"
-              .formatted(spec.act().name(), spec.sby().name());
+              .formatted(spec.firstNode().name(), spec.secondNode().name());
     };
   }
 

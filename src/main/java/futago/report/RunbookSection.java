@@ -39,8 +39,8 @@ final class RunbookSection {
     this.manual = ManualCommands.of(Optional.of(source.platform().name()));
     this.shell = source.platform().shell();
     this.singleNode = new SingleNodeCommands(source.spec(), source.platform());
-    this.act = source.spec().act().name();
-    this.sby = source.spec().sby().name();
+    this.act = source.spec().firstNode().name();
+    this.sby = source.spec().secondNode().name();
   }
 
   static Section of(ReportSource source, ReportTexts texts) {

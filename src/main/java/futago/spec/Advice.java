@@ -17,7 +17,7 @@ public record Advice(boolean isSafe, Message survives, Message next) {
   public static Advice of(ClusterSpec spec, PlatformName platform, WatchdogUse watchdog) {
     return new Advice(
         spec.hasFenceDevices() || spec.witness().isPresent(),
-        Message.of(survives(spec, watchdog), spec.act().name(), spec.sby().name()),
+        Message.of(survives(spec, watchdog), spec.firstNode().name(), spec.secondNode().name()),
         Message.of(platform.hasCorosync() ? next(spec, watchdog) : "spec.advice.no-more"));
   }
 

@@ -25,8 +25,8 @@ record ClusterRules(ClusterSpec spec, Problems problems) {
   }
 
   private void twoHosts() {
-    NodeSpec act = spec.act();
-    NodeSpec sby = spec.sby();
+    NodeSpec act = spec.firstNode();
+    NodeSpec sby = spec.secondNode();
     if (!sby.name().isEmpty() && sby.name().equals(act.name())) {
       problems.add("nodes[1].name", Message.of("spec.nodes.name", sby.name()));
     }

@@ -127,24 +127,24 @@ public record ClusterSpec(
     return backup.flatMap(BackupSpec::offsite);
   }
 
-  /// Returns the node that is planned as the active node.
-  public NodeSpec act() {
+  /// Returns the node that is active after the build. The roles can change at any time.
+  public NodeSpec firstNode() {
     return nodes.get(0);
   }
 
-  /// Returns the node that is planned as the standby.
-  public NodeSpec sby() {
+  /// Returns the node that is the standby after the build.
+  public NodeSpec secondNode() {
     return nodes.get(1);
   }
 
   public NodeSpec peerOf(NodeSpec node) {
-    return node.name().equals(act().name()) ? sby() : act();
+    return node.name().equals(firstNode().name()) ? secondNode() : firstNode();
   }
 
   /// Whether the virtual IP is in the same network as the node addresses, and therefore on the same
   /// interface.
   public boolean clientsShareNetwork() {
-    return virtualIp.isInSubnetOf(act().address(), virtualIp.prefix());
+    return virtualIp.isInSubnetOf(firstNode().address(), virtualIp.prefix());
   }
 
   /// Whether the client networks include the nodes. If the virtual IP is in a separate network, it
@@ -196,7 +196,7 @@ public record ClusterSpec(
   /// Returns the address that DRBD uses on a node.
   public String drbdAddress(NodeSpec node) {
     return usesTunnel()
-        ? TUNNEL_ADDRESSES.get(node.name().equals(act().name()) ? 0 : 1)
+        ? TUNNEL_ADDRESSES.get(node.name().equals(firstNode().name()) ? 0 : 1)
         : node.replicationAddress();
   }
 

@@ -16,8 +16,8 @@ public final class Waits {
 
   /// Waits until `crm_mon` shows both nodes online.
   public static WaitFor bothOnline(PlanInput input) {
-    String one = input.spec().act().name();
-    String other = input.spec().sby().name();
+    String one = input.spec().firstNode().name();
+    String other = input.spec().secondNode().name();
     // Pacemaker 2 sorts the node names, but 1.0 might not.
     return WaitFor.until(
         Message.of("stage.wait.both-online", one, other),

@@ -126,10 +126,10 @@ class ChangesDuringPromptTest {
 
   @Test
   void anOperationDoesNotRunAfterTheActiveNodeHasChanged() throws Exception {
-    var standby = new AtomicReference<>(Example.SPEC.sby());
+    var standby = new AtomicReference<>(Example.SPEC.secondNode());
     var operation = new Discard(() -> discard().on(standby.get()).always());
 
-    assertThatThrownBy(() -> run(operation, (_, _) -> standby.set(Example.SPEC.act())))
+    assertThatThrownBy(() -> run(operation, (_, _) -> standby.set(Example.SPEC.firstNode())))
         .isInstanceOf(CliFailure.class);
     assertThat(bob.commands()).isEmpty();
 
@@ -146,7 +146,7 @@ class ChangesDuringPromptTest {
                 Message.of("stage.conflict.file-system", "bob", "/dev/sdb", contents.get()),
                 "bob:/dev/sdb");
     var operation =
-        new Discard(() -> discard().on(Example.SPEC.sby()).rule(_ -> Optional.of(conflict.get())));
+        new Discard(() -> discard().on(Example.SPEC.secondNode()).rule(_ -> Optional.of(conflict.get())));
 
     assertThat(run(operation, (_, _) -> contents.set("xfs"))).isEqualTo(ExitStatus.REFUSED);
     assertThat(bob.commands()).isEmpty();

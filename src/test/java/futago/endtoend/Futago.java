@@ -83,7 +83,7 @@ final class Futago implements Contender {
     this.input =
         new PlanInput(
             spec,
-            spec.act(),
+            spec.firstNode(),
             Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
             PlanInput.Secrets.fresh(Secret.of(Outages.PASSWORD)),
             false,

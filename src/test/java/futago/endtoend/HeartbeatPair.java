@@ -63,7 +63,7 @@ final class HeartbeatPair implements AutoCloseable {
     var input =
         new PlanInput(
             spec,
-            spec.act(),
+            spec.firstNode(),
             Platforms.planned(PlatformName.EL6_HEARTBEAT, spec),
             PlanInput.Secrets.fresh(Secret.random(16)));
     KernelNode alice = KernelNode.named("alice", FIRST_PROCESS);

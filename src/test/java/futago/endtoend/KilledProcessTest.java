@@ -3,7 +3,7 @@ package futago.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.app.Futago;
-import futago.guard.PairState;
+import futago.resilience.PairState;
 import futago.simulator.Simulation;
 import futago.spec.PlatformName;
 import futago.spec.SpecWriter;

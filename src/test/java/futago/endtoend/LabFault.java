@@ -1,6 +1,6 @@
 package futago.endtoend;
 
-import futago.guard.Comes;
+import futago.resilience.Comes;
 import java.util.List;
 import java.util.Optional;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.engine.RunEvent;
 import futago.engine.RunOutcome;
-import futago.guard.Comes;
+import futago.resilience.Comes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -106,7 +106,7 @@ class PlannedStopLabTest {
   void aLoginToTheStandbyRecoversTheSpec(@TempDir Path directory) throws Exception {
     ClusterSpec lost = SpecReader.parse(CLUSTER.spec().toString());
     NodeSpec standby =
-        lost.act().name().equals(CLUSTER.client().servingHost()) ? lost.sby() : lost.act();
+        lost.firstNode().name().equals(CLUSTER.client().servingHost()) ? lost.secondNode() : lost.firstNode();
     Path file = directory.resolve("cluster.json");
     LabCluster laptop = CLUSTER.cluster();
 

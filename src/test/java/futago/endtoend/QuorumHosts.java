@@ -160,7 +160,7 @@ final class QuorumHosts implements AutoCloseable {
     String configuration = alice.sh("cat /etc/corosync/corosync.conf || :");
     return new PlanInput(
         spec,
-        spec.act(),
+        spec.firstNode(),
         Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
         secrets,
         false,

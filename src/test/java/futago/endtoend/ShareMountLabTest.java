@@ -114,7 +114,7 @@ class ShareMountLabTest {
                 List.of(cluster.lab().files().knownHosts()),
                 Optional.empty(),
                 "root"));
-    var alice = SpecReader.parse(Files.readString(cluster.spec())).act();
+    var alice = SpecReader.parse(Files.readString(cluster.spec())).firstNode();
     try (RemoteNode host = connector.connect(alice, Credentials.NONE, _ -> false)) {
       Optional<Message> failure =
           ShareMount.of(protocol, server, export, directory)

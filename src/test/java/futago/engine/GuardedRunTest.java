@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 /// Tests what operations need from the engine: named nodes, guards, reboots and cleanup steps.
 @Timeout(60)
 class GuardedRunTest extends RunnerFixture {
-  private static final NodeSpec BOB = TestRun.plan().spec().sby();
+  private static final NodeSpec BOB = TestRun.plan().spec().secondNode();
   private static final Message WHAT = Message.of("test.what");
   private static final Message REMEDY = Message.of("test.cure");
 

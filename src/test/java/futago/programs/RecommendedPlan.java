@@ -53,7 +53,7 @@ record RecommendedPlan(Plan plan, NodeSpec host) {
     return Plans.installation(
         new PlanInput(
             spec,
-            spec.act(),
+            spec.firstNode(),
             Platforms.of(new OsRelease("debian", "13", "Debian 13"), "x86_64").orElseThrow(),
             PlanInput.Secrets.fresh(Secret.of("a password"))));
   }

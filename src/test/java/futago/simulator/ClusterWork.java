@@ -8,7 +8,7 @@ import futago.cluster.model.Finding;
 import futago.command.Secret;
 import futago.engine.RunOptions;
 import futago.engine.RunOutcome;
-import futago.guard.PairState;
+import futago.resilience.PairState;
 import futago.operation.OperationResult;
 import futago.operation.Proposal;
 import futago.operation.action.ActionRequest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import futago.cluster.model.ClusterStatus;
 import futago.engine.JournalReader;
 import futago.engine.RunEvent;
-import futago.guard.SimulatedLock;
+import futago.resilience.SimulatedLock;
 import futago.operation.action.ActionRequest;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillEvent;

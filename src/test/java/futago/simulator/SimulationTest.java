@@ -18,8 +18,8 @@ class SimulationTest {
       ClusterSpec spec = simulation.spec();
 
       assertThat(SpecReader.parse(SpecWriter.write(spec))).isEqualTo(spec);
-      assertThat(spec.act().ssh().host()).isEqualTo("127.0.0.1");
-      assertThat(spec.act().ssh().port()).isNotEqualTo(spec.sby().ssh().port());
+      assertThat(spec.firstNode().ssh().host()).isEqualTo("127.0.0.1");
+      assertThat(spec.firstNode().ssh().port()).isNotEqualTo(spec.secondNode().ssh().port());
       assertThat(simulation.fingerprint("alice")).startsWith("SHA256:");
     }
   }

@@ -52,7 +52,7 @@ class WitnessOnTrialTest {
   void sbdWaitsForTheVoteOfTheFirstWitness() throws Exception {
     try (var simulation = Simulation.start(wanted(), PlatformName.DEBIAN_COROSYNC, 60);
         var access = new SimulationAccess(simulation);
-        RemoteNode alice = access.connect(simulation.spec().act())) {
+        RemoteNode alice = access.connect(simulation.spec().firstNode())) {
       ClusterSpec spec = simulation.spec();
       String kept = Witness.previousSettings(spec) + "/quorum";
       write(alice, spec.drbd().mount() + "/data/PG_VERSION", "15");

@@ -70,7 +70,7 @@ public final class EveryPlan {
     var hosts = new HostFacts(Map.of(), Optional.of(4096L), true, new AppliedSpec(before, true));
     return new PlanInput(
         spec,
-        spec.act(),
+        spec.firstNode(),
         fresh.platform(),
         fresh.secrets(),
         false,
@@ -86,7 +86,7 @@ public final class EveryPlan {
     boolean can = platform.hasCorosync();
     return new PlanInput(
         spec,
-        spec.act(),
+        spec.firstNode(),
         fresh.platform(),
         secrets,
         can,

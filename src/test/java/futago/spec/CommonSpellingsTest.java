@@ -36,7 +36,7 @@ class CommonSpellingsTest {
   @ParameterizedTest
   @CsvSource({"bond0.30@bond0, bond0.30", "eth0@if12, eth0", "eth0@if12:, eth0", "ens3:, ens3"})
   void anInterfaceAsIpShowsIt(String typed, String meant) throws Exception {
-    assertThat(SpecReader.parse(spec(typed, "")).act().interfaceName()).isEqualTo(meant);
+    assertThat(SpecReader.parse(spec(typed, "")).firstNode().interfaceName()).isEqualTo(meant);
   }
 
   @ParameterizedTest

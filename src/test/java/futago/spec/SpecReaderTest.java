@@ -31,16 +31,16 @@ class SpecReaderTest {
     ClusterSpec spec = SpecReader.read(resource("talk.json"));
 
     assertThat(spec).isEqualTo(ExampleSpec.of(Optional.empty()));
-    assertThat(spec.act().ssh().identity()).contains("~/.ssh/id_ed25519");
+    assertThat(spec.firstNode().ssh().identity()).contains("~/.ssh/id_ed25519");
     assertThat(spec.drbd().minor()).isZero();
-    assertThat(spec.diskOf(spec.sby())).isEqualTo(new DiskSpec.Device("/dev/sdb1"));
+    assertThat(spec.diskOf(spec.secondNode())).isEqualTo(new DiskSpec.Device("/dev/sdb1"));
   }
 
   @Test
   void fillsInTheDefaults() throws Exception {
     ClusterSpec spec = SpecReader.read(resource("least.json"));
 
-    assertThat(spec.sby().ssh())
+    assertThat(spec.secondNode().ssh())
         .isEqualTo(
             new SshSpec(
                 "10.0.4.2",
@@ -77,8 +77,8 @@ class SpecReaderTest {
 
     ClusterSpec spec = SpecReader.parse(text);
 
-    assertThat(spec.diskOf(spec.act())).isEqualTo(new DiskSpec.Device("/dev/vdc"));
-    assertThat(spec.diskOf(spec.sby())).isEqualTo(new DiskSpec.Image("/srv/images/a.img", 256));
+    assertThat(spec.diskOf(spec.firstNode())).isEqualTo(new DiskSpec.Device("/dev/vdc"));
+    assertThat(spec.diskOf(spec.secondNode())).isEqualTo(new DiskSpec.Image("/srv/images/a.img", 256));
   }
 
   @ParameterizedTest
@@ -153,7 +153,7 @@ class SpecReaderTest {
                 "\"ens3\", \"ssh\": {\"host\": \"本番ー１\", \"identity\": \"~/a”, b – c\"}")
             .replace("本番ー１", "本番ー1");
 
-    assertThat(SpecReader.parse(text).act().ssh())
+    assertThat(SpecReader.parse(text).firstNode().ssh())
         .returns("本番ー1", SshSpec::host)
         .returns(Optional.of("~/a”, b – c"), SshSpec::identity);
   }
@@ -233,15 +233,15 @@ class SpecReaderTest {
   void readsAndWritesBoth() throws Exception {
     ClusterSpec spec = SpecReader.read(resource("protected.json"));
 
-    assertThat(spec.act().replication()).contains(new ReplicationSpec("10.0.0.1", "eth1"));
-    assertThat(spec.sby().replicationAddress()).isEqualTo("10.0.0.2");
-    assertThat(spec.act().fencing())
+    assertThat(spec.firstNode().replication()).contains(new ReplicationSpec("10.0.0.1", "eth1"));
+    assertThat(spec.secondNode().replicationAddress()).isEqualTo("10.0.0.2");
+    assertThat(spec.firstNode().fencing())
         .contains(
             new FencingSpec(
                 "fence_ipmilan",
                 new TreeMap<>(Map.of("ip", "192.168.137.11", "lanplus", "1", "ipport", "9623")),
                 Optional.of("password")));
-    assertThat(spec.sby().fencing().orElseThrow().secret()).isEmpty();
+    assertThat(spec.secondNode().fencing().orElseThrow().secret()).isEmpty();
     assertThat(spec.hasFenceDevices()).isTrue();
     assertThat(SpecReader.parse(SpecWriter.write(spec))).isEqualTo(spec);
   }

@@ -34,7 +34,7 @@ class TunnelUseTest {
       throws Exception {
     ClusterSpec spec = read("\"tunnel\": \"%s\",".formatted(word), ownLink);
 
-    assertThat(spec.drbdAddress(spec.sby())).isEqualTo(address);
+    assertThat(spec.drbdAddress(spec.secondNode())).isEqualTo(address);
     assertThat(SpecReader.parse(SpecWriter.write(spec))).isEqualTo(spec);
     assertThat(FieldAssembly.of(SpecFields.of(spec)).drbd()).isEqualTo(spec.drbd());
   }

@@ -93,7 +93,7 @@ class AddressOwnerTest {
           """)
   void findsWhoHasTheAddress(String address, String setup, String expected) throws Exception {
     ClusterSpec spec = specWith(address);
-    Probe probe = new AddressOwner(spec, List.of(spec.act())).probe(spec.act());
+    Probe probe = new AddressOwner(spec, List.of(spec.firstNode())).probe(spec.firstNode());
     Path errors = scratch.resolve("errors");
 
     Process process =

@@ -30,8 +30,8 @@ class LogicalVolumeTest {
     ClusterSpec saved = SpecReader.parse(SpecWriter.writeForEditing(INPUT.spec()));
     ClusterSpec recovered = FieldAssembly.of(SpecFields.of(saved));
 
-    assertThat(saved.diskOf(saved.act())).isEqualTo(volume);
-    assertThat(recovered.diskOf(recovered.sby())).isEqualTo(volume);
+    assertThat(saved.diskOf(saved.firstNode())).isEqualTo(volume);
+    assertThat(recovered.diskOf(recovered.secondNode())).isEqualTo(volume);
     assertThat(SpecFields.of(saved)).containsEntry("nodes[0].disk", volume.device());
   }
 

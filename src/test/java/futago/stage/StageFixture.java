@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 
 /// The talk's cluster on Debian 12, with helpers that fake probe answers.
 public final class StageFixture {
-  static final NodeSpec ALICE = input().spec().act();
-  static final NodeSpec BOB = input().spec().sby();
+  static final NodeSpec ALICE = input().spec().firstNode();
+  static final NodeSpec BOB = input().spec().secondNode();
 
   /// The spec fields for a disk backed by an image file.
   static final String IMAGE = "\"image\": \"/srv/images/pgsql-data.img\", \"sizeMiB\": 1024";

@@ -47,7 +47,7 @@ public final class TalkFixture {
   public static PlanInput input(ClusterSpec spec, PlatformName platform) {
     return new PlanInput(
         spec,
-        spec.act(),
+        spec.firstNode(),
         Platforms.planned(platform, spec),
         PlanInput.Secrets.fresh(Secret.of("canary-password")));
   }

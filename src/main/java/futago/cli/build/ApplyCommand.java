@@ -119,8 +119,8 @@ public final class ApplyCommand implements Callable<Integer> {
           cli.text(
               "cli.apply.confirm",
               Integer.toString(pending),
-              spec.act().name(),
-              spec.sby().name()));
+              spec.firstNode().name(),
+              spec.secondNode().name()));
     }
   }
 }

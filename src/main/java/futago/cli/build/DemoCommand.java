@@ -69,8 +69,8 @@ public final class DemoCommand implements Callable<Integer> {
         style.warning(
             cli.text(
                 "cli.demo.intro",
-                spec.act().name(),
-                spec.sby().name(),
+                spec.firstNode().name(),
+                spec.secondNode().name(),
                 Platforms.planned(name, spec.postgresql().version()).title())));
     cli.out(cli.text("cli.demo.pace", Long.toString(Math.round(simulation.speed()))));
     cli.out("");

@@ -32,8 +32,8 @@ final class HostNotices {
     cli.out(
         cli.text(
             "cli.hosts.found",
-            spec.act().name(),
-            spec.sby().name(),
+            spec.firstNode().name(),
+            spec.secondNode().name(),
             platform.title(),
             site.survey().act().name()));
     if (!spec.postgresql().version().equals(platform.distributionPostgresql())) {

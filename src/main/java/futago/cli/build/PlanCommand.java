@@ -78,7 +78,7 @@ public final class PlanCommand implements Callable<Integer> {
     return Plans.installation(
         new PlanInput(
             spec,
-            spec.act(),
+            spec.firstNode(),
             Platforms.planned(name, spec),
             PlanInput.Secrets.fresh(Secret.random(16))
                 .withFenceDevices(FencingSecrets.placeholders(spec))));

@@ -52,8 +52,8 @@ record DrillDemo(Cli cli, DrillSettings settings, Optional<PlatformName> platfor
                 .warning(
                     cli.text(
                         "cli.drill.demo",
-                        spec.act().name(),
-                        spec.sby().name(),
+                        spec.firstNode().name(),
+                        spec.secondNode().name(),
                         Platforms.planned(name, spec).title(),
                         Long.toString(Math.round(SPEED)))));
         cli.out("");

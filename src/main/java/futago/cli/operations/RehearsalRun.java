@@ -78,7 +78,7 @@ record RehearsalRun(Cli cli, OperationOptions options, NewMachineOptions spares)
   }
 
   private NewMachines machines(ClusterSpec production) throws CliFailure, PlanningException {
-    SshSpec login = production.act().ssh();
+    SshSpec login = production.firstNode().ssh();
     return spares.read(cli, login.identity(), login.jump());
   }
 

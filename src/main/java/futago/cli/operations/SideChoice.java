@@ -128,7 +128,7 @@ record SideChoice(
         named
             .filter(nodeNames(spec)::contains)
             .or(() -> status.oldData().map(StaleData::node))
-            .orElse(spec.act().name()));
+            .orElse(spec.firstNode().name()));
   }
 
   private static List<String> nodeNames(ClusterSpec spec) {

@@ -5,7 +5,7 @@ public enum Style {
   /// No colors.
   PLAIN,
   /// The eight standard ANSI colors.
-  COLOURED;
+  COLORED;
 
   /// Formats emphasized text in bold.
   public String bold(String text) {
@@ -35,7 +35,7 @@ public enum Style {
   private String with(String code, String text) {
     return switch (this) {
       case PLAIN -> text;
-      case COLOURED -> "\u001b[" + code + "m" + text + "\u001b[0m";
+      case COLORED -> "\u001b[" + code + "m" + text + "\u001b[0m";
     };
   }
 }

@@ -73,8 +73,7 @@ public final class AlertStatusQuery {
         output.keySet().stream()
             .sorted()
             .flatMap(node -> FOUND.matcher(output.get(node)).results())
-            // Skip unknown keys, because another release might have installed the program. Only
-            // commit 02821d5b reports "alerts.key".
+            // Skip unknown keys, because another release might have installed the program.
             .filter(found -> texts.has(found.group(3) + ".cure"))
             .sorted(Comparator.comparingInt(found -> -Integer.parseInt(found.group(2))))
             .filter(found -> topics.add(found.group(1)))

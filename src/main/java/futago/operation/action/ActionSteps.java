@@ -76,7 +76,7 @@ final class ActionSteps {
         steps.stream().flatMap(step -> step.namedNode().stream()).distinct().toList();
     var outcome = new OutcomeGuard(cluster, new ActionVerdict(action.request(), groupWillBeOn));
     steps.add(StepBuilder.of(STAGE + ".check").on(nodes.getFirst()).always().guardedBy(outcome));
-    NodeSpec active = status.groupOn().map(cluster::node).orElse(cluster.spec().act());
+    NodeSpec active = status.groupOn().map(cluster::node).orElse(cluster.spec().firstNode());
     var plan = new Plan(cluster.spec(), active, List.of(new Stage(STAGE, steps)), nodes);
     return Proposal.ready(plan, announcement)
         .harmlessIf(!action.isDisruptive())

@@ -42,7 +42,7 @@ record BackupState(ClusterContext cluster, ClusterStatus status) {
 
   /// Returns the node that has the data, or else the one that the spec designates.
   NodeSpec active() {
-    return backups().activeNode().map(cluster::node).orElse(spec().act());
+    return backups().activeNode().map(cluster::node).orElse(spec().firstNode());
   }
 
   boolean hasBothNodes() {

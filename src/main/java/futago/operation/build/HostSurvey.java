@@ -189,7 +189,7 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts, boolean has
     return spec.nodes().stream()
         .filter(node -> facts.get(node.name()).yes(mounted(spec)))
         .findFirst()
-        .orElseGet(spec::act);
+        .orElseGet(spec::firstNode);
   }
 
   /// Whether the database already exists, including its owner role if the spec has one. The user
@@ -294,8 +294,8 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts, boolean has
   /// @throws UnsupportedHostException if a host is unsupported, the hosts differ, or they do not
   ///   match the spec
   public Platform platform() throws UnsupportedHostException {
-    Platform act = platformOf(spec.act());
-    Platform sby = platformOf(spec.sby());
+    Platform act = platformOf(spec.firstNode());
+    Platform sby = platformOf(spec.secondNode());
     if (!act.title().equals(sby.title())) {
       throw differ("stage.survey.different", act.title(), sby.title());
     }
@@ -307,7 +307,7 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts, boolean has
 
   private UnsupportedHostException differ(String key, String act, String sby) {
     return new UnsupportedHostException(
-        Message.of(key, spec.act().name(), act, spec.sby().name(), sby));
+        Message.of(key, spec.firstNode().name(), act, spec.secondNode().name(), sby));
   }
 
   /// Adjusts the platform to the DRBD version on the hosts. If the kernel ships DRBD 8.4 with
@@ -317,8 +317,8 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts, boolean has
     if (drbd.series() == DrbdSeries.NINE || !drbd.callsUnfence()) {
       return platform;
     }
-    DrbdSeries act = series(spec.act());
-    DrbdSeries sby = series(spec.sby());
+    DrbdSeries act = series(spec.firstNode());
+    DrbdSeries sby = series(spec.secondNode());
     if (act != sby) {
       throw differ("stage.survey.different-drbd", act.title(), sby.title());
     }
@@ -337,7 +337,7 @@ public record HostSurvey(ClusterSpec spec, Map<String, Facts> facts, boolean has
       throw new UnsupportedHostException(
           Message.of(
               "stage.survey.other-variant",
-              spec.act().name(),
+              spec.firstNode().name(),
               platform.title(),
               spec.el6().variant().id(),
               platform.codename()));

@@ -46,8 +46,8 @@ public record Remove(boolean eraseData) implements Operation {
         Message.of(
             eraseData ? "operation.remove.erase" : "operation.remove.keep",
             spec.name(),
-            describe(spec.act()),
-            describe(spec.sby()));
+            describe(spec.firstNode()),
+            describe(spec.secondNode()));
     Proposal.Ready ready =
         Proposal.ready(site.removal(eraseData), List.of(announcement))
             .concluding(() -> List.of(Message.of("operation.remove.done", spec.name())));

@@ -124,7 +124,7 @@ final class DrillStepExecutor {
     var plan =
         new Plan(
             cluster.spec(),
-            cluster.spec().act(),
+            cluster.spec().firstNode(),
             List.of(new Stage("action", List.of(step))),
             List.of(host));
     rows.mark();

@@ -101,7 +101,7 @@ record GrowPlanner(ClusterContext cluster, ClusterStatus status, DiskSpace space
             status.nodes().stream().filter(canMount))
         .map(report -> cluster.node(report.node()))
         .findFirst()
-        .orElse(cluster.spec().act());
+        .orElse(cluster.spec().firstNode());
   }
 
   private Proposal ready(NodeSpec node, boolean growsDrbd) {

@@ -75,7 +75,7 @@ public record NewMachines(List<SshSpec> nodes, String virtualIp, Optional<String
   public boolean areThoseOf(ClusterSpec spec) {
     return spec.virtualIp().address().equals(virtualIp)
         && spec.nodes().stream().map(NodeSpec::ssh).toList().equals(nodes)
-        && disk.stream().allMatch(spec.diskOf(spec.act()).path()::equals);
+        && disk.stream().allMatch(spec.diskOf(spec.firstNode()).path()::equals);
   }
 
   /// Inspects both nodes.

@@ -30,9 +30,9 @@ public record RecoverySecrets(
     ClusterSpec spec = cluster.spec();
     BackupSecrets held;
     try {
-      held = on(cluster, spec.act());
+      held = on(cluster, spec.firstNode());
     } catch (RemoteException _) {
-      held = on(cluster, spec.sby());
+      held = on(cluster, spec.secondNode());
     }
     Optional<Secret> offsite = Optional.empty();
     if (spec.offsite().isPresent()) {

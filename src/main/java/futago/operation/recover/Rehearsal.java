@@ -113,9 +113,9 @@ public record Rehearsal(
     }
     Optional<Secret> login;
     try {
-      login = loginOn(production.act());
+      login = loginOn(production.firstNode());
     } catch (RemoteException _) {
-      login = loginOn(production.sby());
+      login = loginOn(production.secondNode());
     }
     return login.map(secret -> Map.of(BackupAccess.PASSWORD, secret)).orElse(Map.of());
   }

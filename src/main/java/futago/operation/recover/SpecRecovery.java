@@ -70,7 +70,7 @@ public record SpecRecovery(Function<NodeSpec, NodeAccess> access) {
     if (reached.hasData()) {
       return new Result(spec, gaps(reached, spec).toList());
     }
-    NodeSpec peer = reached.hasAddress(spec.act()) ? spec.sby() : spec.act();
+    NodeSpec peer = reached.hasAddress(spec.firstNode()) ? spec.secondNode() : spec.firstNode();
     Message why;
     try {
       NodeConfiguration active = read(peer);
@@ -147,7 +147,7 @@ public record SpecRecovery(Function<NodeSpec, NodeAccess> access) {
   /// Even a complete record can lack a section, because a run writes it only near its end.
   private static boolean lacks(ClusterSpec spec, String section) {
     return switch (section) {
-      case "nodes[].fencing" -> spec.act().fencing().isEmpty();
+      case "nodes[].fencing" -> spec.firstNode().fencing().isEmpty();
       case "witness" -> spec.witness().isEmpty();
       case "backup" -> spec.backup().isEmpty();
       case "alerts" -> spec.alerts().channels().isEmpty();

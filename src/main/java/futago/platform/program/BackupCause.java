@@ -59,7 +59,7 @@ public record BackupCause(String name, String details) {
 
   /// Causes that can occur unattended, each with the pattern that identifies it. The first match
   /// wins. After a short write, pgBackRest reports the errno of an earlier call, or none. Futago's
-  /// own sentences are matched because releases up to 02821d5b stored them in the state files.
+  /// own sentences are matched because Futago 0.1.0 stored them in the state files.
   private static final List<Map.Entry<String, Pattern>> PATTERNS =
       """
       read-only: ^\\[read-only]

@@ -34,8 +34,8 @@ public final class NodeLibrary {
   /// Renders a file that a program installs. Its template can use the values of `cluster.sh` too.
   public static String render(String program, String file, ClusterSpec spec, Map<String, ?> own) {
     var values = new HashMap<String, Object>(own);
-    values.put("firstNode", spec.act().name());
-    values.put("secondNode", spec.sby().name());
+    values.put("firstNode", spec.firstNode().name());
+    values.put("secondNode", spec.secondNode().name());
     values.put("resource", spec.drbd().resource());
     values.put("device", spec.drbd().device());
     values.put("minor", spec.drbd().minor());

@@ -56,8 +56,8 @@ public record RecordProgram(ClusterSpec spec) {
         NodeLibrary.resource("record", file),
         Map.of(
             "diskProgram", DiskProgram.PATH,
-            "firstNode", spec.act().name(),
-            "secondNode", spec.sby().name(),
+            "firstNode", spec.firstNode().name(),
+            "secondNode", spec.secondNode().name(),
             "resource", spec.drbd().resource(),
             "device", spec.drbd().device(),
             "minor", spec.drbd().minor(),

@@ -40,7 +40,7 @@ public final class SimulatedPracticeHosts implements PracticeHosts {
     }
     String witness = "192.168.137.9";
     return example.withHosts(
-        List.of(equipped(example.act(), 1), equipped(example.sby(), 2)),
+        List.of(equipped(example.firstNode(), 1), equipped(example.secondNode(), 2)),
         Optional.of(new WitnessSpec(witness, Optional.of(new SshSpec(witness)))));
   }
 

@@ -12,7 +12,7 @@ public final class WrongMoves {
   ///
   /// @param start the situation when the exercise's first task was done
   static Optional<Message> find(ExerciseTask task, Situation start, Situation now) {
-    String active = start.server().orElse(start.spec().act().name());
+    String active = start.server().orElse(start.spec().firstNode().name());
     Stream<Optional<Message>> mistakes =
         switch (task) {
           case WRITE, KILL -> Stream.of(anyOff(now), cut(now), moved(active, now));

@@ -69,7 +69,7 @@ public record AlertFiles(ClusterSpec spec) {
               Stream.of("/etc/systemd/system/" + SERVICE, AlertProgram.PATH))
           .toList();
 
-  /// The parts that releases up to 02821d5b installed.
+  /// The parts that Futago 0.1.0 installed.
   static final List<String> OBSOLETE = parts("cluster", "upkeep", "weigh", "send");
 
   /// The parts that deliver messages, and check nothing.

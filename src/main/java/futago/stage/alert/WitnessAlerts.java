@@ -112,7 +112,7 @@ public record WitnessAlerts(PlanInput input) {
 
   /// The witness has the same marker as the node from which it has copied the secrets.
   private StepBuilder secrets() {
-    String source = input.spec().act().name();
+    String source = input.spec().firstNode().name();
     Probe onWitness =
         AlertSteps.storedSecrets("witness-alert-secrets", "/etc/" + name(), stateDirectory());
     String lines = "/run/" + name() + "/new-secrets";

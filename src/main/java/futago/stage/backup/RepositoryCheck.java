@@ -46,7 +46,7 @@ public sealed interface RepositoryCheck {
 
     /// Returns a failure with the same reason on both nodes.
     public static Failed onBoth(ClusterSpec spec, Message why) {
-      return new Failed(Map.of(spec.act().name(), why, spec.sby().name(), why));
+      return new Failed(Map.of(spec.firstNode().name(), why, spec.secondNode().name(), why));
     }
   }
 
@@ -113,7 +113,7 @@ public sealed interface RepositoryCheck {
       throws RemoteException, InterruptedException {
     var account = new WitnessAccount(spec, secrets);
     if (account.isPending(nodes)) {
-      return read(spec.act().name(), account.inspect(nodes));
+      return read(spec.firstNode().name(), account.inspect(nodes));
     }
     var files = new BackupFiles(spec);
     boolean inUse = false;
@@ -131,7 +131,7 @@ public sealed interface RepositoryCheck {
     var failures = new HashMap<String, Message>();
     RepositoryCheck check = new WrongKey();
     for (NodeSpec node : spec.nodes()) {
-      String write = node.equals(spec.act()) ? "leave" : failures.isEmpty() ? "find" : "try";
+      String write = node.equals(spec.firstNode()) ? "leave" : failures.isEmpty() ? "find" : "try";
       String mode = readOnly ? "read" : write;
       check =
           read(
@@ -140,7 +140,7 @@ public sealed interface RepositoryCheck {
       if (check instanceof Failed failed) {
         failures.putAll(failed.why());
         if (mode.equals("find")) {
-          nodes.get(spec.act().name()).run(files.checkRepository(secrets, "try", name, timeout));
+          nodes.get(spec.firstNode().name()).run(files.checkRepository(secrets, "try", name, timeout));
         }
       }
     }

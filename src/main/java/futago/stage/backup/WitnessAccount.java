@@ -153,7 +153,7 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
     }
     String[] lines = (contents.output() + "\n").split("\n", -1);
     return hosts
-        .get(spec.act().name())
+        .get(spec.firstNode().name())
         .run(new BackupFiles(spec).checkCopy(secrets, lines[0], lines[1]));
   }
 
@@ -190,7 +190,7 @@ public record WitnessAccount(ClusterSpec spec, BackupSecrets secrets) {
       return context.refused("backups.version.witness-pgdg", spec.postgresql().version());
     }
     Optional<String> onWitness = version(context.facts());
-    Optional<String> onNode = version(context.all().get(spec.act().name()));
+    Optional<String> onNode = version(context.all().get(spec.firstNode().name()));
     return onWitness.isPresent() && onNode.isPresent() && !onWitness.equals(onNode)
         ? context.refused("backups.version.witness", onWitness.get(), onNode.get())
         : Optional.empty();

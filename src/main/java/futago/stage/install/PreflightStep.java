@@ -67,7 +67,7 @@ record PreflightStep(PlanInput input, PreflightChecks checks) {
   /// Explains why clients could not reach the virtual IP in this cloud, for one node only. Once
   /// Pacemaker manages the cluster, the user has already dealt with it.
   private Optional<Message> cloud(CheckContext context) {
-    return context.node().equals(input.spec().act())
+    return context.node().equals(input.spec().firstNode())
             && context.facts().isAnswered(CLOUD)
             && !context.yes(CLOUD)
             && !context.managed()

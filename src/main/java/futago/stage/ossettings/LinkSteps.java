@@ -101,7 +101,7 @@ final class LinkSteps {
         .runs(node ->
             List.of(
                 WaitFor.until(
-                    Message.of("stage.wait.two-ways", peer(node).name()),
+                    Message.of("stage.wait.separate-routes", peer(node).name()),
                     Run.script(separateRoutes(node)),
                     TIMEOUT),
                 fullPackets(node, link(node).interfaceName(), link(peer(node)).address())));

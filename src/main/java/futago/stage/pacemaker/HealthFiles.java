@@ -20,7 +20,7 @@ public record HealthFiles(ClusterSpec spec, String psql) {
   private static final String HEADER =
       "# Written by Futago, the same on both nodes. To undo: futago remove.\n";
 
-  /// The scripts that releases up to 147d0327 installed.
+  /// The scripts that Futago 0.1.0 installed.
   static final List<String> OBSOLETE = List.of(path("configuration"), path("configuration-errors"));
 
   /// The order follows the same rules as in [GuardFiles].

@@ -121,8 +121,8 @@ public record RecordSteps(PlanInput input) {
         "enrollment/is-current.sh",
         Map.of(
             "status", STATUS,
-            "one", input.spec().act().name(),
-            "two", input.spec().sby().name(),
+            "one", input.spec().firstNode().name(),
+            "two", input.spec().secondNode().name(),
             "isMirroring", isMirroring()));
   }
 

@@ -81,8 +81,8 @@ public final class VerifySteps {
         write(),
         // The targets come from the spec, because an interrupted run can leave the database on
         // either node, or on its way to one.
-        switchOver("verify.switchover", input.spec().peerOf(input.spec().act())),
-        switchOver("verify.switch-back", input.spec().act()),
+        switchOver("verify.switchover", input.spec().peerOf(input.spec().firstNode())),
+        switchOver("verify.switch-back", input.spec().firstNode()),
         cleanUp(),
         recordSpec());
   }

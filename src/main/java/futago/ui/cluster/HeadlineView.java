@@ -50,7 +50,7 @@ final class HeadlineView extends HBox {
         .orElseGet(() ->
             new Finding(
                 Message.of(
-                    "ui.cluster.loading", model.spec().act().name(), model.spec().sby().name()),
+                    "ui.cluster.loading", model.spec().firstNode().name(), model.spec().secondNode().name()),
                 Message.of("ui.cluster.loading.text")));
   }
 

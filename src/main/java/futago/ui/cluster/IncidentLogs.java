@@ -78,7 +78,7 @@ public record IncidentLogs(
                     .filter(NodeReport::answered)
                     .map(NodeReport::node)
                     .findFirst())
-            .orElse(spec.act().name());
+            .orElse(spec.firstNode().name());
     return new IncidentLogView(
         this, node, failure.map(FailedAction::when).filter(when -> !when.isBlank()).orElse("now"));
   }

@@ -98,7 +98,7 @@ record Verdict(
   }
 
   private NodeSpec active() {
-    return seen.status().groupOn().equals(Optional.of(spec.sby().name())) ? spec.sby() : spec.act();
+    return seen.status().groupOn().equals(Optional.of(spec.secondNode().name())) ? spec.secondNode() : spec.firstNode();
   }
 
   private Optional<Headline> say(String key, Tone tone) {

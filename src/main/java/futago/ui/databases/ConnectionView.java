@@ -79,7 +79,7 @@ public final class ConnectionView extends VBox {
             copy),
         Widgets.wrappingLabel(text, "#connection", "md-block", "connection"));
     if (simulated) {
-      getChildren().add(Widgets.wrappingLabel(language.bind("ui.care.simulated"), "faint"));
+      getChildren().add(Widgets.wrappingLabel(language.bind("ui.operations.simulated"), "faint"));
       return;
     }
     Label notes =

@@ -52,7 +52,7 @@ public final class DatabasesView extends StackPane {
     content.setMaxWidth(1000);
     pane =
         Widgets.readingPane(
-            Widgets.styled(new StackPane(content), "#databases", "care"),
+            Widgets.styled(new StackPane(content), "#databases", "operations"),
             language.bind("databases.tab.databases"));
     Scrolling.withPageKeys(pane);
     getChildren().add(pane);

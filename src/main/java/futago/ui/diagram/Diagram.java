@@ -41,7 +41,7 @@ public record Diagram(
         spec.virtualIp().address(),
         List.of(
             new Host(
-                spec.act().name(),
+                spec.firstNode().name(),
                 details,
                 Host.State.ACTIVE,
                 Host.Resource.RUNNING,
@@ -50,7 +50,7 @@ public record Diagram(
                 Host.Disk.IN_USE,
                 rows),
             new Host(
-                spec.sby().name(),
+                spec.secondNode().name(),
                 details,
                 Host.State.STANDBY,
                 Host.Resource.ABSENT,

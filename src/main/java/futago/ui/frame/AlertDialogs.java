@@ -38,7 +38,7 @@ final class AlertDialogs {
   }
 
   private static List<String> key(ClusterSpec spec, AlertChannel channel) {
-    return List.of(spec.name(), spec.act().address(), channel.id());
+    return List.of(spec.name(), spec.firstNode().address(), channel.id());
   }
 
   /// Resolves the secrets from the form, the environment and the nodes. Blocks.

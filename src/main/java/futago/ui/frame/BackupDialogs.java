@@ -87,7 +87,7 @@ final class BackupDialogs implements BackupAccess.UserPrompt {
     return access.withKey(
         checked(site, access.resolveQuickly(this)).withOffsiteLogin(offsitePassword(site, secrets)),
         written.computeIfAbsent(
-            List.of(spec.name(), spec.act().address()), _ -> BackupKey.generate()),
+            List.of(spec.name(), spec.firstNode().address()), _ -> BackupKey.generate()),
         this);
   }
 

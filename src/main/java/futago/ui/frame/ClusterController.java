@@ -436,7 +436,7 @@ final class ClusterController {
       case CLUSTER -> view().cancel();
       case DRILLS -> view().cancel() || drillView().cancel();
       case DATABASES -> databasesView.filter(DatabasesView::cancel).isPresent();
-      case BUILD, CARE -> false;
+      case BUILD, OPERATIONS -> false;
     };
   }
 

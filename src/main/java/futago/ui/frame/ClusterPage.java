@@ -10,7 +10,7 @@ enum ClusterPage {
   /// Databases, logins, connection strings and activity.
   DATABASES("databases.tab.databases", ManualSection.DATABASES_PAGE),
   /// Operations: connections, backups, alerts and settings.
-  CARE("ui.side.care", ManualSection.OPERATIONS_PAGE),
+  OPERATIONS("ui.side.operations", ManualSection.OPERATIONS_PAGE),
   /// Failover drills.
   DRILLS("ui.side.drills", ManualSection.DRILLS_PAGE),
   /// The installation steps.
@@ -35,7 +35,7 @@ enum ClusterPage {
 
   /// Returns the next or previous page in presentation order, or this page at either end.
   ClusterPage adjacent(boolean forward) {
-    List<ClusterPage> talk = List.of(BUILD, CLUSTER, DRILLS, CARE, DATABASES);
+    List<ClusterPage> talk = List.of(BUILD, CLUSTER, DRILLS, OPERATIONS, DATABASES);
     return talk.get(Math.clamp(talk.indexOf(this) + (forward ? 1L : -1L), 0, talk.size() - 1));
   }
 }

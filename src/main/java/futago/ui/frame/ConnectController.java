@@ -170,7 +170,7 @@ final class ConnectController {
             .withFenceDevices(FencingSecrets.placeholders(spec));
     Plan plan =
         Plans.installation(
-            new PlanInput(spec, spec.act(), Platforms.planned(platform, spec), secrets));
+            new PlanInput(spec, spec.firstNode(), Platforms.planned(platform, spec), secrets));
     frame.show(
         new PreviewView(
             plan,

@@ -62,7 +62,7 @@ record ConnectTask(Frame frame, ClusterConnector connector, Executor fxExecutor)
         var nodes = connector.connections(spec);
         frame.watch(spec, Optional.of(file), nodes, nodes::close);
         frame.cluster().ifPresent(cluster -> cluster.checklist().open("power"));
-        frame.showPage(ClusterPage.CARE);
+        frame.showPage(ClusterPage.OPERATIONS);
       });
     } catch (InvalidSpecException e) {
       frame.fail(e.locatedProblems());

@@ -241,7 +241,7 @@ record DisasterController(Frame frame, ConnectTask connectTask) {
     frame.watch(derived.spec(), Optional.of(file), nodes, nodes::close);
     ClusterController cluster = frame.cluster().orElseThrow();
     cluster.checklist().open("backups");
-    frame.showPage(ClusterPage.CARE);
+    frame.showPage(ClusterPage.OPERATIONS);
     cluster
         .backups()
         .restore(

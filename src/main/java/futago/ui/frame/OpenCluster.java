@@ -308,7 +308,7 @@ final class OpenCluster {
         show.accept(view);
         view.enter();
       }
-      case CARE -> {
+      case OPERATIONS -> {
         OperationsView view = operations().view(language.branch());
         show.accept(view);
         view.focus();
@@ -322,7 +322,7 @@ final class OpenCluster {
 
   private void openRow(String id) {
     controller.checklist().open(id);
-    shared.frame().showPage(ClusterPage.CARE);
+    shared.frame().showPage(ClusterPage.OPERATIONS);
   }
 
   private Node noPlan() {

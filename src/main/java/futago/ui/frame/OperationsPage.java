@@ -96,7 +96,7 @@ record OperationsPage(
 
   private void openImport() {
     cluster.controller().checklist().open("import");
-    shared.frame().showPage(ClusterPage.CARE);
+    shared.frame().showPage(ClusterPage.OPERATIONS);
     cluster.controller().importView().reveal();
   }
 
@@ -105,7 +105,7 @@ record OperationsPage(
         Icon.LAB.of(16),
         language.bind("ui.welcome.lab.button"),
         shared.home().lab()::start,
-        "#care-lab",
+        "#operations-lab",
         "small");
   }
 

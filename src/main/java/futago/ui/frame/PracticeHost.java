@@ -42,7 +42,7 @@ record PracticeHost(OpenCluster.Context shared, OpenCluster cluster, UnattendedA
     Frame frame = shared.frame();
     if (frame.shown().isPresent()
         && !frame.presentation().isTalking()
-        && frame.currentPage() == ClusterPage.CARE) {
+        && frame.currentPage() == ClusterPage.OPERATIONS) {
       frame.showPage(ClusterPage.CLUSTER);
     }
     shared.connectTask().rebuild(cluster.practice().orElseThrow(), changed, failed);

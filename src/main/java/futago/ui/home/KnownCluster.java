@@ -48,7 +48,7 @@ public record KnownCluster(
     return new KnownCluster(
         kind,
         spec.name(),
-        spec.act().name() + " / " + spec.sby().name() + " · " + spec.virtualIp().address(),
+        spec.firstNode().name() + " / " + spec.secondNode().name() + " · " + spec.virtualIp().address(),
         file,
         state,
         new Value<>(Optional.empty()));

@@ -56,7 +56,7 @@ final class ChecklistRow extends VBox {
                     .get()
                     .filter(_ -> !open.get())
                     .ifPresentOrElse(each -> each.action().run(), () -> open.set(!open.get())),
-            "#care-" + id,
+            "#operations-" + id,
             "small");
     button.setMinWidth(BUTTON_WIDTH);
     button

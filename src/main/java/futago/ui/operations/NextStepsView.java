@@ -17,11 +17,11 @@ public final class NextStepsView extends VBox {
     super(6);
     Widgets.setChildren(
         this,
-        Widgets.label(language.bind("ui.care.now"), "section-title"),
+        Widgets.label(language.bind("ui.operations.now"), "section-title"),
         cluster.connection().apply(language),
         Widgets.button(
             Icon.REPORT.of(18),
-            language.bind("ui.care.report.open"),
+            language.bind("ui.operations.report.open"),
             cluster.report(),
             "#use-report",
             "small"),
@@ -39,10 +39,10 @@ public final class NextStepsView extends VBox {
                     "small")));
     OperationsView.protect(cluster, language).ifPresent(getChildren()::add);
     if (cluster.spec().alerts().channels().isEmpty()) {
-      offerFirst(cluster, Icon.BELL, "ui.care.set-up.alerts", "ui.care.no-alerts", language);
+      offerFirst(cluster, Icon.BELL, "ui.operations.set-up.alerts", "ui.operations.no-alerts", language);
     }
     if (cluster.spec().backup().isEmpty()) {
-      offerFirst(cluster, Icon.SAVE, "ui.care.set-up.backups", "ui.care.no-backup", language);
+      offerFirst(cluster, Icon.SAVE, "ui.operations.set-up.backups", "ui.operations.no-backup", language);
     }
   }
 
@@ -57,7 +57,7 @@ public final class NextStepsView extends VBox {
                   icon.of(18),
                   language.bind(title),
                   () -> cluster.form().accept(List.of(Message.of(why))),
-                  title.replace("ui.care.set-up.", "#set-up-"),
+                  title.replace("ui.operations.set-up.", "#set-up-"),
                   "small"));
     }
   }

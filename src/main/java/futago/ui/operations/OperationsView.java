@@ -101,7 +101,7 @@ public final class OperationsView extends StackPane {
     all.setMaxWidth(1000);
     ScrollPane pane =
         Widgets.readingPane(
-            Widgets.styled(new StackPane(all), "#care", "care"), language.bind("ui.side.care"));
+            Widgets.styled(new StackPane(all), "#operations", "operations"), language.bind("ui.side.operations"));
     getChildren().add(pane);
     Scrolling.withPageKeys(pane);
   }
@@ -197,7 +197,7 @@ public final class OperationsView extends StackPane {
   private void addProtection() {
     Advice advice = cluster.advice();
     ChecklistRow row =
-        add(checklist, "protection", Icon.LOCK, "ui.care.protection")
+        add(checklist, "protection", Icon.LOCK, "ui.operations.protection")
             .showing(model.check(Checklist::protection))
             .with(
                 text(advice.survives()),
@@ -211,7 +211,7 @@ public final class OperationsView extends StackPane {
   private void addBackups(Optional<? extends Node> view) {
     ChecklistRow row = addCheck("backups", Icon.SAVE, "stage.backup.title", Checklist::backups);
     if (view.isEmpty()) {
-      row.with(note(Message.of("ui.care.no-backup"))).offering(setUp("ui.care.no-backup"));
+      row.with(note(Message.of("ui.operations.no-backup"))).offering(setUp("ui.operations.no-backup"));
       return;
     }
     BackupSpec backup = cluster.spec().backup().orElseThrow();
@@ -227,7 +227,7 @@ public final class OperationsView extends StackPane {
         unlessOff(
             Checklist::backups,
             Message.of("ui.backup.state", backup.to(), backup.at(), backup.keepDays())),
-        corrections(Checklist::backups, "backup", "ui.care.no-backup"),
+        corrections(Checklist::backups, "backup", "ui.operations.no-backup"),
         view.get());
     if (cluster.repositoryProblem().isPresent()) {
       model.open("backups");
@@ -247,8 +247,8 @@ public final class OperationsView extends StackPane {
   private void addAlerts(Optional<? extends Node> view) {
     ChecklistRow row = addCheck("alerts", Icon.BELL, "stage.alert.title", Checklist::alerts);
     view.ifPresentOrElse(
-        details -> row.with(corrections(Checklist::alerts, "alert", "ui.care.no-alerts"), details),
-        () -> row.with(note(Message.of("ui.care.no-alerts"))).offering(setUp("ui.care.no-alerts")));
+        details -> row.with(corrections(Checklist::alerts, "alert", "ui.operations.no-alerts"), details),
+        () -> row.with(note(Message.of("ui.operations.no-alerts"))).offering(setUp("ui.operations.no-alerts")));
     AlertMessages.retirements(cluster.spec().alerts().channels())
         .forEach(caution -> row.with(note(caution)));
     AlertMessages.targets(cluster.spec()).map(this::note).ifPresent(row::with);
@@ -276,19 +276,19 @@ public final class OperationsView extends StackPane {
     ClusterSpec spec = cluster.spec();
     Message state =
         Message.of(
-            "ui.care.use.state",
+            "ui.operations.use.state",
             spec.virtualIp().address(),
             Integer.toString(spec.postgresql().port()),
             spec.postgresql().access().role(),
             spec.postgresql().clientsInOneLine());
-    addTask("applications", Icon.DATABASE, "ui.care.use", state)
+    addTask("applications", Icon.DATABASE, "ui.operations.use", state)
         .with(
             cluster.connection().apply(language),
             Widgets.button(
                 Icon.REPORT.of(18),
-                language.bind("ui.care.report.open"),
+                language.bind("ui.operations.report.open"),
                 cluster.report(),
-                "#care-report",
+                "#operations-report",
                 "small"));
   }
 
@@ -298,22 +298,22 @@ public final class OperationsView extends StackPane {
         addTask(
                 "settings",
                 Icon.EDIT,
-                "ui.care.settings",
+                "ui.operations.settings",
                 Message.of(
-                    "ui.care.settings.state",
+                    "ui.operations.settings.state",
                     spec.postgresql().version(),
-                    spec.act().name(),
-                    spec.sby().name(),
+                    spec.firstNode().name(),
+                    spec.secondNode().name(),
                     spec.drbd().mount()))
             .with(
                 note(
                     cluster
                         .file()
-                        .map(file -> Message.of("ui.care.file", file.toString()))
+                        .map(file -> Message.of("ui.operations.file", file.toString()))
                         .orElse(
                             Message.of(
                                 cluster.simulated()
-                                    ? "ui.care.no-file"
+                                    ? "ui.operations.no-file"
                                     : "workshop.lab.settings"))));
     cluster
         .file()
@@ -325,12 +325,12 @@ public final class OperationsView extends StackPane {
                         Icon.EDIT.of(16),
                         language.bind("ui.form"),
                         () -> cluster.form().accept(List.of()),
-                        "#care-form",
+                        "#operations-form",
                         "small"),
                     Widgets.button(
                         language.bind("qnetd.apply-again"),
                         cluster.reopen(),
-                        "#care-apply",
+                        "#operations-apply",
                         "small"))));
   }
 
@@ -387,9 +387,9 @@ public final class OperationsView extends StackPane {
         .map(_ ->
             Widgets.button(
                 Icon.LOCK.of(16),
-                language.bind("ui.care.protect"),
+                language.bind("ui.operations.protect"),
                 () -> cluster.form().accept(List.of(cluster.advice().next())),
-                "#care-protect",
+                "#operations-protect",
                 "small"));
   }
 
@@ -412,7 +412,7 @@ public final class OperationsView extends StackPane {
   }
 
   private Label heading(String key) {
-    return Widgets.label(language.bind(key), "dialog-title", "care-heading");
+    return Widgets.label(language.bind(key), "dialog-title", "operations-heading");
   }
 
   private Label text(Message message) {

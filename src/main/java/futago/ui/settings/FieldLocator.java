@@ -64,7 +64,7 @@ public final class FieldLocator {
               "spec.advice.add-watchdog",
               "spec.advice.witness-alone" ->
               FormField.fenceAgent(node);
-          case "ui.care.no-backup",
+          case "ui.operations.no-backup",
               "backups.place",
               "backups.locked",
               "backups.small",
@@ -74,7 +74,7 @@ public final class FieldLocator {
               "backups.version.sftp" ->
               FormField.BACKUP;
           case "offsite.none", "offsite.unwanted" -> FormField.OFFSITE;
-          case "ui.care.no-alerts", "alerts.unwanted", "alerts.no-smtp" -> AlertFields.MAIL;
+          case "ui.operations.no-alerts", "alerts.unwanted", "alerts.no-smtp" -> AlertFields.MAIL;
           default -> null;
         });
   }

@@ -25,9 +25,9 @@ public record StackDrawing(Plan plan, String active, Language language) {
   /// @param built whether the top layer exists already; otherwise it is outlined
   public Region upTo(Layer top, boolean built) {
     var drawing = new Drawing(RIGHT_X + HOST_WIDTH, STACK_HEIGHT);
-    drawing.box(0, 0, HOST_WIDTH, STACK_HEIGHT, plan.spec().act().name(), "host", "narrow");
-    drawing.box(RIGHT_X, 0, HOST_WIDTH, STACK_HEIGHT, plan.spec().sby().name(), "host", "narrow");
-    boolean isLeftActive = active.equals(plan.spec().act().name());
+    drawing.box(0, 0, HOST_WIDTH, STACK_HEIGHT, plan.spec().firstNode().name(), "host", "narrow");
+    drawing.box(RIGHT_X, 0, HOST_WIDTH, STACK_HEIGHT, plan.spec().secondNode().name(), "host", "narrow");
+    boolean isLeftActive = active.equals(plan.spec().firstNode().name());
     double activeX = isLeftActive ? 0 : RIGHT_X;
     List<Layer> layers = List.copyOf(EnumSet.range(Layer.HOSTS, top));
     for (Layer layer : layers) {

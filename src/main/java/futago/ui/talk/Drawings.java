@@ -23,7 +23,7 @@ record Drawings(ClusterSpec spec, Language language) {
 
   /// Draws the cluster before and after a failover.
   Region failover() {
-    String active = spec.act().name();
+    String active = spec.firstNode().name();
     var drawing = new Drawing(WIDTH, HEIGHT);
     scene(
         drawing,
@@ -52,7 +52,7 @@ record Drawings(ClusterSpec spec, Language language) {
         left,
         language.format("talk.drawing.fenced"),
         Part.SERVING,
-        new Part(Optional.of(language.format("talk.drawing.off", spec.act().name())), false));
+        new Part(Optional.of(language.format("talk.drawing.off", spec.firstNode().name())), false));
     drawing.arrow(left + 170, 315, left + 290, 315);
     return drawing.scaled();
   }
@@ -60,8 +60,8 @@ record Drawings(ClusterSpec spec, Language language) {
   private void scene(Drawing drawing, double left, String heading, Part first, Part second) {
     drawing.box(left, 0, SCENE_WIDTH, 40, heading, "heading");
     drawing.box(left + 105, 52, 180, 50, language.format("diagram.clients"), "part");
-    node(drawing, left, left + SCENE_WIDTH / 2, spec.act().name(), first);
-    node(drawing, left + 210, left + SCENE_WIDTH / 2, spec.sby().name(), second);
+    node(drawing, left, left + SCENE_WIDTH / 2, spec.firstNode().name(), first);
+    node(drawing, left + 210, left + SCENE_WIDTH / 2, spec.secondNode().name(), second);
   }
 
   private void node(Drawing drawing, double x, double clientsX, String name, Part part) {
@@ -81,8 +81,8 @@ record Drawings(ClusterSpec spec, Language language) {
   /// Draws the path of a commit through DRBD.
   Region replication() {
     var drawing = new Drawing(WIDTH, HEIGHT);
-    drawing.box(0, 0, 270, HEIGHT, spec.act().name(), "host");
-    drawing.box(610, 0, 270, HEIGHT, spec.sby().name(), "host");
+    drawing.box(0, 0, 270, HEIGHT, spec.firstNode().name(), "host");
+    drawing.box(610, 0, 270, HEIGHT, spec.secondNode().name(), "host");
     drawing.box(20, 58, 230, 70, "PostgreSQL", "part");
     drawing.arrow(100, 128, 100, 190);
     drawing.box(110, 140, 140, 38, language.format("talk.drawing.commit"), "remark");

@@ -69,7 +69,7 @@ record LiveScript(Workshop workshop, ProbeModel probe, Language language) {
     if (measures && (lost > 0 || measured.filter(result -> result.lost() > 0).isPresent())) {
       return new Outcome(Message.of("talk.rows-lost"), measured, lost);
     }
-    String server = end.server().orElse(end.spec().act().name());
+    String server = end.server().orElse(end.spec().firstNode().name());
     boolean byWitness = slide.compareTo(Live.PROTECT) >= 0 && !end.spec().hasFenceDevices();
     return new Outcome(
         Message.of(

@@ -155,9 +155,9 @@ public final class ExerciseView extends VBox {
   private void task(Attempt attempt, ExerciseTask task) {
     ClusterSpec spec = workshop.spec();
     NodeSpec active =
-        attempt.firstServer().filter(spec.sby().name()::equals).isPresent()
-            ? spec.sby()
-            : spec.act();
+        attempt.firstServer().filter(spec.secondNode().name()::equals).isPresent()
+            ? spec.secondNode()
+            : spec.firstNode();
     attempt
         .mistake()
         .ifPresent(mistake ->

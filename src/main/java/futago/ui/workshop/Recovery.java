@@ -140,7 +140,7 @@ public final class Recovery {
     if (now.isHealthy() && !host.actions().hasRemedy()) {
       return Optional.empty();
     }
-    String kept = now.server().orElse(now.spec().act().name());
+    String kept = now.server().orElse(now.spec().firstNode().name());
     if (host.actions().hasRemedy() && isActionDue(now)) {
       host.actions().remedy(List.of(now.peerOf(kept), kept));
     }
@@ -159,7 +159,7 @@ public final class Recovery {
   }
 
   private Optional<Message> reset(Situation now) {
-    String first = now.spec().act().name();
+    String first = now.spec().firstNode().name();
     if (!now.server().equals(Optional.of(first))) {
       if (isActionDue(now)) {
         host.actions().switchOver();

@@ -26,7 +26,7 @@ class ProgressTest {
   @Test
   void showsWhatEachNodeDoesBelowWhatIsDone() {
     var terminal = new TerminalPicture(80);
-    LiveProgress progress = progress(terminal, 80, Style.COLOURED, Locale.ENGLISH);
+    LiveProgress progress = progress(terminal, 80, Style.COLORED, Locale.ENGLISH);
     tell(
         progress,
         Events.runStarted(),

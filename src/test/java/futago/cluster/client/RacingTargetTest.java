@@ -17,7 +17,7 @@ class RacingTargetTest {
   private final CountDownLatch released = new CountDownLatch(1);
 
   @Test
-  void aWayThatHangsHoldsNobodyUp() throws Exception {
+  void aRouteThatHangsDoesNotDelayTheOthers() throws Exception {
     var here = new Login();
     var hanging = new Login();
     try (var target = new RacingTarget(List.of(() -> slow(hanging), () -> here))) {
@@ -83,7 +83,7 @@ class RacingTargetTest {
   }
 
   @Test
-  void aWayThatHangsIsNotAskedTwiceAtOnce() throws Exception {
+  void aRouteThatHangsIsNotTriedTwiceAtOnce() throws Exception {
     var asked = new AtomicInteger();
     var hanging = new CountDownLatch(1);
     var fails = new AtomicBoolean();

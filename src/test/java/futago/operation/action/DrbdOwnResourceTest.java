@@ -46,10 +46,10 @@ class DrbdOwnResourceTest extends DrbdHandlerFixture {
     var input =
         new PlanInput(
             spec,
-            spec.act(),
+            spec.firstNode(),
             eight.platform().with(eight.platform().drbd().withModuleNine()),
             eight.secrets());
-    var file = (WriteFile) TalkFixture.step(input, "drbd.resource").actions(spec.act()).getFirst();
+    var file = (WriteFile) TalkFixture.step(input, "drbd.resource").actions(spec.firstNode()).getFirst();
     Files.writeString(
         file("pgsql.res"),
         file.content()

@@ -40,7 +40,7 @@ public record InstalledNode(ClusterSpec spec, NodeSpec node, Path root) {
         Plans.installation(
             new PlanInput(
                 spec,
-                spec.act(),
+                spec.firstNode(),
                 Platforms.planned(spec.platform().orElseThrow(), spec),
                 PlanInput.Secrets.fresh(Secret.random(16))
                     .withFenceDevices(FencingSecrets.placeholders(spec))));

@@ -82,7 +82,7 @@ class SpecRecoveryTest {
     assertThat(SpecFields.of(recovered)).containsExactlyInAnyOrderEntriesOf(SpecFields.of(lost));
     assertThat(recovered.nodes())
         .extracting(NodeSpec::ssh)
-        .containsExactly(lost.act().ssh(), lost.sby().ssh());
+        .containsExactly(lost.firstNode().ssh(), lost.secondNode().ssh());
     assertThat(recovered.witness()).isEqualTo(lost.witness());
     assertThat(recovered.alerts().channels())
         .usingRecursiveFieldByFieldElementComparatorIgnoringFields("secretUrl")
@@ -180,7 +180,7 @@ class SpecRecoveryTest {
 
   @Test
   void aHostWithoutAClusterGivesNoFile() {
-    reachable.put(ALICE, new InstalledNode(lost, lost.act(), home.resolve("blank")));
+    reachable.put(ALICE, new InstalledNode(lost, lost.firstNode(), home.resolve("blank")));
 
     assertThat(recover(ALICE).err()).contains("is not a node of a cluster");
     assertThat(file()).doesNotExist();

@@ -61,14 +61,14 @@ class ReplacementPlanTest {
             .replace("\"9.3\"", "\"15\"");
     ClusterSpec before = SpecReader.parse(json);
     ClusterSpec spec = SpecReader.parse(edit.apply(json.replace("bob", "aaron")));
-    var old = new Replacement.Member("bob", before.sby().address());
+    var old = new Replacement.Member("bob", before.secondNode().address());
     var hosts =
         new HostFacts(
             Map.of(),
             Optional.empty(),
             true,
             new AppliedSpec(SpecFields.of(before), true),
-            Optional.of(new Replacement(spec.act(), spec.sby(), old, progress)),
+            Optional.of(new Replacement(spec.firstNode(), spec.secondNode(), old, progress)),
             Map.of("alice", 0, "bob", 1),
             false,
             Optional.empty(),
@@ -76,7 +76,7 @@ class ReplacementPlanTest {
     PlanInput fresh = TalkFixture.input(spec, platform);
     return new PlanInput(
         spec,
-        spec.act(),
+        spec.firstNode(),
         fresh.platform(),
         fresh.secrets(),
         true,

@@ -242,7 +242,7 @@ class UpdatePlannerTest {
                         Optional.empty(),
                         Optional.empty(),
                         healthy.evidence()))
-                .againstLeaving(Example.SPEC.sby());
+                .againstLeaving(Example.SPEC.secondNode());
 
     assertThat(leavingWithVoteFor.apply("alice")).isEmpty();
     assertThat(leavingWithVoteFor.apply("bob"))

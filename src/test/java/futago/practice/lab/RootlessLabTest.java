@@ -43,8 +43,8 @@ class RootlessLabTest {
 
     var spec = SpecReader.parse(new ClusterJson(SETTINGS, files, ports).withWitness());
 
-    assertThat(spec.act().ssh().host()).isEqualTo("127.0.0.1");
-    assertThat(spec.act().address()).isEqualTo("192.168.137.101");
+    assertThat(spec.firstNode().ssh().host()).isEqualTo("127.0.0.1");
+    assertThat(spec.firstNode().address()).isEqualTo("192.168.137.101");
     int first = ports.port(LabNode.of(SETTINGS).getFirst());
     assertThat(first).isBetween(20000, 32000);
     assertThat(ports.port(LabNode.of(SETTINGS).getLast())).isEqualTo(first + 1);

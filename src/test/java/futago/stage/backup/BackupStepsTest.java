@@ -124,7 +124,7 @@ class BackupStepsTest {
     var input =
         new PlanInput(
             spec,
-            spec.act(),
+            spec.firstNode(),
             Platforms.planned(PlatformName.EL_COROSYNC, spec),
             PlanInput.Secrets.fresh(Secret.password()));
     var facts =
@@ -137,7 +137,7 @@ class BackupStepsTest {
     assertThat(
             new BackupSetupSteps(input, BackupInput.unchecked(spec))
                 .pgbackrest()
-                .check(spec.act(), facts, Map.of())
+                .check(spec.firstNode(), facts, Map.of())
                 .toString())
         .contains(state);
   }
@@ -168,7 +168,7 @@ class BackupStepsTest {
     var input =
         new PlanInput(
             spec,
-            spec.act(),
+            spec.firstNode(),
             Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
             PlanInput.Secrets.fresh(Secret.password()));
     Function<String, Facts> facts =
@@ -189,7 +189,7 @@ class BackupStepsTest {
             .findFirst()
             .orElseThrow()
             .check(
-                spec.act(),
+                spec.firstNode(),
                 facts.apply(database),
                 Map.of("alice", facts.apply(database), "bob", facts.apply("none")));
   }

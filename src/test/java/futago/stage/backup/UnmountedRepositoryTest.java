@@ -141,7 +141,7 @@ class UnmountedRepositoryTest {
     var input =
         new PlanInput(
             spec,
-            spec.act(),
+            spec.firstNode(),
             Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
             PlanInput.Secrets.fresh(Secret.password()),
             false,
@@ -159,6 +159,6 @@ class UnmountedRepositoryTest {
             .filter(step -> step.id().value().equals(id))
             .findFirst()
             .orElseThrow()
-            .check(spec.act(), facts, Map.of("alice", facts, "bob", facts));
+            .check(spec.firstNode(), facts, Map.of("alice", facts, "bob", facts));
   }
 }

@@ -172,11 +172,11 @@ class DebianClustersTest {
 
   private CommandResult dropConfirmed(String name) {
     var conflict = new StepState.Conflict(Message.of("ui.ok"), TOKEN + name);
-    return host.run((Run) step.conflictCleanup(spec.act(), conflict).getFirst());
+    return host.run((Run) step.conflictCleanup(spec.firstNode(), conflict).getFirst());
   }
 
   private CommandResult dropEmpty() {
-    return host.run((Run) step.actions(spec.act()).getFirst());
+    return host.run((Run) step.actions(spec.firstNode()).getFirst());
   }
 
   private RunOutcome apply(String... tokens) throws Exception {

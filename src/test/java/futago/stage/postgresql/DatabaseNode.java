@@ -302,7 +302,7 @@ public final class DatabaseNode implements AutoCloseable {
     var hosts = new HostFacts(Map.of(), Optional.empty(), true, AppliedSpec.NONE);
     return new PlanInput(
         spec,
-        spec.act(),
+        spec.firstNode(),
         fresh.platform(),
         fresh.secrets(),
         false,

@@ -29,7 +29,7 @@ class RecordOrderTest {
     var input =
         new PlanInput(
             spec,
-            spec.act(),
+            spec.firstNode(),
             Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
             PlanInput.Secrets.fresh(Secret.password()),
             false,

@@ -112,7 +112,7 @@ public class DiagramBuilderTest {
             .status();
     var duringTheRace =
         new HostBuilder(
-            SimulatedPracticeHosts.equippedExample(PlatformName.DEBIAN_COROSYNC).sby(),
+            SimulatedPracticeHosts.equippedExample(PlatformName.DEBIAN_COROSYNC).secondNode(),
             Observation.of(status, PollMemory.NONE),
             Faults.NONE);
     var afterTheRace =

@@ -103,7 +103,7 @@ class DrillModelTest {
   }
 
   @Test
-  void aClusterThatIsNotCannot() {
+  void aDegradedClusterCannotBeDrilled() {
     model.update(CapturedCluster.status("offline-bob"));
     model.requestConfirmation();
 

@@ -83,7 +83,7 @@ class AccessibilityTest extends WindowFixture {
         },
         () -> {
           watch();
-          window.click("#page-care");
+          window.click("#page-operations");
         });
   }
 

@@ -74,8 +74,8 @@ class BothFrontEndsTest {
     try (var window = open(hosts)) {
       window.on(() -> window.frame().open(file));
       window.await(window::isReady);
-      window.turnTo(ClusterPage.CARE);
-      window.fire("#care-remove");
+      window.turnTo(ClusterPage.OPERATIONS);
+      window.fire("#operations-remove");
       window.draw();
       use(window, "remove-start");
       window.await(() -> window.has("#remove-yes"));
@@ -152,7 +152,7 @@ class BothFrontEndsTest {
       window.on(() ->
           List.of("backups", "updates", "disk", "import", "upgrade", "power", "replace", "remove")
               .forEach(controller.checklist()::open));
-      window.turnTo(ClusterPage.CARE);
+      window.turnTo(ClusterPage.OPERATIONS);
       window.draw();
       clicks.forEach(click -> use(window, click));
     }

@@ -53,9 +53,9 @@ class BundleWindowTest extends WindowFixture {
   }
 
   private void saveFromOperationsPage() {
-    window.turnTo(ClusterPage.CARE);
+    window.turnTo(ClusterPage.OPERATIONS);
     window.draw();
-    window.fire("#care-bundle");
+    window.fire("#operations-bundle");
     window.draw();
     window.fire("#bundle-save");
   }

@@ -125,7 +125,7 @@ class ConnectWindowTest extends WindowFixture {
     type("nodes-1-address", "192.168.137.104");
     goOn();
     assertThat(shelf().files()).hasSize(2);
-    assertThat(SpecReader.read(shelf().files().getFirst()).act().address())
+    assertThat(SpecReader.read(shelf().files().getFirst()).firstNode().address())
         .isEqualTo("192.168.137.101");
   }
 

@@ -19,7 +19,7 @@ class HelpTest extends WindowFixture {
   @Test
   void theButtonFollowsThePage() throws Exception {
     watch();
-    window.turnTo(ClusterPage.CARE);
+    window.turnTo(ClusterPage.OPERATIONS);
 
     window.fire("#help");
 

@@ -40,7 +40,7 @@ class HomeOffersTest {
   @Test
   void aRecoveredFileJoinsHomeAndIsNeverReplaced() throws Exception {
     ClusterSpec lost = SpecReader.read(Path.of("src/test/resources/operation/lost-cluster.json"));
-    ScriptedNode alice = InstalledNode.of(lost, lost.act(), home).connect();
+    ScriptedNode alice = InstalledNode.of(lost, lost.firstNode(), home).connect();
     Path file = home.resolve("cluster.json");
     try (var window = open((_, _, _) -> alice)) {
       recover(window, "a b@192.168.137.101");

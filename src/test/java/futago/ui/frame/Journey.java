@@ -235,11 +235,11 @@ final class Journey {
   /// @return the final text of the card's panel
   List<String> operate(String card) throws Exception {
     String id = "#" + card;
-    window.turnTo(ClusterPage.CARE);
+    window.turnTo(ClusterPage.OPERATIONS);
     window.draw();
     if (!window.has(id + "-start")) {
       window.fire(
-          "#care-"
+          "#operations-"
               + Map.of("update", "updates", "grow", "disk", "verify", "disk")
                   .getOrDefault(card, card));
     }

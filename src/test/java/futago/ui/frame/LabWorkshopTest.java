@@ -151,7 +151,7 @@ class LabWorkshopTest extends WindowFixture {
                 List.of(lab.knownHosts()),
                 Optional.empty(),
                 "nobody"));
-    assertThatThrownBy(() -> connector.connect(spec.act(), Credentials.NONE, _ -> false))
+    assertThatThrownBy(() -> connector.connect(spec.firstNode(), Credentials.NONE, _ -> false))
         .isInstanceOf(RemoteException.class);
     try (var nodes =
         new ClusterNodes(
@@ -169,16 +169,16 @@ class LabWorkshopTest extends WindowFixture {
   }
 
   private void backupsAndAlertsWork(PictureSeries pictures) {
-    window.turnTo(ClusterPage.CARE);
-    window.fire("#care-alerts");
+    window.turnTo(ClusterPage.OPERATIONS);
+    window.fire("#operations-alerts");
     window.await(TIMEOUT, () -> window.says("#alert-inbox", "bob"));
-    window.await(TIMEOUT, () -> window.says("#care", "Last backup"));
+    window.await(TIMEOUT, () -> window.says("#operations", "Last backup"));
     pictures.accept("operations");
     window.turnTo(ClusterPage.CLUSTER);
   }
 
   private void theHistoryLeadsToTheLog(PictureSeries pictures) {
-    window.turnTo(ClusterPage.CARE);
+    window.turnTo(ClusterPage.OPERATIONS);
     window.await(TIMEOUT, () -> window.says("#history", " fenced "));
     assertThat(window.words("#row-protection")).contains("In effect: fencing.");
     window.fire("#history .incident-log");

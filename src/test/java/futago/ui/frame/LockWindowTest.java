@@ -3,7 +3,7 @@ package futago.ui.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.engine.RunOutcome;
-import futago.guard.SimulatedLock;
+import futago.resilience.SimulatedLock;
 import futago.simulator.Simulation;
 import futago.spec.PlatformName;
 import java.nio.file.Path;

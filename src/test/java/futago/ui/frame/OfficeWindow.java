@@ -110,7 +110,7 @@ public final class OfficeWindow implements AutoCloseable {
     window.fire("#run-all");
     awaitSlowly(SOON, () -> window.frame().isBusy());
     Instant deadline = Instant.now().plus(BUILD);
-    List<ClusterPage> pages = List.of(ClusterPage.CLUSTER, ClusterPage.CARE, ClusterPage.BUILD);
+    List<ClusterPage> pages = List.of(ClusterPage.CLUSTER, ClusterPage.OPERATIONS, ClusterPage.BUILD);
     for (int turn = 0; window.ask(() -> window.frame().isBusy()); turn++) {
       assertThat(Instant.now()).as(this::screen).isBefore(deadline);
       window.turnTo(pages.get(turn % pages.size()));
@@ -130,8 +130,8 @@ public final class OfficeWindow implements AutoCloseable {
   ///
   /// @return the texts of the dialogs
   public String applyAgain(String fingerprint) throws Exception {
-    openRow("settings", "#care-apply");
-    window.fire("#care-apply");
+    openRow("settings", "#operations-apply");
+    window.fire("#operations-apply");
     awaitSlowly(SOON, () -> window.has("#changed-key"));
     journey.picture("changed-key");
     assertThat(window.text("#changed-key")).contains(fingerprint);
@@ -192,8 +192,8 @@ public final class OfficeWindow implements AutoCloseable {
 
   /// Applies the settings again, and answers one dialog with each secret.
   public void applyAgainWithSecrets(List<String> secrets) throws Exception {
-    openRow("settings", "#care-apply");
-    window.fire("#care-apply");
+    openRow("settings", "#operations-apply");
+    window.fire("#operations-apply");
     for (String secret : secrets) {
       answerSecret(secret);
     }
@@ -252,14 +252,14 @@ public final class OfficeWindow implements AutoCloseable {
 
   /// Opens a row of the Operations page, and waits for one of its controls.
   public void openRow(String row, String control) {
-    window.turnTo(ClusterPage.CARE);
-    window.fire("#care-" + row);
+    window.turnTo(ClusterPage.OPERATIONS);
+    window.fire("#operations-" + row);
     journey.await(() -> window.has(control) && window.isOn(control));
   }
 
   /// Shows the form for a restore, whose row stays open between visits.
   public void showRestoreForm() {
-    window.turnTo(ClusterPage.CARE);
+    window.turnTo(ClusterPage.OPERATIONS);
     window.draw();
     if (!window.has("#restore-take")) {
       openRow("backups", "#restore-take");
@@ -318,8 +318,8 @@ public final class OfficeWindow implements AutoCloseable {
   /// Adds an off-site copy on S3 in the wizard, and applies it.
   public void addOffsiteCopy(String server, String key, String path, String secret)
       throws Exception {
-    window.turnTo(ClusterPage.CARE);
-    window.fire("#care-offsite");
+    window.turnTo(ClusterPage.OPERATIONS);
+    window.fire("#operations-offsite");
     journey.await(() -> window.has("#offsite-server"));
     window.fire("#offsite-server");
     window.fire("#copy-kind-s3");
@@ -335,8 +335,8 @@ public final class OfficeWindow implements AutoCloseable {
 
   /// Opens the wizard for the running cluster.
   public void edit() {
-    openRow("settings", "#care-form");
-    window.fire("#care-form");
+    openRow("settings", "#operations-form");
+    window.fire("#operations-form");
   }
 
   /// The cluster file that the wizard has saved.

@@ -71,7 +71,7 @@ class ProjectorTest extends WindowFixture {
       showsAfter(KeyCode.PAGE_DOWN, ClusterPage.DRILLS);
       assertThat(drills.add(window.text("#drill-choice"))).isTrue();
     }
-    showsAfter(KeyCode.PAGE_DOWN, ClusterPage.CARE);
+    showsAfter(KeyCode.PAGE_DOWN, ClusterPage.OPERATIONS);
     assertThat(window.frame().presenting().get()).isTrue();
   }
 }

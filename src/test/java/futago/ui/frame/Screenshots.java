@@ -136,8 +136,8 @@ class Screenshots {
         new View(
             scene -> {
               scene.build();
-              scene.window().turnTo(ClusterPage.CARE);
-              scene.window().fire("#care-power");
+              scene.window().turnTo(ClusterPage.OPERATIONS);
+              scene.window().fire("#operations-power");
             },
             window -> {
               Node row = window.part(Node.class, "#row-power");
@@ -150,8 +150,8 @@ class Screenshots {
             scene -> {
               scene.window().frame().context().home().resolve("futago-bundle.txt").toFile().mkdir();
               scene.build();
-              scene.window().turnTo(ClusterPage.CARE);
-              scene.window().fire("#care-bundle");
+              scene.window().turnTo(ClusterPage.OPERATIONS);
+              scene.window().fire("#operations-bundle");
             },
             window -> {
               window.press(KeyCode.ESCAPE);
@@ -199,7 +199,7 @@ class Screenshots {
           scene.build();
           window.click("#home");
         }));
-    for (ClusterPage page : List.of(ClusterPage.CARE, ClusterPage.DRILLS)) {
+    for (ClusterPage page : List.of(ClusterPage.OPERATIONS, ClusterPage.DRILLS)) {
       views.put(
           page.name().toLowerCase(Locale.ROOT),
           new View(scene -> {
@@ -275,8 +275,8 @@ class Screenshots {
         new View(
             scene -> {
               scene.build();
-              scene.window().turnTo(ClusterPage.CARE);
-              scene.window().fire("#care-bundle");
+              scene.window().turnTo(ClusterPage.OPERATIONS);
+              scene.window().fire("#operations-bundle");
             },
             window -> {
               if (window.ask(window.frame()::isDialogOpen)) {

@@ -58,8 +58,8 @@ class SimulatedScreenshots extends WindowFixture {
     // The status from before the switchover might still be displayed.
     window.await(LONG, () -> window.says("#now", "All is well: the database is running on bob"));
     picture("real-cluster", Locale.ENGLISH, Theme.LIGHT);
-    window.turnTo(ClusterPage.CARE);
-    window.fire("#care-backups");
+    window.turnTo(ClusterPage.OPERATIONS);
+    window.fire("#operations-backups");
     inAllLooks("outline");
     window.turnTo(ClusterPage.CLUSTER);
     window.fire("#power-line");
@@ -79,8 +79,8 @@ class SimulatedScreenshots extends WindowFixture {
     window.await(LONG, window::isReady);
     window.fire("#run-all");
     window.await(LONG, () -> window.has("#now") && window.says("#now", "All is well"));
-    window.turnTo(ClusterPage.CARE);
-    window.fire("#care-protection");
+    window.turnTo(ClusterPage.OPERATIONS);
+    window.fire("#operations-protection");
     new WorkshopSteps(window, LONG, _ -> {}).add("#add-witness");
     window.await(LONG, () -> window.has("#power-witness"));
     window.fire("#power-witness");

@@ -106,7 +106,7 @@ class WorkshopTest extends WindowFixture {
     steps.build();
     window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
     assertThat(window.words("#row-backups")).contains("Not simulated");
-    window.fire("#care-protection");
+    window.fire("#operations-protection");
     steps.picture().accept("operations");
     steps.add("#add-replication-network");
 

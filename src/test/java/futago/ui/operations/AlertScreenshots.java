@@ -20,11 +20,11 @@ class AlertScreenshots {
     Picturing.of(
         Map.of(
             "alerts",
-                () -> care(AlertExample.MAIL_AND_SLACK + ", \"prometheus\": \"192.168.137.5\""),
-            "alerts-none", () -> care("\"alerts\": []")));
+                () -> operations(AlertExample.MAIL_AND_SLACK + ", \"prometheus\": \"192.168.137.5\""),
+            "alerts-none", () -> operations("\"alerts\": []")));
   }
 
-  private static Picturing.Shown care(String fields) throws Exception {
+  private static Picturing.Shown operations(String fields) throws Exception {
     ClusterSpec spec = AlertExample.spec(fields);
     var language = new Language(Locale.ENGLISH);
     Optional<AlertView> view = Optional.empty();

@@ -146,7 +146,7 @@ class UpkeepScreenshots {
     List<Step> steps =
         Stream.of("standby", "resync", "online", "check")
             .<Step>map(name ->
-                StepBuilder.of("action." + name, SPEC.sby())
+                StepBuilder.of("action." + name, SPEC.secondNode())
                     .always()
                     .runs(Run.asRoot(name.equals("resync") ? command : name)))
             .toList();

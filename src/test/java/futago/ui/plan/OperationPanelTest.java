@@ -77,7 +77,7 @@ class OperationPanelTest {
   }
 
   private StepBuilder step(String name) {
-    return StepBuilder.of("action." + name, spec.sby()).runs(Run.asRoot(name));
+    return StepBuilder.of("action." + name, spec.secondNode()).runs(Run.asRoot(name));
   }
 
   private Proposal.Ready ready(Step... steps) {
@@ -149,9 +149,9 @@ class OperationPanelTest {
 
   @Test
   void nothingRunsIfTheActiveNodeChangedMeanwhile() throws Exception {
-    var standby = new AtomicReference<>(spec.sby());
+    var standby = new AtomicReference<>(spec.secondNode());
     propose(() -> ready(step("standby").on(standby.get()).always()));
-    standby.set(spec.act());
+    standby.set(spec.firstNode());
     press("#test-yes");
     assertThat(bob.commands()).isEmpty();
     assertThat(alice.commands()).isEmpty();

@@ -72,13 +72,13 @@ class ConnectModelTest {
 
     ClusterSpec spec = spec();
     assertThat(spec.name()).isEqualTo("pgha");
-    assertThat(spec.act().address()).isEqualTo("192.168.137.101");
-    assertThat(spec.diskOf(spec.act())).isEqualTo(new DiskSpec.Device("/dev/sdb1"));
-    assertThat(spec.diskOf(spec.sby())).isEqualTo(new DiskSpec.Device("/dev/vdb"));
+    assertThat(spec.firstNode().address()).isEqualTo("192.168.137.101");
+    assertThat(spec.diskOf(spec.firstNode())).isEqualTo(new DiskSpec.Device("/dev/sdb1"));
+    assertThat(spec.diskOf(spec.secondNode())).isEqualTo(new DiskSpec.Device("/dev/vdb"));
     assertThat(spec.postgresql().clients()).containsExactly("192.168.137.0/24");
     assertThat(spec.postgresql().access().owner()).contains("app");
     assertThat(spec.postgresql().access().policy()).isEqualTo(AccessSpec.NEW.policy());
-    assertThat(spec.act().ssh().user()).contains("root");
+    assertThat(spec.firstNode().ssh().user()).contains("root");
   }
 
   @Test
@@ -133,7 +133,7 @@ class ConnectModelTest {
     model.diskKind().set(ConnectModel.DiskKind.IMAGE);
 
     ClusterSpec spec = spec();
-    assertThat(spec.diskOf(spec.sby()))
+    assertThat(spec.diskOf(spec.secondNode()))
         .isEqualTo(new DiskSpec.Image("/srv/images/pgsql-data.img", 1024));
 
     type(FormField.IMAGE, "");
@@ -151,7 +151,7 @@ class ConnectModelTest {
     assertThat(spec.platform()).isEqualTo(opened.platform());
     assertThat(spec.el6()).isEqualTo(opened.el6());
     assertThat(spec.drbd().disk()).isEqualTo(opened.drbd().disk());
-    assertThat(spec.act().ssh()).isEqualTo(opened.act().ssh());
+    assertThat(spec.firstNode().ssh()).isEqualTo(opened.firstNode().ssh());
     assertThat(spec.virtualIp()).isEqualTo(opened.virtualIp());
   }
 
@@ -173,7 +173,7 @@ class ConnectModelTest {
 
     ClusterSpec spec = spec();
     assertThat(spec.name()).isEqualTo("other");
-    assertThat(spec.act().ssh().jump()).contains("gate");
+    assertThat(spec.firstNode().ssh().jump()).contains("gate");
     assertThat(model.login(0).orElseThrow().ssh().jump()).contains("gate");
   }
 

@@ -94,7 +94,7 @@ class NewClusterDefaultsTest {
     model.text(FormField.login(0).port()).set("2222");
     describeCluster();
 
-    assertThat(spec().sby().ssh().port()).contains(22);
+    assertThat(spec().secondNode().ssh().port()).contains(22);
     assertThat(spec().witness().orElseThrow().ssh().orElseThrow().port()).contains(2222);
     assertThat(spec().backup().orElseThrow().repository().port()).isEqualTo(2222);
   }

@@ -87,7 +87,7 @@ class ProtectionModelTest {
     model.load(opened);
 
     assertThat(model.fenceDeviceKind(0).get()).isEqualTo(FenceDeviceKind.OTHER);
-    assertThat(fencing(0)).isEqualTo(opened.act().fencing().orElseThrow());
+    assertThat(fencing(0)).isEqualTo(opened.firstNode().fencing().orElseThrow());
   }
 
   @Test
@@ -197,7 +197,7 @@ class ProtectionModelTest {
     type(FormField.linkInterface(1), "eth1");
     type(FormField.linkAddress(1), "10.0.0.2");
 
-    assertThat(spec().sby().replication()).contains(new ReplicationSpec("10.0.0.2", "eth1"));
+    assertThat(spec().secondNode().replication()).contains(new ReplicationSpec("10.0.0.2", "eth1"));
   }
 
   @Test

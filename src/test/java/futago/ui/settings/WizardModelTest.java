@@ -65,9 +65,9 @@ class WizardModelTest {
     typeFiveValues(release);
 
     assertThat(model.validateAll()).isEmpty();
-    assertThat(spec().sby().name()).isEqualTo("db1");
-    assertThat(spec().sby().interfaceName()).isEqualTo("ens18");
-    assertThat(spec().diskOf(spec().sby())).isEqualTo(new DiskSpec.Device("/dev/sdb"));
+    assertThat(spec().secondNode().name()).isEqualTo("db1");
+    assertThat(spec().secondNode().interfaceName()).isEqualTo("ens18");
+    assertThat(spec().diskOf(spec().secondNode())).isEqualTo(new DiskSpec.Device("/dev/sdb"));
     assertThat(spec().virtualIp().prefix()).isEqualTo(23);
     assertThat(spec().postgresql().version()).isEqualTo(version);
     assertThat(spec().failover().toleratedPauseSeconds()).contains(10);
@@ -99,7 +99,7 @@ class WizardModelTest {
     type(FormField.nodeName(0), "alice");
     typeFiveValues(12);
 
-    assertThat(spec().act().name()).isEqualTo("alice");
+    assertThat(spec().firstNode().name()).isEqualTo("alice");
     assertThat(spec().postgresql().version()).isEqualTo("16");
     assertThat(spec().backup().orElseThrow().to()).startsWith("sftp://");
   }

@@ -1,4 +1,4 @@
-package futago.guard;
+package futago.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package futago.guard;
+package futago.resilience;
 
 import futago.command.Content;
 import futago.command.Run;

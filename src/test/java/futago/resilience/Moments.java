@@ -1,4 +1,4 @@
-package futago.guard;
+package futago.resilience;
 
 import futago.command.Action;
 import futago.command.EditFile;

@@ -1,4 +1,4 @@
-package futago.guard;
+package futago.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -160,7 +160,7 @@ class LockTest {
 
   private LockHolder leaveLockOfDeadProcess() throws Exception {
     LockHolder here = LockHolder.forCurrentProcess("pgha", simulation.clock().instant());
-    try (RemoteNode alice = cluster.connect(simulation.spec().act())) {
+    try (RemoteNode alice = cluster.connect(simulation.spec().firstNode())) {
       Process killed = new ProcessBuilder("sleep", "600").start();
       String process =
           killed.pid() + "@" + killed.info().startInstant().orElseThrow().toEpochMilli();
@@ -188,7 +188,7 @@ class LockTest {
   @Tag("medium")
   @Test
   void itsHolderLosesItOnlyOnce() throws Exception {
-    try (RemoteNode alice = cluster.connect(simulation.spec().act())) {
+    try (RemoteNode alice = cluster.connect(simulation.spec().firstNode())) {
       LockHolder here = LockHolder.forCurrentProcess("pgha", simulation.clock().instant());
       var lock = ((NodeLock.Taken) NodeLock.acquire(alice, here, false)).lock();
       assertThat(lock.heartbeat()).isTrue();

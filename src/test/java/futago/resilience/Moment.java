@@ -1,4 +1,4 @@
-package futago.guard;
+package futago.resilience;
 
 /// A point at which Futago can crash: a command of a run and its progress.
 ///

@@ -1,4 +1,4 @@
-package futago.guard;
+package futago.resilience;
 
 import static futago.spec.PlatformName.EL6_HEARTBEAT;
 

@@ -1,4 +1,4 @@
-package futago.guard;
+package futago.resilience;
 
 import futago.simulator.host.service.ServiceTable;
 import futago.simulator.machine.FileEntry;

@@ -1,4 +1,4 @@
-package futago.guard;
+package futago.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -62,7 +62,7 @@ class JudgesTest {
   private static PlanInput input(ClusterSpec spec, String password) {
     return new PlanInput(
         spec,
-        spec.act(),
+        spec.firstNode(),
         Platforms.planned(PlatformName.DEBIAN_COROSYNC, spec),
         PlanInput.Secrets.fresh(Secret.of(password)));
   }
@@ -77,7 +77,7 @@ class JudgesTest {
             .filter(each -> each.id().equals(StepId.of(step)))
             .findFirst()
             .orElseThrow();
-    return found.actions(plan.spec().act());
+    return found.actions(plan.spec().firstNode());
   }
 
   /// Writes the files of a step, and returns the last one.
@@ -88,7 +88,7 @@ class JudgesTest {
             .map(WriteFile.class::cast)
             .toList();
     for (WriteFile file : files) {
-      root.on(plan.spec().act()).perform(file);
+      root.on(plan.spec().firstNode()).perform(file);
     }
     return files.getLast();
   }
@@ -100,7 +100,7 @@ class JudgesTest {
       WriteFile file = write(plan(spec, "x"), "drbd.resource");
 
       JudgeRoot.Verdict said =
-          root.on(spec.act())
+          root.on(spec.firstNode())
               .run(
                   List.of("drbdadm", "-c", file.path(), "dump", "--", spec.drbd().resource()),
                   Map.of("__DRBD_NODE__", "renamed.example"),
@@ -123,7 +123,7 @@ class JudgesTest {
   }
 
   private static String device(ClusterSpec spec) {
-    return ((futago.spec.DiskSpec.Device) spec.diskOf(spec.act())).device();
+    return ((futago.spec.DiskSpec.Device) spec.diskOf(spec.firstNode())).device();
   }
 
   @Test
@@ -131,7 +131,7 @@ class JudgesTest {
     for (ClusterSpec spec : StrangeSpecs.all()) {
       write(plan(spec, "x"), "messaging.corosync");
       write(plan(spec, "x"), "messaging.key");
-      JudgeRoot.Verdict said = root.on(spec.act()).run("corosync", "-t");
+      JudgeRoot.Verdict said = root.on(spec.firstNode()).run("corosync", "-t");
       assertThat(said.status()).as(spec + said.out() + said.error()).isZero();
     }
   }

@@ -1,4 +1,4 @@
-package futago.guard;
+package futago.resilience;
 
 import futago.simulator.Simulation;
 import futago.spec.PlatformName;
