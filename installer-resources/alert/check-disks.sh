@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Written by Futago, the same on both nodes. To undo: futago remove.
-# Disk space, and differences between the two data disks.
+# Disk space, the growth of a new file system, and differences between the two data disks.
 
 readonly WARNING_PERCENT=85 URGENT_PERCENT=95
 readonly FORECAST_DAYS=14 NEAR_FORECAST_DAYS=7
@@ -52,6 +52,22 @@ check_space() {
   fi
 }
 
+# The file "growth" holds the size of a growing file system, and the uptime since which it should have changed.
+check_growth() {
+  local total previous='' since=$uptime
+  is_growing "$MOUNT" || { report_ok disk:growth && return; }
+  total=$(total_bytes "$MOUNT") || return 0
+  [ ! -s growth ] || read -r previous since <growth
+  read_drbd_state
+  [ "$total" = "$previous" ] && is_mirroring || since=$uptime
+  write_file growth "$total $since"
+  if ((uptime - since > HOUR)); then
+    report disk:growth "$TODAY" "storage.growth-stalled" $((total >> 30)) "$NODE" "$DEVICE"
+  else
+    report_ok disk:growth
+  fi
+}
+
 check_data_disk() {
   local blocks kib
   if blocks=$(stat -f -c '%a * %S' "$MOUNT") && [[ $blocks == *' * '* ]] && ((blocks < FULL_BYTES)); then
@@ -60,6 +76,7 @@ check_data_disk() {
     report_ok disk:full
     check_space data "$MOUNT"
   fi
+  check_growth
   [ -x "$STORAGE_PROGRAM" ] && kib=$("$STORAGE_PROGRAM" differences) && [[ $kib =~ ^[0-9]+$ ]] || return 0
   if ((kib > 0)); then
     report disk:differences "$TODAY" "storage.differs" "$kib"

@@ -5,7 +5,7 @@
 readonly CLOCK_ATTRIBUTE=futago-alert-clock
 # Pacemaker logs every change of an attribute, so a node publishes its time rarely.
 readonly CLOCK_SECONDS=$((10 * MINUTE)) PEER_SILENT_SECONDS=$((25 * MINUTE))
-readonly CLOCK_TOLERANCE_SECONDS=150
+readonly CLOCK_TOLERANCE_SECONDS=150 KILLED_STATUS=137
 # On average, a new time is noticed half a check interval late. After a longer wait, its age is unknown.
 readonly CLOCK_LATENCY_SECONDS=30 LONGEST_CLOCK_LATENCY_SECONDS=$((2 * MINUTE))
 
@@ -21,13 +21,16 @@ publish_clock() {
 # The file "peer-clock" holds the peer's last time, the uptime at which it was new, the difference of the clocks, and
 # the uptime of the last query.
 check_peer_clock() {
-  local time previous=- changed=$uptime difference=0 asked=$uptime last_asked=$uptime peer_online=false
+  local answer value time previous=- changed=$uptime difference=0 asked=$uptime last_asked=$uptime peer_online=false
   [ ! -s membership ] || read -r _ _ peer_online _ <membership
   if ! $peer_online; then
     rm -f peer-clock
     return
   fi
-  time=$(read_attribute_of "$PEER" "$CLOCK_ATTRIBUTE")
+  answer=$(query_attribute "$CLOCK_ATTRIBUTE")
+  (($? != KILLED_STATUS)) || return 0
+  read_value_of "$PEER" "$answer"
+  time=$value
   read_clock
   [[ $time =~ ^[1-9][0-9]*$ ]] || time=-
   [ ! -s peer-clock ] || read -r previous changed difference last_asked <peer-clock

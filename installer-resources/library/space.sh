@@ -64,11 +64,11 @@ growth_bytes() {
   echo $(((sectors * 512 - total) * 9 / 10))
 }
 
-# await_growth MOUNT BYTES: returns when there is that much room, or when the file system has stopped growing.
+# await_growth MOUNT BYTES: returns when there is that much room, or when the file system has not grown for 15 minutes.
 await_growth() (
   local total last='' idle_rounds=0
   is_growing "$1" && exec 9<"$1/$GROWING_NOTE" && flock --shared 9 || exit 0
-  while is_growing "$1" && (($(room_bytes "$1") <= $2 && idle_rounds++ < 150)); do
+  while is_growing "$1" && (($(room_bytes "$1") <= $2 && idle_rounds++ < 450)); do
     sleep 2
     total=$(total_bytes "$1")
     [ "$total" = "$last" ] || last=$total idle_rounds=0

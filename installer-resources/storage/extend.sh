@@ -13,13 +13,16 @@ LONE_PIECE=$((64 << 20))
 # A commit might wait for a piece, and so does a switchover. On a slow node, a piece can take twice as long as the
 # checks before it, or there would be hardly any progress.
 PIECE_MILLIS=200
+# A piece that took longer has waited for a hung disk or a lost peer.
+LONGEST_REST_MILLIS=5000
 # The file system is extended after this time or this amount, whichever comes first.
 STEP_MILLIS=20000 LARGEST_STEP=$((64 << 30))
 
 piece=$SMALLEST_PIECE
 
+# Fails if the file system has errors, because Linux then refuses to extend it.
 file_system_bytes() {
-  local pattern='Block count: +([0-9]+).*Block size: +([0-9]+)'
+  local pattern='state: +clean[^ ].*Block count: +([0-9]+).*Block size: +([0-9]+)'
   [[ $(dumpe2fs -h "$DEVICE" 2>/dev/null) =~ $pattern ]] && echo $((BASH_REMATCH[1] * BASH_REMATCH[2]))
 }
 
@@ -54,8 +57,9 @@ zero_piece() {
   elif ((millis < allowed / 2 && piece < LARGEST_PIECE)); then
     piece=$((piece * 2))
   fi
+  ((millis <= LONGEST_REST_MILLIS)) || millis=$LONGEST_REST_MILLIS
   printf -v millis '%d.%03d' $((millis / 1000)) $((millis % 1000))
-  pause "$millis"
+  sleep "$millis"
 }
 
 # Arguments: the size of the file system, its usable bytes, and its final size.

@@ -47,7 +47,7 @@ do_thin_resync() {
       set_resync_options "$rate" "$block_bytes" && applied=$rate || return
     fi
     arrived=$received_kib synchronized=$remaining_kib
-    pause 1
+    sleep 1
     read_resync || break
     arrived=$((received_kib - arrived)) synchronized=$((synchronized - remaining_kib))
     rate=$RESYNC_KIB

@@ -26,7 +26,7 @@ class ThinResyncProgramTest {
        0: cs:$state ro:Secondary/Primary ds:Inconsistent/UpToDate C r-----
           ns:0 nr:$received dw:0 dr:0 al:0 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:$remaining" >drbd
       }
-      pause() {
+      sleep() {
         ((second < ${#arrivals[@]})) || state=Connected
         received=$((received + ${arrivals[second]:-0} * 1024)) remaining=$((remaining - 102400))
         second=$((second + 1))

@@ -29,6 +29,9 @@ record FailoverQuery(Service service, String active, String standby, boolean can
       Pattern.compile("name=\"have-watchdog\"[^>]*value=\"true\"");
   private static final Pattern REVISED = Pattern.compile("(?is).*Revised cluster status:(.*)");
 
+  /// Success, and the two ways in which Pacemaker up to 2.0.2 rejects the option.
+  private static final Set<Integer> STATUSES_OF_CRM_MON = Set.of(0, 1, 64);
+
   /// A monitor from before one of these operations has been canceled.
   private static final Set<String> ROLE_CHANGES = Set.of("start", "stop", "promote", "demote");
 
@@ -55,8 +58,8 @@ record FailoverQuery(Service service, String active, String standby, boolean can
         futago_total=$(echo "$futago_votes" | sed -n 's/^Total votes: *\\([0-9]*\\).*/\\1/p')
         futago_needed=$(echo "$futago_votes" | sed -n 's/^Quorum: *\\([0-9]*\\).*/\\1/p')
         futago_quorum=
-        [ "${futago_total:-1}" -gt "${futago_needed:-0}" ] || futago_quorum='--quorum false'
-        CIB_shadow_dir=/run crm_simulate --live-check --simulate --node-down %s $futago_quorum\
+        [ "$futago_total" -gt "$futago_needed" ] || futago_quorum='--quorum false'
+        [ -n "$futago_total" ] && CIB_shadow_dir=/run crm_simulate --live-check --simulate --node-down %s $futago_quorum\
         """
             .formatted(Shell.quote(active)));
   }
@@ -73,9 +76,23 @@ record FailoverQuery(Service service, String active, String standby, boolean can
   /// The simulation assumes a clean shutdown. After a real failure, fencing must succeed first.
   private Takeover.Answer scheduler(Facts facts) {
     Takeover.Answer placement = placement(facts);
-    boolean cannotFence =
-        needsWatchdog(facts) && !HAS_WATCHDOG.matcher(facts.of(PROPERTIES).output()).find();
-    return placement == Takeover.Answer.YES && cannotFence ? Takeover.Answer.NO : placement;
+    return placement == Takeover.Answer.YES ? canFence(facts) : placement;
+  }
+
+  private static Takeover.Answer canFence(Facts facts) {
+    if (!STATUSES_OF_CRM_MON.contains(facts.of(OPERATIONS).status())) {
+      return Takeover.Answer.UNKNOWN;
+    }
+    if (!needsWatchdog(facts)) {
+      return Takeover.Answer.YES;
+    }
+    Facts.Answer properties = facts.of(PROPERTIES);
+    if (!properties.yes()) {
+      return Takeover.Answer.UNKNOWN;
+    }
+    return HAS_WATCHDOG.matcher(properties.output()).find()
+        ? Takeover.Answer.YES
+        : Takeover.Answer.NO;
   }
 
   private Takeover.Answer placement(Facts facts) {

@@ -43,7 +43,7 @@ record AlertSettings(ClusterSpec spec, List<AlertChannel> channels) {
     values.put("protected", spec.witness().isPresent() || spec.hasFenceDevices());
     values.put("pause", spec.failover().timeouts().pauseSeconds());
     values.put("directory", AlertFiles.PARTS);
-    values.put("library", NodeLibrary.text("node", "clock", "drbd").strip());
+    values.put("library", NodeLibrary.text("node", "clock", "drbd", "space").strip());
     values.put("device", Shell.quote(spec.drbd().device()));
     values.put("minor", spec.drbd().minor());
     values.put("full", StorageProgram.FULL_BYTES);

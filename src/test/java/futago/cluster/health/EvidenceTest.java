@@ -143,7 +143,7 @@ class EvidenceTest {
         "bob: takeover = Revised Cluster Status: pgsql Started bob | The database is running on"
             + " alice. bob cannot take over",
         "both: stonith-enabled=\"false\" -> stonith-enabled=\"true\" | The database is running on"
-            + " alice. bob cannot take over",
+            + " alice. Futago could not verify that bob would take over",
         "alice: client.active = ready 0\\n"
             + "Password: stalled\\n"
             + "query 0 | Clients cannot write: commits",
@@ -212,6 +212,16 @@ class EvidenceTest {
               Proposal.Refused.class,
               refused -> assertThat(ENGLISH.format(refused.why().what())).contains("line 97"));
     }
+  }
+
+  @Test
+  void fencingWithNeitherADeviceNorAWatchdogPreventsAFailover() {
+    ClusterHealth health =
+        health(
+            "both: stonith-enabled=\"false\" -> stonith-enabled=\"true\"",
+            "bob: properties = <crm_config/>");
+
+    assertThat(headline(health)).startsWith("The database is running on alice. bob cannot take");
   }
 
   /// The peer's view is stale after a reboot and must not show the database as running.

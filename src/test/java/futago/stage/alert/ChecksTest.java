@@ -245,6 +245,34 @@ class ChecksTest {
   }
 
   @Test
+  void aQueryThatTimesOutIsNoSignOfLife() throws Exception {
+    alice.write("run/futago-alert/membership", "member alice true\n");
+    new AlertNode(directory, "bob")
+        .write("attribute-futago-alert-clock", "host=\"bob\" value=\"" + NOW + "\"\n");
+    alice.run("check_peer_clock");
+    setTime(NOW + 1000);
+    alice.run("query_attribute() { return 137; }; check_peer_clock");
+    setTime(NOW + 2000);
+
+    assertThat(alice.run("check_peer_clock")).contains("alerts.silent\tbob");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true, true", "4, true, false", "2, false, false"})
+  void onlyAGrowthThatCouldProceedHasStalled(int laterGib, boolean isMirroring, boolean isStalled)
+      throws Exception {
+    String check =
+        "is_growing() { :; }; total_bytes() { echo $((%d << 30)); }; is_mirroring() { %s; };"
+            + " check_growth";
+    assertThat(alice.run(check.formatted(2, true))).doesNotContain("stalled");
+    setTime(NOW + 3700);
+
+    String found = alice.run(check.formatted(laterGib, isMirroring));
+
+    assertThat(found.contains("storage.growth-stalled\t2")).as(found).isEqualTo(isStalled);
+  }
+
+  @Test
   void aProgramThatIsNotRunningSaysSo() throws Exception {
     assertThat(alice.run("print_state")).contains("alerts.silent\talice");
   }
