@@ -30,9 +30,18 @@ target_restore() {
   local -x PGOPTIONS=" $PGOPTIONS"
   superuser_inherit search_path
   if is_copy_newer; then
-    pg_restore --file=- "$@" | keeping_settings | target_script
+    pg_restore --file=- "$@" | keeping_settings | without_locale_provider | target_script
   else
     pg_restore --exit-on-error --dbname= "$@"
+  fi
+}
+
+# Before PostgreSQL 15, every database uses the C library, and there is no clause that says so.
+without_locale_provider() {
+  if (($(<"$data/PG_VERSION") < 15)); then
+    sed '1,40s/^\(CREATE DATABASE futago_half_.*\) LOCALE_PROVIDER = libc /\1 /'
+  else
+    cat
   fi
 }
 

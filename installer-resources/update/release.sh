@@ -17,11 +17,15 @@ JOB_VARIABLES=(OLD_RELEASE NEW_RELEASE EXTRA_PACKAGES FENCE_AGENTS NEEDED_PACKAG
 # For unpacking, two initial RAM disks and the logs.
 SPARE_MIB=500
 
-# Reads a file of package sources, and changes only its suites. A key's file name can contain the release, too.
+# Reads a file of package sources, and changes only its suites. A key's file name can contain the release, too. The field
+# "Suites" continues on indented lines. print_stale_sources has apt check the result.
 rename_suites() {
+  local rename="s/([[:blank:]:])$OLD_RELEASE(\$|[-/[:space:]])/\\1$NEW_RELEASE\\2/g"
   sed -E "/^[[:blank:]]*deb(-src)?[[:blank:]]+(\[[^]]*\][[:blank:]]*)?cdrom:/s/^/# /
-    /^([[:blank:]]*deb(-src)?[[:blank:]]|Suites:)/Is/([[:blank:]:])$OLD_RELEASE(\$|[-/[:space:]])/\\1$NEW_RELEASE\\2/g
-    /^Suites:/Is/([[:blank:]])$OLD_RELEASE(\$|[-/[:space:]])/\\1$NEW_RELEASE\\2/g"
+    /^[[:blank:]]*deb(-src)?[[:blank:]]/I$rename
+    /^Suites[[:blank:]]*:/I,/^([^#[:blank:]]|\$)/{
+      /^(Suites|[[:blank:]])/I{ $rename; $rename; }
+    }"
 }
 
 # Prints the paths of the source files, relative to /etc/apt.
@@ -57,11 +61,16 @@ has_all_fence_agents() {
   done
 }
 
+has_entries() {
+  grep -qsE '^[[:blank:]]*[^#[:space:]]' "$@" /dev/null
+}
+
 # In the new release, the package fence-agents brings every agent, with 800 MB of cloud libraries. A minus removes it.
 full_upgrade() {
   local packages=("${EXTRA_PACKAGES[@]}")
-  # Without this package, nothing would unlock an encrypted disk at boot.
-  ! grep -qsE '^[[:blank:]]*[^#[:space:]]' /etc/crypttab || packages+=(systemd-cryptsetup)
+  # These programs have left the package systemd. Without them, their disks would not appear at boot.
+  ! has_entries /etc/{crypt,integrity,verity}tab || packages+=(systemd-cryptsetup)
+  ! has_entries {/etc,/usr/local/lib}/repart.d/*.conf || packages+=(systemd-repart)
   ! has_all_fence_agents || packages+=(fence-agents-)
   apt_with_pins --no-install-recommends -o APT::Get::AutomaticRemove=false "$@" full-upgrade "${packages[@]}"
 }
@@ -117,9 +126,13 @@ print_dropped_configuration() {
   return 0
 }
 
-# A source that names the old release by another word, such as "oldstable-security", would stay with it.
+# The sources that would stay with the old release, also under another name such as "oldstable-security".
 print_stale_sources() {
-  other_releases "$NEW_RELEASE" | tr , '\n' | sed -n "s/^.*:\(.*\)=$OLD_RELEASE.*/stale \1/p" | sort -u
+  {
+    other_releases "$NEW_RELEASE" | tr , '\n' | sed -n "s/^.*:\(.*\)=$OLD_RELEASE.*/stale \1/p"
+    # shellcheck disable=SC2016 # apt expands it.
+    apt-get "${APT_OPTIONS[@]}" indextargets --format '$(RELEASE)' | sed -nE "s/^$OLD_RELEASE(\$|[-/].*)/stale &/p"
+  } | sort -u
 }
 
 # The new release's apt rejects a key that is certified only with SHA-1. Without gpg, no vendor's key can be examined.

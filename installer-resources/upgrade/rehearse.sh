@@ -20,10 +20,11 @@ copy_live_server() {
   [ -z "$(ls "$data/pg_tblspc")" ] || fail_with copy "a tablespace was created meanwhile"
 }
 
+# An empty materialized view must stay refreshable too.
 run_maintenance() {
   analyze_each_table r,m &&
     try_each "SELECT oid::regclass, format('REFRESH MATERIALIZED VIEW %s', oid::regclass) FROM pg_class
-      WHERE relkind = 'm' AND relispopulated ORDER BY oid"
+      WHERE relkind = 'm' ORDER BY oid"
 }
 
 # Only an object that is no longer found comes from the upgrade. Another error, such as that of a foreign server, does not.

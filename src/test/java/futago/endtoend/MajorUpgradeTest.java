@@ -55,9 +55,11 @@ class MajorUpgradeTest extends UpgradeFixture {
         """
         CREATE FUNCTION total() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN count(*) FROM person; END';
         CREATE MATERIALIZED VIEW totals AS SELECT total();
+        CREATE MATERIALIZED VIEW later AS SELECT total() WITH NO DATA;
         """);
 
-    assertThat(job("rehearse", "18").output()).contains("failed\tsearch-path", "app.public.totals");
+    assertThat(job("rehearse", "18").output())
+        .contains("failed\tsearch-path", "app.public.totals", "app.public.later");
 
     asClient("ALTER FUNCTION total SET search_path = public");
     asClient(

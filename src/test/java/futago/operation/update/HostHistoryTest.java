@@ -188,7 +188,7 @@ class HostHistoryTest {
             done
             mount -t tmpfs none /usr/lib/postgresql; install -D /dev/null /usr/lib/postgresql/15/lib/plpython3.so
             verb release-survey
-            echo 'data /dev/sdb none luks' >/opt/etc/crypttab; cp -a /etc/apt /etc/dpkg /opt/etc
+            echo 'data /dev/sdb' >/opt/etc/integritytab; cp -a /etc/apt /etc/dpkg /opt/etc
             mount -t overlay -o lowerdir=/opt/etc:/etc none /etc; mount --bind /opt/etc/apt /etc/apt
             echo encrypted; verb release-survey
             """);

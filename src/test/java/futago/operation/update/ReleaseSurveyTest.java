@@ -89,6 +89,12 @@ class ReleaseSurveyTest {
         deb cdrom:[Debian 12]/ bookworm main
         # deb http://example.org/debian bookworm main
         Suites: bookworm bookworm-updates bookworm-backports
+        Components: main
+        suites: bookworm
+        # The rest of the field:
+         bookworm-security
+        Description: for
+         bookworm
         Suites:bookworm-pgdg
         Signed-By: /keys/debian-archive-bookworm-stable.gpg
         """;
@@ -103,6 +109,12 @@ class ReleaseSurveyTest {
             # deb cdrom:[Debian 12]/ bookworm main
             # deb http://example.org/debian bookworm main
             Suites: trixie trixie-updates trixie-backports
+            Components: main
+            suites: trixie
+            # The rest of the field:
+             trixie-security
+            Description: for
+             bookworm
             Suites:trixie-pgdg
             Signed-By: /keys/debian-archive-bookworm-stable.gpg
             """);

@@ -16,7 +16,7 @@ class NewerBackupTest {
     var here =
         new LocalDatabase(
             List.of(),
-            "/var/cache/futago/postgresql/14/bin",
+            "/var/cache/futago/postgresql/15/bin",
             home,
             "700m",
             home + "/nas",
@@ -26,8 +26,8 @@ class NewerBackupTest {
       here.must(
           """
           futago-backup make ''; $as pg_ctl stop; rm -r $PGDATA/*
-          sed -i s,postgresql/14,postgresql/13, usr/local/sbin/futago-backup
-          PATH=/var/cache/futago/postgresql/13/bin:$PATH
+          sed -i s,postgresql/15,postgresql/14, usr/local/sbin/futago-backup
+          PATH=/var/cache/futago/postgresql/14/bin:$PATH
           $as initdb -N -E UTF8 --locale=C; $as pg_ctl start -l socket/log -o "-k $PGHOST -c listen_addresses="
           """);
       // On a node, both versions are in /usr, which the sandbox shows. These builds also need /proc
@@ -36,8 +36,8 @@ class NewerBackupTest {
           """
           do_catch_up() { :; }
           eval "usual_$(declare -f system_paths)"
-          system_paths() { usual_system_paths; echo /var/cache/futago/postgresql/14; }
-          [ -e /proc/self ] || export LD_LIBRARY_PATH=/var/cache/futago/postgresql/14/lib
+          system_paths() { usual_system_paths; echo /var/cache/futago/postgresql/15; }
+          [ -e /proc/self ] || export LD_LIBRARY_PATH=/var/cache/futago/postgresql/15/lib
           """);
 
       here.restore("last", "tables _x postgres t");
