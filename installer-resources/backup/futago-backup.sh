@@ -47,7 +47,9 @@ shift
 if [ "$EUID" = 0 ] && ! grep -q "^root_$verb()" {{parts}}/*.sh; then
   HOME=$own exec setpriv --reuid postgres --regid postgres --init-groups "$self" "$verb" "$@"
 fi
-for part in {{parts}}/*.sh; do . "$part"; done
+# A replay calls "fetch" for each WAL segment.
+if [ "$verb" = fetch ]; then parts=({{parts}}/launcher.sh); else parts=({{parts}}/*.sh); fi
+for part in "${parts[@]}"; do . "$part"; done
 if [ "$EUID" = 0 ]; then
   "root_$verb" "$@"
 else

@@ -14,20 +14,25 @@ get_wal() {
   timeout -s KILL "$FETCH_TIMEOUT_SECONDS" "${backrest[@]}" "--pg1-path=$into/data" archive-get "$1" "$2"
 }
 
-# A read with a timeout can expire in the middle of a line and lose its beginning, so this only polls.
-await_wal_request() {
-  for _ in 1 2 3 4; do
-    ! read -r -t 0 -u 5 || return 0
-    sleep 0.05
+# tick PID: while that process runs, prints an empty line a few times per second. It ends the wait for a request, which a
+# timeout cannot: that can expire in the middle of a line and lose its beginning.
+tick() {
+  while kill -0 "$1" 2>/dev/null; do
+    sleep 0.3
+    echo
   done
-  return 1
 }
 
-# The server has no network, so it asks this process for each WAL segment. Waits briefly for one request.
+is_server_ready() {
+  local lines
+  { mapfile -t lines <"$into/data/postmaster.pid"; } 2>/dev/null && [[ ${lines[7]:-} == ready* ]]
+}
+
+# The server has no network, so it asks this process for each WAL segment. Waits for one request or tick.
 answer_wal_request() {
   local name status
-  await_wal_request || return 0
   read -r -u 5 name || exit
+  [ -n "$name" ] || return 0
   get_wal "$name" "$into/fetched" >>"$into/log" 2>&1
   status=$?
   # PostgreSQL gives the new timeline the first number without a history file, and serve-old-data can skip numbers.
@@ -41,17 +46,20 @@ answer_wal_request() {
 
 # Succeeds when the server accepts connections, and fails when it has stopped.
 run_server_once() {
-  local last_request=$SECONDS
+  local last_request=$SECONDS reader=$BASHPID ticker
   rm -f "$into/requests" "$into/replies"
   mkfifo "$into/requests" "$into/replies" || exit
   exec 5<>"$into/requests" 6<>"$into/replies"
   : >"$into/log"
   start_sandboxed_server
-  until grep -qs '^ready' "$into/data/postmaster.pid"; do
-    [ -e "/proc/$server_pid/cwd" ] || return 1
+  tick "$reader" >&5 2>/dev/null 3>&- 7<&- 8>&- 9>&- &
+  ticker=$!
+  until is_server_ready || [ ! -e "/proc/$server_pid/cwd" ]; do
     ((SECONDS - last_request < RECOVERY_STALL_SECONDS)) || fail_with slow "$into"
     answer_wal_request
   done
+  { kill -KILL "$ticker" && wait "$ticker"; } 2>/dev/null
+  is_server_ready
 }
 
 # A tablespace that was created after the backup stops the replay, because its location is not in the sandbox.

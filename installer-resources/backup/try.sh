@@ -95,9 +95,10 @@ put="put trial $2" remove="rm $2"
 [ "$1" != read ] || put='#' remove='#'
 printf '%s\n' "cd \"$path\"" "$put" "$remove" -df "-get $info info" | session >out 2>said || explain_sftp $?
 # pgBackRest logs in with libssh2, which before 1.11 signs with an RSA key only by SHA-1. Current servers refuse that.
-libssh2=$(rpm -q --qf '%{VERSION}\n' libssh2 2>/dev/null || apt-cache policy libssh2-1 2>/dev/null | sed -n 's/^ *Candidate: //p')
-case $(ssh-keygen -y -P '' -f login)/$libssh2 in ssh-rsa*/1.[0-9].* | ssh-rsa*/1.10.*)
-  timeout $((patience * 3)) sftp -b /dev/null -o PubkeyAcceptedKeyTypes=ssh-rsa $options {{login}} >/dev/null 2>&1 || fail "[rsa-key]" ;;
+case $(ssh-keygen -y -P '' -f login) in ssh-rsa*)
+  case $(rpm -q --qf '%{VERSION}\n' libssh2 2>/dev/null || apt-cache policy libssh2-1 2>/dev/null | sed -n 's/^ *Candidate: //p') in 1.[0-9].* | 1.10.*)
+    timeout $((patience * 3)) sftp -b /dev/null -o PubkeyAcceptedKeyTypes=ssh-rsa $options {{login}} >/dev/null 2>&1 || fail "[rsa-key]" ;;
+  esac ;;
 esac
 awk '$1 ~ /^[1-9][0-9]*$/ { printf "free %.0f\n", $3 * 1024 }' out
 [ -e info ] || grep -q 'not found' said || fail "$(cat said)"

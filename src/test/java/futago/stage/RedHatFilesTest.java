@@ -166,7 +166,7 @@ class RedHatFilesTest {
     String keys = new String(file.content().bytes(), StandardCharsets.US_ASCII);
     assertThat(keys).matches("auth 1\n1 sha1 [0-9a-f]{40}\n");
     PlanInput other = TalkFixture.input();
-    assertThat(TalkFixture.step(other, "heartbeat.key").actions(other.firstNode()))
+    assertThat(TalkFixture.step(other, "heartbeat.key").actions(other.act()))
         .isNotEqualTo(List.of(file));
   }
 
