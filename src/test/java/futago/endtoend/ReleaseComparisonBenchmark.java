@@ -25,20 +25,25 @@ class ReleaseComparisonBenchmark {
   private static Path spec;
   private static String restorePoint;
 
-  /// The large table has a database of its own, which a restore of the small one leaves out.
   @BeforeAll
-  static void backUpALargeTable() throws Exception {
+  static void stopTheApplication() throws Exception {
     CLUSTER.application().close();
     spec = CLUSTER.specFile();
+  }
+
+  /// The large table has a database of its own, which a restore of the small one leaves out. The
+  /// last commit stands for the mistake that a restore undoes.
+  private static void backUpALargeTable(Path program) throws Exception {
     CLUSTER.asSuperuser("DROP DATABASE IF EXISTS bulk");
     CLUSTER.asSuperuser("CREATE DATABASE bulk");
     sql(
         "bulk",
         "CREATE TABLE large AS SELECT n, repeat(md5(n::text), 3) FROM generate_series(1, %d) n"
             .formatted(LARGE_TABLE_ROWS));
-    succeeds(LabCluster.OLDER_RELEASE.orElseThrow(), "backup");
+    succeeds(program, "backup");
     sql("app", "SELECT pg_sleep(1), txid_current()");
     restorePoint = sql("app", "SELECT now()");
+    sql("app", "SELECT txid_current()");
   }
 
   @Test
@@ -58,6 +63,7 @@ class ReleaseComparisonBenchmark {
   }
 
   private static void measure(String name, Path program) throws Exception {
+    backUpALargeTable(program);
     var status = new Samples();
     var apply = new Samples();
     var small = new Samples();
