@@ -15,7 +15,7 @@ get_wal() {
 }
 
 # tick PID: while that process runs, prints an empty line a few times per second. It ends the wait for a request, which a
-# timeout cannot: that can expire in the middle of a line and lose its beginning.
+# short timeout cannot: that can expire in the middle of a line and lose its beginning.
 tick() {
   while kill -0 "$1" 2>/dev/null; do
     sleep 0.3
@@ -31,7 +31,7 @@ is_server_ready() {
 # The server has no network, so it asks this process for each WAL segment. Waits for one request or tick.
 answer_wal_request() {
   local name status
-  read -r -u 5 name || exit
+  read -r -t 600 -u 5 name || fail "the replay in $into is no longer watched"
   [ -n "$name" ] || return 0
   get_wal "$name" "$into/fetched" >>"$into/log" 2>&1
   status=$?

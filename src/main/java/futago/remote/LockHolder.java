@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// @param host the host name of the control machine
 /// @param process the PID and the start time, which together identify the process even if the PID
 ///   is reused
-/// @param description a description of the run, such as the cluster name
+/// @param description a description of the run, such as the name of the operation
 /// @param since when the run started
 public record LockHolder(
     String id, String user, String host, String process, String description, Instant since) {

@@ -21,6 +21,7 @@ class SpecWriterTest {
     var expected = (ObjectNode) MAPPER.readTree(design);
     // The writer omits `sudo` when it has the default value, false.
     ((ObjectNode) expected.at("/nodes/0/ssh")).remove("sudo");
+    expected.withObject("/postgresql").putArray("clients").add("192.168.137.0/24");
 
     String written = SpecWriter.write(ExampleSpec.of(Optional.empty()));
 

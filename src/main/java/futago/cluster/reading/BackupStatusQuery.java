@@ -26,10 +26,12 @@ import java.util.stream.Stream;
 /// is not queried, because it might hang.
 public final class BackupStatusQuery {
   private static final String ABSENT = "absent";
+
+  /// On a cluster that Futago 1.0.0 has configured, only the argument adds the free space.
   private static final Probe PROBE =
       Probe.unchecked(
           "backups",
-          "if [ -e %1$s ]; then %1$s state; else echo %2$s; fi"
+          "if [ -e %1$s ]; then %1$s state room; else echo %2$s; fi"
               .formatted(BackupProgram.PATH, ABSENT));
 
   /// Matches every line that `futago-backup state` can print; `#` stands for a timestamp.

@@ -87,7 +87,7 @@ class LabFilesTest {
     assertThat(json.at("/nodes/0/ssh/identity").asString()).isEqualTo("/a \"b\"/id_ed25519");
     assertThat(json.at("/virtualIp/address").asString()).isEqualTo("192.168.137.201");
     assertThat(json.at("/postgresql/version").asString()).isEqualTo("17");
-    assertThat(json.at("/postgresql/clients").asString()).isEqualTo("192.168.137.0/24");
+    assertThat(json.at("/postgresql/clients/0").asString()).isEqualTo("192.168.137.0/24");
     assertThat(json.at("/drbd/disk/device").asString()).isEqualTo("/dev/vdb");
   }
 
