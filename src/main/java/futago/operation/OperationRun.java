@@ -18,7 +18,6 @@ import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /// One execution of an operation on the engine, with its journal. Nothing else starts the engine or
 /// opens a journal.

@@ -23,7 +23,9 @@ final class ClusterSection {
     blocks.add(new Facts(shared(source, texts)));
     for (NodeSpec node : spec.nodes()) {
       boolean act = node.equals(spec.firstNode());
-      blocks.add(new Heading(texts.of(act ? "report.spec.first-node" : "report.spec.second-node", node.name())));
+      blocks.add(
+          new Heading(
+              texts.of(act ? "report.spec.first-node" : "report.spec.second-node", node.name())));
       blocks.add(new Facts(node(spec, node, texts)));
     }
     return new Section("cluster", texts.of("report.spec"), texts.of("report.spec.lead"), blocks);

@@ -146,7 +146,8 @@ class ChangesDuringPromptTest {
                 Message.of("stage.conflict.file-system", "bob", "/dev/sdb", contents.get()),
                 "bob:/dev/sdb");
     var operation =
-        new Discard(() -> discard().on(Example.SPEC.secondNode()).rule(_ -> Optional.of(conflict.get())));
+        new Discard(
+            () -> discard().on(Example.SPEC.secondNode()).rule(_ -> Optional.of(conflict.get())));
 
     assertThat(run(operation, (_, _) -> contents.set("xfs"))).isEqualTo(ExitStatus.REFUSED);
     assertThat(bob.commands()).isEmpty();

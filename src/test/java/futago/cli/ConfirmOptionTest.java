@@ -70,11 +70,7 @@ class ConfirmOptionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "--yes, true",
-    "--confirm 8, true",
-    "--confirm 12, false"
-  })
+  @CsvSource({"--yes, true", "--confirm 8, true", "--confirm 12, false"})
   void onlyTheAmountAcceptsDifferences(String option, boolean isRefused) throws IOException {
     ScriptedHosts hosts = ScriptedHosts.in("healthy");
     hosts.alice.answers("data-disk", 0, "space 4096 262144 200000\nverified\t1790000000\t12");

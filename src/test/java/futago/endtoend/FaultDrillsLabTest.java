@@ -24,7 +24,8 @@ class FaultDrillsLabTest {
 
     LabCluster.Result result =
         cluster.futago(
-            LabCluster.words("drill", LAB.spec(), drill.id(), "--yes", "--confirm", drill.id(), "--stay"));
+            LabCluster.words(
+                "drill", LAB.spec(), drill.id(), "--yes", "--confirm", drill.id(), "--stay"));
 
     assertThat(result.status()).as(result.output()).isZero();
   }

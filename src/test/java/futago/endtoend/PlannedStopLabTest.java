@@ -106,7 +106,9 @@ class PlannedStopLabTest {
   void aLoginToTheStandbyRecoversTheSpec(@TempDir Path directory) throws Exception {
     ClusterSpec lost = SpecReader.parse(CLUSTER.spec().toString());
     NodeSpec standby =
-        lost.firstNode().name().equals(CLUSTER.client().servingHost()) ? lost.secondNode() : lost.firstNode();
+        lost.firstNode().name().equals(CLUSTER.client().servingHost())
+            ? lost.secondNode()
+            : lost.firstNode();
     Path file = directory.resolve("cluster.json");
     LabCluster laptop = CLUSTER.cluster();
 

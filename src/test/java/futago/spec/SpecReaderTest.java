@@ -78,7 +78,8 @@ class SpecReaderTest {
     ClusterSpec spec = SpecReader.parse(text);
 
     assertThat(spec.diskOf(spec.firstNode())).isEqualTo(new DiskSpec.Device("/dev/vdc"));
-    assertThat(spec.diskOf(spec.secondNode())).isEqualTo(new DiskSpec.Image("/srv/images/a.img", 256));
+    assertThat(spec.diskOf(spec.secondNode()))
+        .isEqualTo(new DiskSpec.Image("/srv/images/a.img", 256));
   }
 
   @ParameterizedTest

@@ -3,7 +3,6 @@ package futago.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import futago.cluster.reading.Example;
-
 import futago.platform.program.StorageProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -22,7 +22,6 @@ import futago.operation.build.Site;
 import futago.operation.recover.RecoverySecrets;
 import futago.spec.ClusterSpec;
 import futago.text.Message;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

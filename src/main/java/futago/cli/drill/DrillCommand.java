@@ -13,7 +13,6 @@ import futago.cli.plan.ConfirmOptions;
 import futago.cli.plan.Consent;
 import futago.cli.plan.OperationRunner;
 import futago.cli.plan.PlanOptions;
-import futago.operation.TypedConfirmation.Subject;
 import futago.operation.backup.RestoreDrill;
 import futago.operation.drill.Drill;
 import futago.operation.drill.DrillOptions;
@@ -107,13 +106,7 @@ public final class DrillCommand implements Callable<Integer> {
         demo ? ExampleSpec.of(platform.platform()) : SpecFile.of(words.getFirst()).read(cli);
     List<Drill> drills = chosen(words.getLast(), spec);
     var settings =
-        new DrillSettings(
-            confirmations.consent(),
-            stay,
-            timeout,
-            json,
-            dryRun,
-            lock.breakLock());
+        new DrillSettings(confirmations.consent(), stay, timeout, json, dryRun, lock.breakLock());
     if (demo) {
       return new DrillDemo(cli, settings, platform.platform()).run(drills);
     }

@@ -2,11 +2,9 @@ package futago.cli.operations;
 
 import futago.cli.context.Cli;
 import futago.cli.context.ExitStatus;
-import futago.cli.plan.ConsentOptions;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.operation.Proposal;
-import futago.operation.TypedConfirmation.Subject;
 import futago.operation.action.ActionOperation;
 import futago.operation.action.ActionRequest;
 import futago.operation.action.ActionRequest.Cleanup;
@@ -26,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -64,12 +61,8 @@ public final class ActionSubcommands {
                 cli,
                 positional("on|off", "on-off", "1", Wanted.class),
                 wanted -> new Maintenance(wanted.equals(Optional.of("on")))));
-    all.put(
-        "reconnect",
-        cli -> command(cli, Optional.empty(), _ -> new Reconnect()));
-    all.put(
-        "make-room",
-        cli -> command(cli, Optional.empty(), _ -> new MakeRoom()));
+    all.put("reconnect", cli -> command(cli, Optional.empty(), _ -> new Reconnect()));
+    all.put("make-room", cli -> command(cli, Optional.empty(), _ -> new MakeRoom()));
     all.put("repair", ActionSubcommands::repair);
     all.put(
         "serve-old-data",
@@ -128,9 +121,7 @@ public final class ActionSubcommands {
   }
 
   private static CommandSpec command(
-      Cli cli,
-      Optional<ArgSpec> argument,
-      Function<Optional<String>, ActionRequest> request) {
+      Cli cli, Optional<ArgSpec> argument, Function<Optional<String>, ActionRequest> request) {
     var options = new OperationOptions();
     Callable<Integer> call =
         () -> {
@@ -138,9 +129,7 @@ public final class ActionSubcommands {
             ActionRequest requested = request.apply(argument.flatMap(ActionSubcommands::value));
             Instant start = runner.cluster().clock().instant();
             int status =
-                runner
-                    .showingCommands()
-                    .run(new ActionOperation(requested), options.consent());
+                runner.showingCommands().run(new ActionOperation(requested), options.consent());
             boolean isMove = requested instanceof Switchover || requested instanceof Standby;
             if (isMove && status == ExitStatus.DONE && !options.dryRun()) {
               SwitchoverDowntime.read(runner.cluster(), start).ifPresent(runner::print);

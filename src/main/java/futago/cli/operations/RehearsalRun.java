@@ -25,7 +25,6 @@ import futago.stage.backup.RestorePoint;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Function;
 
 /// Runs `futago restore --rehearse` with the file of production, on spare hosts that the user

@@ -6,11 +6,9 @@ import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;
 import futago.operation.ClusterContext;
 import futago.operation.replace.ReplaceNode;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /// `futago replace-node`: replaces a node, the witness or both with new hosts.
 @Command

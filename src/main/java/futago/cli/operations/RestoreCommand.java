@@ -95,8 +95,7 @@ public final class RestoreCommand implements Callable<Integer> {
     if (discard && !options.dryRun() && !options.consent().yes()) {
       Consent.requireTerminal(cli);
     }
-    Consent consent =
-        options.consent().withoutQuestion();
+    Consent consent = options.consent().withoutQuestion();
     // A file with a witness or fence devices is production's, or would reach production's.
     if (rehearse && (spares.areGiven() || spec.hasFenceDevices() || spec.witness().isPresent())) {
       return new RehearsalRun(cli, options, spares).run(spec, target, consent);
@@ -111,11 +110,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private Operation operation(ClusterSpec spec, RestorePoint target) {
     if (everything) {
       return new RestoreEverything(
-          target,
-          purpose(),
-          cli.context().home(),
-          Map.of(),
-          options.consent().conflictTokens());
+          target, purpose(), cli.context().home(), Map.of(), options.consent().conflictTokens());
     }
     if (discard) {
       return new DiscardCopy();

@@ -9,7 +9,6 @@ import futago.cli.plan.OperationRunner;
 import futago.cluster.model.ClusterStatus;
 import futago.cluster.model.Finding;
 import futago.operation.ClusterContext;
-import futago.operation.TypedConfirmation.Subject;
 import futago.operation.update.NodeUpdates;
 import futago.operation.update.PackageUpdate;
 import futago.operation.update.PendingUpdates;
@@ -41,11 +40,7 @@ public final class UpdateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     try (var runner = new OperationRunner(cli, options)) {
-      return check
-          ? list(runner.cluster())
-          : runner.run(
-              new RollingUpdate(),
-              options.consent());
+      return check ? list(runner.cluster()) : runner.run(new RollingUpdate(), options.consent());
     }
   }
 

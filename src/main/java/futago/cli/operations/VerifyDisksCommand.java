@@ -1,8 +1,6 @@
 package futago.cli.operations;
 
 import futago.cli.context.Cli;
-import futago.cli.context.CliFailure;
-import futago.cli.context.ExitStatus;
 import futago.cli.plan.ConsentOptions;
 import futago.cli.plan.OperationOptions;
 import futago.cli.plan.OperationRunner;

@@ -2,7 +2,6 @@ package futago.cli.plan;
 
 import futago.text.AsciiNormalizer;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Option;
 
 /// The options `--yes` and `--confirm`, which every operation has.

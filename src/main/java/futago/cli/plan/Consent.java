@@ -5,7 +5,6 @@ import futago.cli.context.CliFailure;
 import futago.cli.context.ExitStatus;
 import futago.operation.Proposal;
 import java.util.List;
-import java.util.Map;
 
 /// Obtains the user's confirmation of an operation that has been announced.
 @FunctionalInterface

@@ -6,12 +6,8 @@ import futago.cli.context.ExitStatus;
 import futago.operation.Proposal;
 import futago.operation.TypedConfirmation;
 import futago.operation.TypedConfirmation.Subject;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The confirmations that a command line gives. The user is prompted for the others.

@@ -90,7 +90,9 @@ public record Apply(RunOptions selection, BuildSecrets secrets) implements Opera
 
   private static Finding postponement(ClusterSpec spec, RepositoryCheck.Failed failed) {
     Message reason =
-        failed.why().getOrDefault(spec.firstNode().name(), failed.why().get(spec.secondNode().name()));
+        failed
+            .why()
+            .getOrDefault(spec.firstNode().name(), failed.why().get(spec.secondNode().name()));
     return Finding.of("backups.postponed", spec.backup().orElseThrow().to(), reason);
   }
 

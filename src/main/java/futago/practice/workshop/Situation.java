@@ -93,7 +93,9 @@ public record Situation(
 
   /// Returns the name of a node's peer.
   public String peerOf(String node) {
-    return spec.firstNode().name().equals(node) ? spec.secondNode().name() : spec.firstNode().name();
+    return spec.firstNode().name().equals(node)
+        ? spec.secondNode().name()
+        : spec.firstNode().name();
   }
 
   /// Whether fencing or a witness prevents a split brain.

@@ -44,7 +44,8 @@ final class RecentRuns {
     return run.stream()
         .anyMatch(event ->
             switch (event) {
-              case RunEvent.RunStarted started -> started.operation().filter(name -> !name.matches("apply|remove")).isPresent();
+              case RunEvent.RunStarted started ->
+                  started.operation().filter(name -> !name.matches("apply|remove")).isPresent();
               case RunEvent.Finished step when step.step().equals(INITDB) ->
                   step.outcome() == StepOutcome.APPLIED || step.outcome() == StepOutcome.SATISFIED;
               default -> false;

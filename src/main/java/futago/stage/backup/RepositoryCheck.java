@@ -140,7 +140,9 @@ public sealed interface RepositoryCheck {
       if (check instanceof Failed failed) {
         failures.putAll(failed.why());
         if (mode.equals("find")) {
-          nodes.get(spec.firstNode().name()).run(files.checkRepository(secrets, "try", name, timeout));
+          nodes
+              .get(spec.firstNode().name())
+              .run(files.checkRepository(secrets, "try", name, timeout));
         }
       }
     }

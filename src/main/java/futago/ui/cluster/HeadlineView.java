@@ -50,7 +50,9 @@ final class HeadlineView extends HBox {
         .orElseGet(() ->
             new Finding(
                 Message.of(
-                    "ui.cluster.loading", model.spec().firstNode().name(), model.spec().secondNode().name()),
+                    "ui.cluster.loading",
+                    model.spec().firstNode().name(),
+                    model.spec().secondNode().name()),
                 Message.of("ui.cluster.loading.text")));
   }
 

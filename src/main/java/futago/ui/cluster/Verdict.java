@@ -98,7 +98,9 @@ record Verdict(
   }
 
   private NodeSpec active() {
-    return seen.status().groupOn().equals(Optional.of(spec.secondNode().name())) ? spec.secondNode() : spec.firstNode();
+    return seen.status().groupOn().equals(Optional.of(spec.secondNode().name()))
+        ? spec.secondNode()
+        : spec.firstNode();
   }
 
   private Optional<Headline> say(String key, Tone tone) {

@@ -88,7 +88,11 @@ final class SimulationLauncher {
     Site site = ClusterConnector.site(() -> access.open(spec), spec);
 
     Map<String, Secret> fenceDevices =
-        Map.of(spec.firstNode().name(), simulation.password(), spec.secondNode().name(), simulation.password());
+        Map.of(
+            spec.firstNode().name(),
+            simulation.password(),
+            spec.secondNode().name(),
+            simulation.password());
     var apply =
         new Apply(
             RunOptions.defaults(), BuildSecrets.of(spec, hosts.databasePassword(), fenceDevices));

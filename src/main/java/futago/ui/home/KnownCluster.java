@@ -48,7 +48,11 @@ public record KnownCluster(
     return new KnownCluster(
         kind,
         spec.name(),
-        spec.firstNode().name() + " / " + spec.secondNode().name() + " · " + spec.virtualIp().address(),
+        spec.firstNode().name()
+            + " / "
+            + spec.secondNode().name()
+            + " · "
+            + spec.virtualIp().address(),
         file,
         state,
         new Value<>(Optional.empty()));

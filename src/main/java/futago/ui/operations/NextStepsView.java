@@ -39,10 +39,12 @@ public final class NextStepsView extends VBox {
                     "small")));
     OperationsView.protect(cluster, language).ifPresent(getChildren()::add);
     if (cluster.spec().alerts().channels().isEmpty()) {
-      offerFirst(cluster, Icon.BELL, "ui.operations.set-up.alerts", "ui.operations.no-alerts", language);
+      offerFirst(
+          cluster, Icon.BELL, "ui.operations.set-up.alerts", "ui.operations.no-alerts", language);
     }
     if (cluster.spec().backup().isEmpty()) {
-      offerFirst(cluster, Icon.SAVE, "ui.operations.set-up.backups", "ui.operations.no-backup", language);
+      offerFirst(
+          cluster, Icon.SAVE, "ui.operations.set-up.backups", "ui.operations.no-backup", language);
     }
   }
 

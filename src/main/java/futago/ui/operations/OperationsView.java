@@ -101,7 +101,8 @@ public final class OperationsView extends StackPane {
     all.setMaxWidth(1000);
     ScrollPane pane =
         Widgets.readingPane(
-            Widgets.styled(new StackPane(all), "#operations", "operations"), language.bind("ui.side.operations"));
+            Widgets.styled(new StackPane(all), "#operations", "operations"),
+            language.bind("ui.side.operations"));
     getChildren().add(pane);
     Scrolling.withPageKeys(pane);
   }
@@ -211,7 +212,8 @@ public final class OperationsView extends StackPane {
   private void addBackups(Optional<? extends Node> view) {
     ChecklistRow row = addCheck("backups", Icon.SAVE, "stage.backup.title", Checklist::backups);
     if (view.isEmpty()) {
-      row.with(note(Message.of("ui.operations.no-backup"))).offering(setUp("ui.operations.no-backup"));
+      row.with(note(Message.of("ui.operations.no-backup")))
+          .offering(setUp("ui.operations.no-backup"));
       return;
     }
     BackupSpec backup = cluster.spec().backup().orElseThrow();
@@ -247,8 +249,11 @@ public final class OperationsView extends StackPane {
   private void addAlerts(Optional<? extends Node> view) {
     ChecklistRow row = addCheck("alerts", Icon.BELL, "stage.alert.title", Checklist::alerts);
     view.ifPresentOrElse(
-        details -> row.with(corrections(Checklist::alerts, "alert", "ui.operations.no-alerts"), details),
-        () -> row.with(note(Message.of("ui.operations.no-alerts"))).offering(setUp("ui.operations.no-alerts")));
+        details ->
+            row.with(corrections(Checklist::alerts, "alert", "ui.operations.no-alerts"), details),
+        () ->
+            row.with(note(Message.of("ui.operations.no-alerts")))
+                .offering(setUp("ui.operations.no-alerts")));
     AlertMessages.retirements(cluster.spec().alerts().channels())
         .forEach(caution -> row.with(note(caution)));
     AlertMessages.targets(cluster.spec()).map(this::note).ifPresent(row::with);

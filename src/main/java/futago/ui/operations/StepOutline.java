@@ -83,7 +83,9 @@ final class StepOutline extends VBox {
     setId("outline-" + row);
     for (String step : STEPS.get(row)) {
       StepId id =
-          StepId.of(step.replace("ACT", spec.firstNode().name()).replace("SBY", spec.secondNode().name()));
+          StepId.of(
+              step.replace("ACT", spec.firstNode().name())
+                  .replace("SBY", spec.secondNode().name()));
       var texts =
           new VBox(
               Widgets.wrappingLabel(language.bindText(() -> language.format(id.title()))),

@@ -26,7 +26,8 @@ public record StackDrawing(Plan plan, String active, Language language) {
   public Region upTo(Layer top, boolean built) {
     var drawing = new Drawing(RIGHT_X + HOST_WIDTH, STACK_HEIGHT);
     drawing.box(0, 0, HOST_WIDTH, STACK_HEIGHT, plan.spec().firstNode().name(), "host", "narrow");
-    drawing.box(RIGHT_X, 0, HOST_WIDTH, STACK_HEIGHT, plan.spec().secondNode().name(), "host", "narrow");
+    drawing.box(
+        RIGHT_X, 0, HOST_WIDTH, STACK_HEIGHT, plan.spec().secondNode().name(), "host", "narrow");
     boolean isLeftActive = active.equals(plan.spec().firstNode().name());
     double activeX = isLeftActive ? 0 : RIGHT_X;
     List<Layer> layers = List.copyOf(EnumSet.range(Layer.HOSTS, top));

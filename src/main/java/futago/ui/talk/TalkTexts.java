@@ -48,7 +48,10 @@ record TalkTexts(SlideModel slides, Language language) {
   private String format(TalkPage page, String part) {
     ClusterSpec spec = slides.plan().spec();
     return language.format(
-        key(page, part), spec.firstNode().name(), spec.secondNode().name(), Layer.membershipOf(slides.plan()));
+        key(page, part),
+        spec.firstNode().name(),
+        spec.secondNode().name(),
+        Layer.membershipOf(slides.plan()));
   }
 
   /// Returns the message key of a part of a slide.

@@ -191,9 +191,7 @@ class BackupCommandsTest {
     TestCli.Result failed = restoreEverything("--confirm", "pgha");
     assertThat(failed.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(failed.err()).contains("app.public.t: invalid page", "--confirm " + TOKEN);
-    assertThat(
-            restoreEverything("--confirm", "pgha", "--confirm", "corrupt-00000000")
-                .status())
+    assertThat(restoreEverything("--confirm", "pgha", "--confirm", "corrupt-00000000").status())
         .isEqualTo(ExitStatus.FAILED);
     assertThat(backupCalls()).containsExactly("prepare", "inspect");
 

@@ -49,7 +49,8 @@ class DrbdOwnResourceTest extends DrbdHandlerFixture {
             spec.firstNode(),
             eight.platform().with(eight.platform().drbd().withModuleNine()),
             eight.secrets());
-    var file = (WriteFile) TalkFixture.step(input, "drbd.resource").actions(spec.firstNode()).getFirst();
+    var file =
+        (WriteFile) TalkFixture.step(input, "drbd.resource").actions(spec.firstNode()).getFirst();
     Files.writeString(
         file("pgsql.res"),
         file.content()

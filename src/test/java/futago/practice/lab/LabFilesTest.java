@@ -97,9 +97,11 @@ class LabFilesTest {
 
     ClusterSpec spec = SpecReader.parse(specs.withFenceDevices());
 
-    assertThat(spec.secondNode().replication()).contains(new ReplicationSpec("10.77.0.102", "eth2"));
+    assertThat(spec.secondNode().replication())
+        .contains(new ReplicationSpec("10.77.0.102", "eth2"));
     assertThat(spec.hasFenceDevices()).isTrue();
-    assertThat(spec.firstNode().fencing().orElseThrow().options()).containsEntry("ip", "192.168.137.11");
+    assertThat(spec.firstNode().fencing().orElseThrow().options())
+        .containsEntry("ip", "192.168.137.11");
   }
 
   @Test

@@ -210,8 +210,7 @@ final class LocalDatabase {
   }
 
   Backups state() throws Exception {
-    return BackupStatusQuery.read(
-        "nas", false, Map.of("here", must("futago-backup state")));
+    return BackupStatusQuery.read("nas", false, Map.of("here", must("futago-backup state")));
   }
 
   void end() throws Exception {

@@ -110,7 +110,8 @@ public final class OfficeWindow implements AutoCloseable {
     window.fire("#run-all");
     awaitSlowly(SOON, () -> window.frame().isBusy());
     Instant deadline = Instant.now().plus(BUILD);
-    List<ClusterPage> pages = List.of(ClusterPage.CLUSTER, ClusterPage.OPERATIONS, ClusterPage.BUILD);
+    List<ClusterPage> pages =
+        List.of(ClusterPage.CLUSTER, ClusterPage.OPERATIONS, ClusterPage.BUILD);
     for (int turn = 0; window.ask(() -> window.frame().isBusy()); turn++) {
       assertThat(Instant.now()).as(this::screen).isBefore(deadline);
       window.turnTo(pages.get(turn % pages.size()));

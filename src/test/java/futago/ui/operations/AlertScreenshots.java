@@ -20,7 +20,8 @@ class AlertScreenshots {
     Picturing.of(
         Map.of(
             "alerts",
-                () -> operations(AlertExample.MAIL_AND_SLACK + ", \"prometheus\": \"192.168.137.5\""),
+                () ->
+                    operations(AlertExample.MAIL_AND_SLACK + ", \"prometheus\": \"192.168.137.5\""),
             "alerts-none", () -> operations("\"alerts\": []")));
   }
 

@@ -85,7 +85,8 @@ class BackupScreenshots {
             _ -> {},
             ZoneId.of("Asia/Tokyo"),
             page.language()));
-    ((Button) ((ScrollPane) view.getChildren().getFirst()).getContent().lookup("#operations-backups"))
+    ((Button)
+            ((ScrollPane) view.getChildren().getFirst()).getContent().lookup("#operations-backups"))
         .fire();
     return page;
   }
