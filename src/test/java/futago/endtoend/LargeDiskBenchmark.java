@@ -71,7 +71,7 @@ class LargeDiskBenchmark {
       Instant start = Instant.now();
       disks.succeeds("replace-node", "--confirm", "bob");
       seconds.add(secondsSince(start));
-      mebibytes.add(disks.sentMib("alice") - sentBefore);
+      mebibytes.add((double) (disks.sentMib("alice") - sentBefore));
       log("measured: replacement: %s s, %s MiB".formatted(seconds, mebibytes));
     }
     disks.succeeds("switchover", "--yes", "--wait", "5m");

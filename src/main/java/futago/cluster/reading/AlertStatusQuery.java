@@ -73,7 +73,8 @@ public final class AlertStatusQuery {
         output.keySet().stream()
             .sorted()
             .flatMap(node -> FOUND.matcher(output.get(node)).results())
-            // Skip unknown keys, because another release might have installed the program.
+            // Skip unknown keys, because another release might have installed the program. Only
+            // Futago 0.1.0 reports "alerts.key".
             .filter(found -> texts.has(found.group(3) + ".cure"))
             .sorted(Comparator.comparingInt(found -> -Integer.parseInt(found.group(2))))
             .filter(found -> topics.add(found.group(1)))
