@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("lifecycle")
 class LargeDiskLabTest {
   private static final int SMALLEST_LARGE_GIB = 17;
-  private static final int TWO_TERABYTES_IN_GIB = 1862;
+  private static final int THREE_TEBIBYTES_IN_GIB = 3072;
 
   private LargeDisks disks;
   private LabMachines machines;
@@ -75,15 +75,16 @@ class LargeDiskLabTest {
     assertRowsAreIntact();
   }
 
+  /// The first file system has reserved descriptor blocks for only 2 TiB.
   @Test
-  void twoTerabytesAreProtectedWhenTheBuildEnds() throws Exception {
-    start(TWO_TERABYTES_IN_GIB, 1, true);
+  void threeTebibytesAreProtectedWhenTheBuildEnds() throws Exception {
+    start(THREE_TEBIBYTES_IN_GIB, 1, true);
     build();
     assertThat(disks.succeeds("status")).contains("All is well");
 
     disks.awaitCompleteFileSystem("alice");
 
-    assertThat(disks.sizeGib("alice")).isGreaterThan(1800);
+    assertThat(disks.sizeGib("alice")).isGreaterThan(3000);
     disks.succeeds("switchover", "--yes");
     assertRowsAreIntact();
   }
