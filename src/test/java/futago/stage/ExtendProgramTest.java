@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The growth of a new file system on a real ext4, with a loop device in place of DRBD.
-/// Resizing it online needs a capability that containers lack, so `LargeDiskLabTest` covers that.
+/// The growth of a new file system on a real ext4, with a loop device in place of DRBD. Resizing it
+/// online needs a capability that containers lack, so `LargeDiskLabTest` covers that.
 @Tag("disks")
 class ExtendProgramTest {
   private static final String SETUP =
